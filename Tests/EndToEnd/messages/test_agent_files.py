@@ -9,8 +9,9 @@ import pytest
 from desk import Desk
 from driver.api import request
 from driver.processes import binary
-from driver.waiting import pause, wait_until
-from test_edits import ALL, answer, begin, fault, history, path
+from driver.waiting import wait_until
+from hurrying import follower, hurry_until, lose_leader
+from test_edits import ALL, answer, begin, call_times, fault, history, hold_back, path
 from test_files import PNG
 
 LIMITS = {"photo": 10 << 20, "document": 20 << 20}
@@ -18,9 +19,16 @@ TYPES = {"photo": "image/png", "document": "application/octet-stream"}
 
 
 @pytest.fixture(scope="module")
-def desk(shared_desk):
-    """Two agents who see everything; Ana answers."""
-    return shared_desk("Ana", "Wei", permissions=ALL)
+def three(module_cluster):
+    cluster = module_cluster(nodes=3, own_telegram=True)
+    return Desk(cluster, cluster.standin, ["Ana", "Wei"], permissions=ALL)
+
+
+@pytest.fixture
+def desk(three):
+    """Two agents who see everything; Ana answers. Nodes that a test has killed run again."""
+    three.cluster.start()
+    return three
 
 
 def target(session, kind="document", name="a.bin", **more):
@@ -51,11 +59,12 @@ def item(desk, session, outbox, node=1):
     return found
 
 
-def wait_delivery(desk, session, outbox, state, seconds=30, node=1):
-    wait_until(
-        f"{outbox} is {state}", lambda: item(desk, session, outbox, node)["delivery"] == state,
-        seconds)
-    return item(desk, session, outbox, node)
+def wait_delivery(desk, session, outbox, state, within=10, node=1):
+    def reached():
+        found = item(desk, session, outbox, node)
+        return found["delivery"] == state and found
+
+    return hurry_until(desk, f"{outbox} is {state}", reached, within)
 
 
 def from_bot(desk, user):
@@ -72,7 +81,13 @@ def arrived(desk, user):
     return message, request(desk.standin.url, "GET", f"/file/bot{desk.token}/{place}").body
 
 
-@pytest.mark.parametrize("node", [1, 2, 3])
+@pytest.fixture(params=["leader", "follower"])
+def node(request, desk):
+    """The number of the node that takes an upload."""
+    leader = desk.cluster.wait_leader()
+    return (leader if request.param == "leader" else follower(desk.cluster)).number
+
+
 def test_a_photo_arrives_from_every_node_and_is_seen_at_all(desk, node):
     user, session = begin(desk)
     whole = PNG + bytes(2000)
@@ -99,7 +114,6 @@ def test_a_photo_arrives_from_every_node_and_is_seen_at_all(desk, node):
     assert small.status == 200 and small.body == whole + b"small"
 
 
-@pytest.mark.parametrize("node", [1, 2, 3])
 def test_a_document_arrives_as_it_is_with_its_name(desk, node):
     user, session = begin(desk)
     whole = bytes(range(256)) * 13_000
@@ -117,16 +131,14 @@ def test_a_document_arrives_as_it_is_with_its_name(desk, node):
     assert shown["text"] == ""
 
 
-@pytest.mark.parametrize("node", [1, 2, 3])
 def test_files_and_texts_arrive_in_the_order_in_which_they_were_written(desk, node):
     user, session = begin(desk)
-    fault(desk, "sendMessage", "fail", code=429, description="Too Many Requests: retry after 2",
-          retry_after=2)
+    hold_back(desk, 4)
     answer(desk, session, "one")
     sends(desk, session, PNG, kind="photo", node=node, caption="two")
     answer(desk, session, "three", node=node)
     sends(desk, session, b"four", node=1)
-    wait_until("all of them", lambda: len(from_bot(desk, user)) == 4, 40)
+    hurry_until(desk, "all of them", lambda: len(from_bot(desk, user)) == 4)
     assert from_bot(desk, user) == [
         ("text", "one"), ("photo", "two"), ("text", "three"), ("document", "")]
 
@@ -145,7 +157,7 @@ def test_a_file_may_reach_the_limit_of_its_kind(desk, kind):
     user, session = begin(desk)
     whole = PNG + bytes(LIMITS[kind] - len(PNG))
     outbox = sends(desk, session, whole, kind=kind, node=2)
-    wait_delivery(desk, session, outbox, "sent", 60)
+    wait_delivery(desk, session, outbox, "sent")
     assert arrived(desk, user)[1] == whole
 
 
@@ -259,7 +271,7 @@ def test_under_one_key_a_file_is_sent_once(desk):
     other = attempt(desk, session, whole, kind="photo", headers=key, caption="y")
     assert other.status == 422
     sends(desk, session, b"end")
-    wait_until("the end", lambda: from_bot(desk, user)[-1:] == [("document", "")], 30)
+    hurry_until(desk, "the end", lambda: from_bot(desk, user)[-1:] == [("document", "")])
     assert from_bot(desk, user) == [("photo", "x"), ("document", "")]
 
 
@@ -299,13 +311,13 @@ def test_a_caption_is_changed_and_a_file_deleted(desk):
     long = desk.browser("Ana").attempt("PUT", place, {"text": "a" * 1025})
     assert long.status == 422
     desk.browser("Ana", 2).put(place, {"text": "new"})
-    wait_until("changed", lambda: from_bot(desk, user) == [("photo", "new")], 20)
+    hurry_until(desk, "changed", lambda: from_bot(desk, user) == [("photo", "new")])
     desk.browser("Ana", 3).send("DELETE", place)
-    wait_until("deleted", lambda: from_bot(desk, user) == [], 20)
+    hurry_until(desk, "deleted", lambda: from_bot(desk, user) == [])
 
 
-def test_rules_about_texts_read_captions(new_desk):
-    desk = new_desk("Ana", permissions=ALL)
+def test_rules_about_texts_read_captions(desk):
+    desk = Desk(desk.cluster, desk.standin, ["Ana"], permissions=ALL)
     rules = [{"text": "price", "match": "word", "direction": "out", "action": "confirm"},
              {"text": "casino", "match": "word", "direction": "out", "action": "block"}]
     desk.admin.put(f"/api/v1/projects/{desk.id}/moderation", {"rules": rules})
@@ -344,7 +356,7 @@ def test_room_for_files_is_bounded_and_given_back(desk):
         taken = attempt(desk, session, whole, node=2)
         return taken.json()["outbox"] if taken.status == 201 else None
 
-    wait_delivery(desk, session, wait_until("room again", again), "sent", 60)
+    wait_delivery(desk, session, wait_until("room again", again), "sent")
 
 
 def test_a_file_that_is_refused_keeps_no_room(desk):
@@ -355,24 +367,31 @@ def test_a_file_that_is_refused_keeps_no_room(desk):
     assert {(each.status, each.json()["code"]) for each in refused} == {(422, "invalid")}
 
 
+def test_search_finds_a_file_by_its_name_also_after_its_caption_changed(desk):
+    def found(text):
+        items = desk.browser("Ana").get("/api/v1/search", text=text, project=desk.id)["items"]
+        return [each["item"]["text"] for each in items]
+
+    _, session = begin(desk)
+    outbox = sends(desk, session, b"data", name="Übersicht_2026-Q1.xlsx", caption="Old")
+    wait_delivery(desk, session, outbox, "sent")
+    wait_until("it is found", lambda: found("ubersicht q1") == ["Old"])
+    desk.browser("Ana").put(path(session, item(desk, session, outbox)["ordinal"]), {"text": "New"})
+    hurry_until(desk, "the edit is found", lambda: found("Übersicht_2026-Q1.xlsx") == ["New"])
+
+
 # Nodes that hold files and die.
 
 @pytest.fixture
-def own(new_cluster, standin):
-    """A desk on a cluster that may be hurt, and a node that follows."""
-    cluster = new_cluster(nodes=3, telegram=standin.url)
-    desk = Desk(cluster, standin, ["Ana"], permissions=ALL)
-    leader = cluster.wait_leader().number
-    yield desk, leader, next(n for n in (1, 2, 3) if n != leader)
-    desk.close()
-    cluster.kill()
+def own(desk):
+    """The desk, the leader's number and a follower's."""
+    return desk, desk.cluster.wait_leader().number, follower(desk.cluster).number
 
 
 def held_back(desk, leader, holder):
     """Three messages of which the first has to wait, the second a file at the holder."""
-    user, session = begin_at(desk, leader)
-    fault(desk, "sendMessage", "fail", code=429, description="Too Many Requests: retry after 6",
-          retry_after=6)
+    user, session = begin(desk)
+    hold_back(desk, 10)
     answer(desk, session, "before", node=leader)
     outbox = sends(desk, session, PNG, kind="photo", node=holder, caption="file")
     answer(desk, session, "after", node=leader)
@@ -380,11 +399,14 @@ def held_back(desk, leader, holder):
     return user, session, outbox
 
 
-def begin_at(desk, node):
-    """As `begin`, at a node."""
+def being_sent(desk, holder):
+    """A session, and a file of it whose call Telegram holds for 20 seconds."""
     user, session = begin(desk)
-    wait_until("known", lambda: desk.session_of(user, node), 20)
-    return user, session
+    fault(desk, "sendPhoto", "delay", milliseconds=20_000)
+    outbox = sends(desk, session, PNG, kind="photo", node=holder)
+    hurry_until(desk, "the call", lambda: call_times(desk, "sendPhoto", user), within=5)
+    assert item(desk, session, outbox, holder)["delivery"] == "sending"
+    return session, outbox
 
 
 def test_a_holder_that_starts_anew_before_a_files_turn_fails_it(own):
@@ -393,12 +415,12 @@ def test_a_holder_that_starts_anew_before_a_files_turn_fails_it(own):
     desk.cluster[holder].kill()
     desk.cluster[holder].start()
     desk.cluster[holder].wait_ready()
-    failed = wait_delivery(desk, session, outbox, "failed", 30, leader)
+    failed = wait_delivery(desk, session, outbox, "failed", 20, leader)
     assert "upload the file again" in failed["failure"]
-    wait_until("the texts", lambda: len(from_bot(desk, user)) == 2, 30)
+    hurry_until(desk, "the texts", lambda: len(from_bot(desk, user)) == 2)
     assert from_bot(desk, user) == [("text", "before"), ("text", "after")]
     again = sends(desk, session, PNG, kind="photo", node=holder, caption="again")
-    wait_delivery(desk, session, again, "sent", 30, leader)
+    wait_delivery(desk, session, again, "sent", node=leader)
 
 
 @pytest.mark.long
@@ -407,49 +429,30 @@ def test_a_holder_that_stays_away_has_its_files_given_up(own):
     user, session, outbox = held_back(desk, leader, holder)
     desk.cluster[holder].kill()
     # A minute, also where another node leads in the middle of it.
-    pause(30)
+    desk.cluster.advance(30)
     subprocess.run(
         [binary("roundhouse"), "transfer", "--config", desk.cluster[leader].path], check=True)
-    failed = wait_delivery(desk, session, outbox, "failed", 50, leader)
+    failed = wait_delivery(desk, session, outbox, "failed", 35, leader)
     assert "upload the file again" in failed["failure"]
-    wait_until("the texts", lambda: len(from_bot(desk, user)) == 2, 30)
+    hurry_until(desk, "the texts", lambda: len(from_bot(desk, user)) == 2)
     assert from_bot(desk, user) == [("text", "before"), ("text", "after")]
 
 
 def test_a_holder_that_dies_during_the_call_leaves_the_file_uncertain(own):
     desk, leader, holder = own
-    _, session = begin_at(desk, leader)
-    fault(desk, "sendPhoto", "delay", milliseconds=8000)
-    outbox = sends(desk, session, PNG, kind="photo", node=holder)
-    wait_delivery(desk, session, outbox, "sending", 20, leader)
+    session, outbox = being_sent(desk, holder)
     desk.cluster[holder].kill()
-    desk.cluster[holder].start()
-    shown = wait_delivery(desk, session, outbox, "uncertain", 40, leader)
+    desk.cluster.start()
+    shown = wait_delivery(desk, session, outbox, "uncertain", node=leader)
     assert "while sending it" in shown["failure"]
 
 
 def test_a_leader_that_dies_during_the_call_leaves_the_file_uncertain_until_it_ends(own):
-    desk, leader, holder = own
-    _, session = begin_at(desk, holder)
-    fault(desk, "sendPhoto", "delay", milliseconds=8000)
-    outbox = sends(desk, session, PNG, kind="photo", node=holder)
-    wait_delivery(desk, session, outbox, "sending", 20, holder)
-    desk.cluster[leader].kill()
-    wait_delivery(desk, session, outbox, "uncertain", 40, holder)
+    desk, _, holder = own
+    session, outbox = being_sent(desk, holder)
+    lose_leader(desk.cluster)
+    wait_delivery(desk, session, outbox, "uncertain", 0, holder)
     # Its node has made the call, and hears of it.
-    wait_delivery(desk, session, outbox, "sent", 40, holder)
+    wait_delivery(desk, session, outbox, "sent", 20, holder)
     following = sends(desk, session, PNG, kind="photo", node=holder)
-    wait_delivery(desk, session, following, "sent", 60, holder)
-
-
-def test_search_finds_a_file_by_its_name_also_after_its_caption_changed(desk):
-    def found(text):
-        items = desk.browser("Ana").get("/api/v1/search", text=text, project=desk.id)["items"]
-        return [each["item"]["text"] for each in items]
-
-    _, session = begin(desk)
-    outbox = sends(desk, session, b"data", name="Übersicht_2026-Q1.xlsx", caption="Old")
-    wait_until("it is sent", lambda: item(desk, session, outbox)["delivery"] == "sent")
-    wait_until("it is found", lambda: found("ubersicht q1") == ["Old"])
-    desk.browser("Ana").put(path(session, item(desk, session, outbox)["ordinal"]), {"text": "New"})
-    wait_until("the edit is found", lambda: found("Übersicht_2026-Q1.xlsx") == ["New"])
+    wait_delivery(desk, session, following, "sent", node=holder)

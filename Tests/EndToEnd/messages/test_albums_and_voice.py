@@ -5,6 +5,7 @@ import urllib.parse
 
 import pytest
 from driver.api import request
+from hurrying import follower
 from test_agent_files import arrived, headers_of, sends, target, wait_delivery
 from test_edits import ALL, begin, fault, history, path
 from test_files import PNG
@@ -66,20 +67,21 @@ def test_a_name_is_kept_as_far_as_telegram_allows(desk, name, at_telegram):
 def test_a_played_file_arrives_as_one_with_its_duration_and_quote(desk, kind, content):
     user, session, quoted = quotable(desk)
     shown = delivered(desk, session, upload(
-        desk, session, content, kind, node=2, duration=7, replyTo=quoted["ordinal"]))
+        desk, session, content, kind, duration=7, replyTo=quoted["ordinal"]))
     message, data = arrived(desk, user)
     assert (message["kind"], message["duration"], data) == (kind, 7, content)
     assert message["reply_to"] == int(quoted["number"])
     assert (shown["messageKind"], shown["replyTo"]) == (kind, quoted["ordinal"])
 
 
-def test_an_album_arrives_as_one_group_with_its_caption_and_quote(desk):
+def test_an_album_arrives_as_one_group_with_its_caption_and_quote(new_desk, three_nodes):
+    desk = new_desk("Ana", permissions=ALL, on=three_nodes)
     user, session, quoted = quotable(desk)
     files = [("photo", PNG + b"1"), ("video", MP4), ("photo", PNG + bytes(300_000))]
     bold = [{"type": "bold", "offset": 0, "length": 3}]
     delivered(desk, session, upload(
-        desk, session, album(*files), "album", node=3, caption='See "all"',
-        entities=json.dumps(bold), replyTo=quoted["ordinal"]))
+        desk, session, album(*files), "album", node=follower(three_nodes).number,
+        caption='See "all"', entities=json.dumps(bold), replyTo=quoted["ordinal"]))
     messages, items = received(desk, user)[1:], history(desk, session)[-3:]
     assert [(each["kind"], each["text"]) for each in messages] == [
         ("photo", 'See "all"'), ("video", ""), ("photo", "")]

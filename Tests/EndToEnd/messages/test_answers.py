@@ -6,18 +6,25 @@ import subprocess
 
 import pytest
 from desk import Desk, new_user
-from driver.api import request
 from driver.processes import binary
-from driver.standin import StandIn
-from driver.waiting import free_ports, wait_until
+from driver.waiting import wait_until
+from hurrying import follower, hurry_until, lose_leader, next_leader
+from test_edits import call_times
 
 ALL = ("view", "reply", "transfer")
 
 
 @pytest.fixture(scope="module")
-def desk(shared_desk):
-    """One agent, who claims what waits by answering it."""
-    return shared_desk("Ana", permissions=ALL)
+def three(module_cluster):
+    cluster = module_cluster(nodes=3, own_telegram=True)
+    return Desk(cluster, cluster.standin, ["Ana"], permissions=ALL)
+
+
+@pytest.fixture
+def desk(three):
+    """One agent, who claims what waits by answering it. Stopped nodes run again."""
+    three.cluster.start()
+    return three
 
 
 def begin(desk, text="Hello"):
@@ -55,8 +62,8 @@ def deliveries(desk, session):
 
 def test_an_answer_reaches_the_customer(desk):
     user, session = begin(desk)
-    reply(desk, session, "Hello Kim 👋", node=3)
-    wait_until("delivered", lambda: received(desk, user) == ["Hello Kim 👋"])
+    reply(desk, session, "Hello Kim 👋", follower(desk.cluster).number)
+    hurry_until(desk, "delivered", lambda: received(desk, user) == ["Hello Kim 👋"])
     wait_until("known as sent", lambda: deliveries(desk, session) == ["sent"])
 
 
@@ -65,7 +72,7 @@ def test_answers_keep_their_order_within_the_rates(desk):
     texts = [f"Part {number}" for number in range(6)]
     for place, text in enumerate(texts):
         reply(desk, session, text, place % 3 + 1)
-    wait_until("all delivered", lambda: received(desk, user) == texts, 30)
+    hurry_until(desk, "all delivered", lambda: received(desk, user) == texts)
     wait_until("all sent", lambda: set(deliveries(desk, session)) == {"sent"})
 
 
@@ -80,15 +87,15 @@ def test_what_telegram_asks_to_repeat_is_repeated_once(desk):
     fault(desk, "fail", code=429, description="Too Many Requests: retry after 1", retry_after=1)
     reply(desk, session, "Patience")
     reply(desk, session, "Then this")
-    wait_until("both", lambda: received(desk, user) == ["Patience", "Then this"], 20)
-    wait_until("sent", lambda: deliveries(desk, session) == ["sent", "sent"])
+    hurry_until(desk, "both", lambda: received(desk, user) == ["Patience", "Then this"])
+    hurry_until(desk, "sent", lambda: deliveries(desk, session) == ["sent", "sent"])
 
 
 def test_a_customer_who_blocked_the_bot_is_shown_as_such(desk):
     user, session = begin(desk)
     desk.standin.post(f"/standin/customers/{user}/block", {"bot": desk.bot})
     reply(desk, session, "Anyone?")
-    wait_until("failed", lambda: deliveries(desk, session) == ["failed"])
+    hurry_until(desk, "failed", lambda: deliveries(desk, session) == ["failed"])
     assert "blocked" in outbound(desk, session)[0][2]
 
 
@@ -115,7 +122,7 @@ def test_why_a_message_failed_is_told_apart_with_what_to_do(desk, happens, code,
     user, session = begin(desk)
     happens(desk, user)
     reply(desk, session, "Anyone?")
-    wait_until("failed", lambda: deliveries(desk, session) == ["failed"])
+    hurry_until(desk, "failed", lambda: deliveries(desk, session) == ["failed"])
     history = desk.browser("Ana").history(session["id"])
     [item] = [each for each in history if each.get("outbox") and each["from"] == "agent"]
     assert item["failureCode"] == code and advice in item["advice"]
@@ -132,13 +139,13 @@ def test_why_a_message_failed_is_told_apart_with_what_to_do(desk, happens, code,
 
 def test_a_reply_that_fails_after_completion_marks_the_session_until_it_is_dismissed(desk):
     user, session = begin(desk)
-    fault(desk, "delay_answer", milliseconds=1500)
+    fault(desk, "delay_answer", milliseconds=8000)
     fault(desk, "fail", code=400, description="Bad Request: can't parse entities")
     outbox = [reply(desk, session, text) for text in ("First", "Second")]
     now = desk.session_of(user)
     desk.browser("Ana").post(
         f"/api/v1/sessions/{session['id']}/complete", {"version": now["version"]})
-    wait_until("failed", lambda: deliveries(desk, session) == ["sent", "failed"], 20)
+    hurry_until(desk, "failed", lambda: deliveries(desk, session) == ["sent", "failed"])
     ana = desk.browser("Ana")
     [marked] = [each for each in ana.sessions("undelivered") if each["id"] == session["id"]]
     assert marked["state"] == "completed" and marked["undelivered"]["messages"] == [outbox[1]]
@@ -156,44 +163,46 @@ def test_an_answer_whose_fate_is_unknown_is_never_repeated_by_itself(desk):
     user, session = begin(desk)
     fault(desk, "drop_afterwards")
     outbox = reply(desk, session, "Did you get it?")
-    wait_until("uncertain", lambda: deliveries(desk, session) == ["uncertain"], 20)
+    hurry_until(desk, "uncertain", lambda: deliveries(desk, session) == ["uncertain"])
     assert received(desk, user) == ["Did you get it?"]
     desk.browser("Ana", 2).post(f"/api/v1/outbox/{outbox}/resend")
-    wait_until("sent by hand", lambda: deliveries(desk, session) == ["sent"], 20)
+    hurry_until(desk, "sent by hand", lambda: deliveries(desk, session) == ["sent"])
     assert received(desk, user) == ["Did you get it?"] * 2
 
 
-@pytest.mark.alone
-def test_while_telegram_is_in_trouble_few_answers_are_in_doubt(new_desk):
-    desk = new_desk("Ana", permissions=ALL, limits={"openLimit": 0, "newPerMinute": 0})
-    pairs = [begin(desk) for _ in range(20)]
-    fault(desk, "fail", code=502, description="Bad Gateway", count=1000)
+def test_while_telegram_is_in_trouble_few_answers_are_in_doubt(desk):
+    desk = Desk(desk.cluster, desk.standin, ["Ana"], permissions=ALL,
+                limits={"openLimit": 0, "newPerMinute": 0})
+    pairs = [begin(desk) for _ in range(8)]
+    fault(desk, "fail", code=502, description="Bad Gateway", count=3)
     for user, session in pairs:
         reply(desk, session, f"for {user}")
-    wait_until("one is uncertain", lambda: any(
-        "uncertain" in deliveries(desk, session) for _, session in pairs), 20)
-    answer = request(desk.standin.url, "DELETE", f"/standin/bots/{desk.bot}/faults")
-    assert answer.status == 200
+        hurry_until(desk, "the first is uncertain", lambda: (
+            deliveries(desk, pairs[0][1]) == ["uncertain"]))
+    hurry_until(desk, "every call", lambda: len(call_times(desk, "sendMessage")) == len(pairs))
+    # One call at a time shows whether Telegram responds again, after pauses that double.
+    times = call_times(desk, "sendMessage")
+    for pause, earlier, later in zip((1, 2, 4), times, times[1:]):
+        assert later - earlier >= pause * 1000, times
     wait_until("the others are sent", lambda: not any(
-        {"queued", "sending"} & set(deliveries(desk, session)) for _, session in pairs), 40)
+        "sending" in deliveries(desk, session) for _, session in pairs))
     doubted = [user for user, session in pairs if deliveries(desk, session) == ["uncertain"]]
-    assert len(doubted) <= 10 and all(
+    assert len(doubted) == 3 and all(
         received(desk, user) == [f"for {user}"] for user, _ in pairs if user not in doubted)
 
 
-@pytest.mark.alone
 def test_an_answer_is_shown_while_it_is_being_sent(desk):
     user, session = begin(desk)
     feed = desk.open_console("Ana", 2)
-    fault(desk, "delay", milliseconds=2000)
+    fault(desk, "delay", milliseconds=10_000)
     outbox = reply(desk, session, "On its way", node=3)
-    for state in ("sending", "sent"):
+    for state, seconds in (("sending", 0), ("sent", 10)):
+        desk.cluster.advance(seconds)
         feed.wait_for(state, lambda event: event["type"] == "item"
                       and event["item"].get("outbox") == outbox
                       and event["item"]["delivery"] == state, 20)
-        # Whoever reads the history sees no less, at every node.
-        assert all(
-            outbound(desk, session, node)[-1][1] in (state, "sent") for node in (1, 2, 3))
+        # Whoever reads the history sees the same, at every node.
+        assert [outbound(desk, session, node)[-1][1] for node in (1, 2, 3)] == [state] * 3
     desk.close_console("Ana")
 
 
@@ -201,49 +210,36 @@ def test_a_long_answer_goes_out_whole(desk):
     user, session = begin(desk)
     text = "".join(f"{number:05d} " for number in range(1500))
     reply(desk, session, text)
-    wait_until(
-        "all parts", lambda: "".join(received(desk, user)).replace(" ", "")
-        == text.replace(" ", ""), 30)
+    hurry_until(
+        desk, "all parts", lambda: "".join(received(desk, user)).replace(" ", "")
+        == text.replace(" ", ""))
     assert all(len(part) <= 4096 for part in received(desk, user))
 
 
-def held_by_the_leader(cluster, standin, milliseconds):
-    """A desk whose only answer is on its way, held by the stand-in; gives (desk, leader, numbers of
-    the other nodes, session)."""
-    desk = Desk(cluster, standin, ["Ana"], permissions=ALL)
-    leader = cluster.wait_leader()
-    others = [node.number for node in cluster.nodes if node is not leader]
-    desk.cluster.nodes.sort(key=lambda node: node is leader)
-    desk.browsers["Ana"] = desk.browser("Ana", others[0])
-    desk.admin = desk.admin.at(cluster[others[0]].url)
-    desk.open_console("Ana", others[0])
-    user = new_user()
-    desk.write(user, "Hello", others[0])
-    standin.post(f"/standin/customers/{user}/send", {"bot": desk.bot, "text": "/start"})
-    session = desk.session_of(user, others[0])
+def held_by_the_leader(desk, milliseconds):
+    """An answer whose call the stand-in holds; gives (leader, other nodes' numbers, session)."""
+    # A new leader pauses for a second.
+    desk.cluster.advance(1)
+    leader = desk.cluster.wait_leader()
+    others = [node.number for node in desk.cluster.nodes if node is not leader]
+    user, session = begin(desk)
     fault(desk, "delay_answer", milliseconds=milliseconds)
     reply(desk, session, "Held on the way", others[0])
     # The outbox is `sending`, committed before the call that the stand-in now holds.
-    wait_until("the call", lambda: standin.get("/standin/stats")["calls"].get("sendmessage"))
-    return desk, leader, others, session
+    wait_until("the call", lambda: call_times(desk, "sendMessage", user))
+    return leader, others, session
 
 
-@pytest.mark.parametrize("way", ["stops", "hands over"])
-def test_what_is_being_sent_when_the_leader_goes_in_order_is_known_as_sent(
-        new_cluster, tmp_path, way):
-    [port] = free_ports(1)
-    with StandIn(port, tmp_path / "standin.log") as standin:
-        cluster = new_cluster(nodes=3, telegram=standin.url)
-        desk, leader, others, session = held_by_the_leader(cluster, standin, 1200)
-        if way == "stops":
-            leader.stop()
-        else:
-            subprocess.run(
-                [binary("roundhouse"), "transfer", "--config", leader.path], check=True)
-        wait_until("another leads", lambda: (cluster.leader() or leader).number in others)
-        wait_until("sent", lambda: [
-            state for _, state, _ in outbound(desk, session, others[0])] == ["sent"], 10)
-        desk.close()
+@pytest.mark.parametrize("way", ["hands over", "stops"])
+def test_what_is_being_sent_when_the_leader_goes_in_order_is_known_as_sent(desk, way):
+    leader, others, session = held_by_the_leader(desk, 1200)
+    if way == "stops":
+        leader.stop()
+    else:
+        subprocess.run([binary("roundhouse"), "transfer", "--config", leader.path], check=True)
+    wait_until("another leads", lambda: (desk.cluster.leader() or leader).number in others)
+    wait_until("sent", lambda: [
+        state for _, state, _ in outbound(desk, session, others[0])] == ["sent"], 10)
 
 
 @contextlib.contextmanager
@@ -263,6 +259,7 @@ def deaf_server():
 def test_what_has_no_connection_yet_when_the_leader_stops_is_for_the_next_one(new_cluster):
     with deaf_server() as url:
         desk = Desk(new_cluster(nodes=3, telegram=url), None, ["Ana"], permissions=ALL)
+        desk.cluster.advance(1)
         leader = desk.cluster.wait_leader()
         other = next(node.number for node in desk.cluster.nodes if node is not leader)
         user = new_user()
@@ -272,22 +269,19 @@ def test_what_has_no_connection_yet_when_the_leader_stops_is_for_the_next_one(ne
         wait_until("its turn", lambda: outbound(desk, session, other)[0][1] == "sending")
         leader.stop()
         # What is acknowledged now comes after the next leader has taken office.
-        wait_until("another leads", lambda: (desk.cluster.leader() or leader) is not leader)
+        next_leader(desk.cluster)
         desk.write(new_user(), "Hello", other)
         assert outbound(desk, session, other)[0][1] in ("queued", "sending")
 
 
-def test_what_was_being_sent_when_the_leader_died_is_uncertain(new_cluster, tmp_path):
-    [port] = free_ports(1)
-    with StandIn(port, tmp_path / "standin.log") as standin:
-        cluster = new_cluster(nodes=3, telegram=standin.url)
-        desk, leader, others, session = held_by_the_leader(cluster, standin, 8000)
-        leader.kill()
-        wait_until("uncertain", lambda: [
-            state for _, state, _ in outbound(desk, session, others[1])] == ["uncertain"], 20)
-        marked = desk.browser("Ana", others[1]).sessions("undelivered")
-        assert [each["id"] for each in marked] == [session["id"]]
-        # The next one waits for nobody and goes out by the new leader.
-        reply(desk, session, "Written afterwards", others[1])
-        wait_until("sent", lambda: outbound(desk, session, others[0])[-1][1] == "sent", 20)
-        desk.close()
+def test_what_was_being_sent_when_the_leader_died_is_uncertain(desk):
+    desk = Desk(desk.cluster, desk.standin, ["Ana"], permissions=ALL)
+    _, others, session = held_by_the_leader(desk, 20_000)
+    lose_leader(desk.cluster)
+    wait_until("uncertain", lambda: [
+        state for _, state, _ in outbound(desk, session, others[1])] == ["uncertain"])
+    marked = desk.browser("Ana", others[1]).sessions("undelivered")
+    assert [each["id"] for each in marked] == [session["id"]]
+    # The next one waits for nobody and goes out by the new leader.
+    reply(desk, session, "Written afterwards", others[1])
+    hurry_until(desk, "sent", lambda: outbound(desk, session, others[0])[-1][1] == "sent", within=2)

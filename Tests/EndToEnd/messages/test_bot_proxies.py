@@ -13,7 +13,7 @@ from driver.standin import StandIn
 from driver.waiting import free_ports, wait_until
 from proxies import Proxy, SlowLink
 from test_agent_files import arrived, sends, wait_delivery
-from test_edits import ALL, answer, begin, item, path, received
+from test_edits import ALL, answer, begin, item, path, received, sent
 
 SCHEMES = ["http", "socks5"]
 # tinyproxy's configuration file allows no punctuation in passwords.
@@ -41,8 +41,10 @@ def start(new_cluster, standin, certificates):
         cluster = new_cluster(
             1, start=False, telegram=f"https://{server.authority}", ca_file=certificates / "ca.pem",
             changes={"telegram": {"proxy": proxy}, "logLevel": "debug", **changes})
-        cluster[1].environment = environment or {}
+        cluster[1].environment.update(environment or {})
         cluster.start()
+        # A new leader pauses for a second before it sends.
+        cluster.advance(1)
         return Desk(cluster, server, ["Ana"], permissions=ALL)
     return start
 
@@ -77,7 +79,8 @@ def test_messages_and_files_use_the_proxy(start, standin, tmp_path, scheme, sour
         else:
             desk = start(environment={"HTTPS_PROXY": proxy.url})
         user, session = begin(desk)
-        answer(desk, session, "Hello")
+        sent(desk, session, "Hello")
+        desk.cluster.advance(1)
         whole = os.urandom(1 << 20)
         shown = wait_delivery(desk, session, sends(desk, session, whole), "sent")
         assert received(desk, user)[0] == "Hello" and arrived(desk, user)[1] == whole
@@ -87,6 +90,7 @@ def test_messages_and_files_use_the_proxy(start, standin, tmp_path, scheme, sour
         assert standin.authority in proxy.log.read_text()
     refused = desk.browser("Ana").attempt("GET", file)
     assert refused.status == 502 and proxy.url in refused.json()["detail"]
+    desk.cluster.settle()
     told = desk.cluster[1].log.read_text() + refused.body.decode()
     assert "s3cret" not in told
     assert base64.b64encode(f"ana:{password}".encode()).decode() not in told
@@ -98,7 +102,7 @@ def test_a_reply_waits_for_a_proxy_that_is_down(start, tmp_path, scheme):
     desk = start(proxy.url)
     user = assert_retried(desk, proxy.url, "Connection refused")
     with proxy:
-        wait_until("the reply", lambda: received(desk, user) == ["Hello"])
+        desk.cluster.advance_until("the reply", lambda: received(desk, user) == ["Hello"], within=2)
 
 
 @pytest.mark.parametrize("scheme", SCHEMES)
@@ -107,6 +111,7 @@ def test_refused_credentials_are_explained(start, tmp_path, scheme, password, ph
     with Proxy(scheme, tmp_path, ("ana", PASSWORDS[scheme])) as proxy:
         desk = start(with_password(proxy, password) if password else proxy.url)
         assert_retried(desk, proxy.url, phrase)
+    desk.cluster.settle()
     assert "s3cret" not in desk.cluster[1].log.read_text()
 
 

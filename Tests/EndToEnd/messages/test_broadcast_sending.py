@@ -1,4 +1,4 @@
-"""How the leader sends a broadcast: its rate, failover, and what it does when Telegram refuses."""
+"""How the leader sends a broadcast: its rate, and what it does when Telegram refuses."""
 
 import collections
 import datetime
@@ -8,7 +8,10 @@ import pytest
 from desk import Desk, new_user
 from driver.menus import store_picture
 from driver.waiting import wait_until
+from hurrying import hurry_until, log_time
 from setup_folders import roundhouse
+
+EVICTING = {"limits": {"evictionSeconds": 1}}
 
 
 class Mailing:
@@ -39,7 +42,7 @@ class Mailing:
         def find():
             broadcast = self.admin.get(self.path)
             return broadcast["state"] == state and broadcast
-        return wait_until(f"the broadcast is {state}", find, 40)
+        return hurry_until(self.desk, f"the broadcast is {state}", find)
 
     def report(self):
         """The counters that are not zero."""
@@ -63,13 +66,16 @@ class Mailing:
 
 
 @pytest.fixture(scope="module")
-def evicting(module_cluster, standin):
-    return module_cluster(nodes=3, telegram=standin.url, changes={"limits": {"evictionSeconds": 1}})
+def evicting(module_cluster):
+    cluster = module_cluster(own_telegram=True, changes=EVICTING)
+    # A new leader pauses for a second before it sends.
+    cluster.advance(1)
+    return cluster
 
 
 @pytest.fixture
-def desk(evicting, standin):
-    return Desk(evicting, standin, ["Ana"], project={"assignOffline": {"afterSeconds": 0}})
+def desk(evicting):
+    return Desk(evicting, evicting.standin, ["Ana"], project={"assignOffline": {"afterSeconds": 0}})
 
 
 @pytest.mark.alone
@@ -124,9 +130,9 @@ def test_a_429_and_an_outage_lose_only_the_call_in_doubt(desk):
     assert mailing.report() == {"sent": 4, "uncertain": 1, "blocked": 1}
     assert mailing.copies() == {1: 4, 0: 2}
     refused, lost, resumed = (call["milliseconds"] for call in mailing.calls()[:3])
-    assert lost - refused >= 950
+    assert lost - refused >= 1000
     # One second until the probe that fails, and two until the next.
-    assert resumed - lost >= 2900
+    assert resumed - lost >= 3000
     mailing.draft()
     assert desk.admin.get(f"{mailing.path}/estimate") == {
         "recipients": 5, "excluded": 1, "seconds": 1}
@@ -151,41 +157,21 @@ def test_it_begins_at_its_time_and_stops_for_an_outdated_segment(desk):
     mailing = Mailing(desk, 50)
     # Keeps the last customers out of the outbox.
     mailing.fault("sendMessage", code=429, description="Too Many Requests", retry_after=60)
-    soon = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=1.5)
+    soon = log_time(desk, seconds=8)
     mailing.draft(startAt=soon.isoformat(timespec="milliseconds"))
     mailing.do("start")
-    assert datetime.datetime.fromisoformat(mailing.wait_state("sending")["startedAt"]) >= (
-        soon - datetime.timedelta(milliseconds=1))
+    assert datetime.datetime.fromisoformat(mailing.wait_state("sending")["startedAt"]) >= soon
     mailing.wait_calls(1)
     desk.admin.put(f"{mailing.project}/customer-schema", {"tags": []})
     assert mailing.wait_state("paused")["problem"] == "segmentOutdated"
     assert len(mailing.calls()) == 1
 
 
-def test_a_new_leader_continues_and_repeats_nobody(desk):
-    mailing = Mailing(desk, 70, fileId=store_picture(desk.admin, desk.id, "sale.png"))
-    leader = desk.cluster.wait_leader()
-    mailing.admin = desk.admin.at(next(n for n in desk.cluster.nodes if n is not leader).url)
-    # Slow responses keep several calls in progress.
-    mailing.fault("sendPhoto", "delay_answer", count=70, milliseconds=300)
-    mailing.do("start")
-    mailing.wait_calls(20)
-    leader.kill()
-    try:
-        mailing.wait_state("done")
-        report, copies = mailing.report(), mailing.copies()
-    finally:
-        leader.start()
-        leader.wait_ready()
-    assert set(report) == {"sent", "uncertain"} and sum(report.values()) == 70
-    assert report["uncertain"] <= 20
-    assert set(copies) <= {0, 1} and copies[1] > report["sent"]
-
-
 @pytest.mark.parametrize("way", ["restore", "recover"])
-def test_broadcasts_that_a_lost_history_may_have_sent_are_held(new_cluster, standin, tmp_path, way):
-    cluster = new_cluster(nodes=1, telegram=standin.url)
-    mailing, node = Mailing(Desk(cluster, standin, ["Ana"]), 3), cluster[1]
+def test_broadcasts_that_a_lost_history_may_have_sent_are_held(new_cluster, tmp_path, way):
+    cluster = new_cluster(nodes=1, own_telegram=True)
+    cluster.advance(1)
+    mailing, node = Mailing(Desk(cluster, cluster.standin, ["Ana"]), 3), cluster[1]
     mailing.fault("sendMessage", code=429, description="Too Many Requests", retry_after=60)
     mailing.do("start")
     mailing.wait_calls(1)

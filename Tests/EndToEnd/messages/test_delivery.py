@@ -7,6 +7,7 @@ from desk import Desk, new_user
 from driver.api import request
 from driver.standin import StandIn
 from driver.waiting import free_ports, wait_until
+from hurrying import hurry_until
 from test_agent_files import sends, wait_delivery
 from test_edits import ALL, answer, begin, fault, history, item, path, received, sent
 
@@ -27,13 +28,16 @@ def telegram(tmp_path_factory):
 @pytest.fixture(scope="module")
 def node(module_cluster, telegram):
     """One node with default settings."""
-    return module_cluster(1, telegram=telegram.url)
+    cluster = module_cluster(1, telegram=telegram.url)
+    # A new leader pauses for a second before it sends.
+    cluster.advance(1)
+    return cluster
 
 
 @pytest.fixture(scope="module")
-def narrow(module_cluster, telegram):
+def narrow(module_cluster):
     """One node with two connections, of which a bot gets one: calls arrive as they were chosen."""
-    return module_cluster(1, telegram=telegram.url, changes={"limits": {"botConnections": 2}})
+    return module_cluster(1, own_telegram=True, changes={"limits": {"botConnections": 2}})
 
 
 def bot(cluster, telegram):
@@ -120,8 +124,8 @@ def test_hanging_typing_indicators_delay_no_message_and_no_other_bot(node, teleg
         desk.close()
 
 
-def test_a_message_on_a_reused_connection_that_closes_is_not_repeated(node, telegram):
-    desk = bot(node, telegram)
+def test_a_message_on_a_reused_connection_that_closes_is_not_repeated(narrow):
+    desk = bot(narrow, narrow.standin)
     user, session = begin(desk)
     sent(desk, session, "First")
     fault(desk, "sendMessage", "drop_afterwards")
@@ -131,8 +135,8 @@ def test_a_message_on_a_reused_connection_that_closes_is_not_repeated(node, tele
     assert received(desk, user) == ["First", "Second", "Third"]
 
 
-def test_replies_and_edits_overtake_welcome_texts_and_keep_their_chats_order(narrow, telegram):
-    desk = bot(narrow, telegram)
+def test_replies_and_edits_overtake_welcome_texts_and_keep_their_chats_order(narrow):
+    desk = bot(narrow, narrow.standin)
     edited, session = begin(desk)
     ordinal = sent(desk, session, "Tpyo")
     welcome(desk)
@@ -142,31 +146,30 @@ def test_replies_and_edits_overtake_welcome_texts_and_keep_their_chats_order(nar
     answer(desk, newest, "Reply")
     desk.browser("Ana").put(path(session, ordinal), {"text": "Typo"})
     before = len(calls(desk))
-    wait_until("the reply", lambda: received(desk, last) == ["Welcome", "Reply"], 20)
-    wait_until("the edit", lambda: received(desk, edited) == ["Typo"], 20)
+    hurry_until(desk, "the reply", lambda: received(desk, last) == ["Welcome", "Reply"])
+    hurry_until(desk, "the edit", lambda: received(desk, edited) == ["Typo"])
     order = calls(desk)
     assert order.index(last) <= before + 1, "the welcome text inherits the reply's priority"
     assert len(order) < 30, "welcome texts still wait"
     heal(desk)
-    wait_until("every welcome text, once", lambda: len(calls(desk)) == 33, 20)
+    hurry_until(desk, "every welcome text, once", lambda: len(calls(desk)) == 33)
 
 
-def test_automatic_messages_get_a_turn_among_replies(narrow, telegram):
-    desk = bot(narrow, telegram)
+def test_automatic_messages_get_a_turn_among_replies(narrow):
+    desk = bot(narrow, narrow.standin)
     arrive(desk, AGENT_RUN + 12)
     talking = sessions(desk)
     welcome(desk)
-    fault(desk, "sendMessage", "delay_answer", milliseconds=1000, count=1000)
+    fault(desk, "sendMessage", "delay_answer", milliseconds=10_000)
     for session in talking.values():
         desk.browser("Ana").post(f"/api/v1/sessions/{session['id']}/reply", {"text": "Reply"})
     [new] = arrive(desk, 1)
-    heal(desk)
-    wait_until("all messages", lambda: len(calls(desk)) == len(talking) + 1, 20)
+    hurry_until(desk, "all messages", lambda: len(calls(desk)) == len(talking) + 1, within=20)
     assert calls(desk).index(new) == AGENT_RUN
 
 
-def test_a_configured_limit_holds_for_all_bots_together(narrow, telegram):
-    desks = [bot(narrow, telegram) for _ in range(3)]
+def test_a_configured_limit_holds_for_all_bots_together(narrow):
+    desks = [bot(narrow, narrow.standin) for _ in range(3)]
     chats = [[begin(desk)[1] for _ in range(2)] for desk in desks]
     for desk, own in zip(desks, chats):
         fault(desk, "sendMessage", "delay_answer", **HANG)
@@ -175,3 +178,7 @@ def test_a_configured_limit_holds_for_all_bots_together(narrow, telegram):
     wait_until("two calls", lambda: [len(calls(desk)) for desk in desks] == [1, 1, 0])
     assert [deliveries(desk, own) for desk, own in zip(desks, chats)] == [
         ["sending", "queued"], ["sending", "queued"], ["queued", "queued"]]
+    # Frees the connections for other tests.
+    for desk in desks:
+        heal(desk)
+    narrow.advance(HANG["milliseconds"] / 1000, step=7)

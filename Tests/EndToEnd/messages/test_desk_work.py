@@ -2,8 +2,8 @@
 
 import json
 
-from desk import new_user
-from driver.waiting import wait_until
+from desk import Desk, new_user
+from hurrying import hurry_until
 
 
 def tell_desk(desk, **changes):
@@ -12,13 +12,11 @@ def tell_desk(desk, **changes):
 
 
 def begin(desk, text="Hello"):
-    """A customer of the stand-in writes; gives (user, session) once every node knows it."""
+    """A customer of the stand-in writes; gives (user, session)."""
     user = new_user()
     # The bot may write to who has written to it.
     desk.standin.post(f"/standin/customers/{user}/send", {"bot": desk.bot, "text": "/start"})
     desk.write(user, text)
-    for node in (2, 3):
-        wait_until("every node knows it", lambda node=node: desk.session_of(user, node=node))
     return user, desk.session_of(user)
 
 
@@ -32,8 +30,8 @@ def claim(desk, session, name="Ana"):
         f"/api/v1/sessions/{session['id']}/claim", {"version": session["version"]})
 
 
-def test_a_private_note_is_its_authors_alone_wherever_the_session_goes(new_desk):
-    desk = new_desk("Ana", "Wei")
+def test_a_private_note_is_its_authors_alone_wherever_the_session_goes(new_desk, three_nodes):
+    desk = new_desk("Ana", "Wei", on=three_nodes)
     _, session = begin(desk)
     session = claim(desk, session)
     wei = desk.open_console("Wei", node=2)
@@ -59,8 +57,9 @@ def test_a_private_note_is_its_authors_alone_wherever_the_session_goes(new_desk)
     assert (kept["session"], kept["text"]) == (session["id"], "drinks tea at five")
 
 
-def test_an_authors_other_page_is_told_the_words_of_a_note_and_a_managers_is_not(new_desk):
-    desk = new_desk("Ana", "Mia", permissions=("view", "reply", "manage"))
+def test_an_authors_other_page_is_told_the_words_of_a_note_and_a_managers_is_not(
+        new_desk, three_nodes):
+    desk = new_desk("Ana", "Mia", permissions=("view", "reply", "manage"), on=three_nodes)
     _, session = begin(desk)
     feeds = {name: desk.open_console(name, node=2) for name in ("Ana", "Mia")}
     desk.browser("Ana", 1).post(
@@ -102,13 +101,14 @@ def test_canned_replies_are_filled_in_for_customer_and_agent(new_desk):
     assert desk.browser("Ana").attempt("GET", f"/api/v1/projects/{desk.id}/desk").status == 403
 
 
-def test_who_opens_a_session_is_welcomed_and_who_waits_is_told_once(new_desk):
-    desk = new_desk("Ana")
+def test_who_opens_a_session_is_welcomed_and_who_waits_is_told_once(new_cluster):
+    cluster = new_cluster(own_telegram=True)
+    desk = Desk(cluster, cluster.standin, ["Ana"])
     tell_desk(desk, welcome="Welcome.", privacyNotice="We keep it a year.",
               nobodyAvailable="Nobody is here.\nAbout {minutes} minutes.")
     user, session = begin(desk)
     texts = ["Welcome.", "We keep it a year.", "Nobody is here."]
-    wait_until("all texts", lambda: received(desk, user) == texts, 20)
+    hurry_until(desk, "all texts", lambda: received(desk, user) == texts)
     desk.write(user, "Hello again")
     session = desk.session_of(user)
     assert (session["state"], session["unread"]) == ("unassigned", 2)
@@ -116,8 +116,8 @@ def test_who_opens_a_session_is_welcomed_and_who_waits_is_told_once(new_desk):
     claim(desk, session)
     assert desk.admin.get(f"/api/v1/projects/{desk.id}/desk")["expectedWaitSeconds"] is not None
     other, _ = begin(desk, "Me too")
-    wait_until("the expected wait", lambda: received(desk, other) == texts[:2] + [
-        "Nobody is here.\nAbout 1 minutes."], 20)
+    hurry_until(desk, "the expected wait", lambda: received(desk, other) == texts[:2] + [
+        "Nobody is here.\nAbout 1 minutes."])
     assert received(desk, user) == texts
     system = [i for i in desk.browser("Ana").history(session["id"]) if i["from"] == "system"
               and i["kind"] == "message"]

@@ -1,17 +1,19 @@
 """What agents do with messages that they wrote: format, change, delete and withdraw them."""
 
 import pytest
-from desk import new_update_id, new_user
+from desk import Desk, new_update_id, new_user
 from driver import telegram
 from driver.waiting import wait_until
+from hurrying import hurry_until
 
 ALL = ("view", "reply", "transfer")
 
 
 @pytest.fixture(scope="module")
-def desk(shared_desk):
+def desk(module_cluster):
     """Two agents who see everything; Ana answers."""
-    return shared_desk("Ana", "Wei", permissions=ALL)
+    cluster = module_cluster(own_telegram=True)
+    return Desk(cluster, cluster.standin, ["Ana", "Wei"], permissions=ALL)
 
 
 def begin(desk, text="Hello"):
@@ -47,7 +49,7 @@ def item(desk, session, ordinal):
 def sent(desk, session, text, entities=None):
     """Ana answers, and the customer has it; gives the ordinal."""
     ordinal = answer(desk, session, text, entities)
-    wait_until("sent", lambda: item(desk, session, ordinal)["delivery"] == "sent", 20)
+    hurry_until(desk, "sent", lambda: item(desk, session, ordinal)["delivery"] == "sent")
     return ordinal
 
 
@@ -60,6 +62,18 @@ def received(desk, user):
 def fault(desk, method, effect, **fields):
     desk.standin.post(
         f"/standin/bots/{desk.bot}/faults", {"method": method, "effect": effect, **fields})
+
+
+def hold_back(desk, seconds):
+    """Telegram refuses the bot's next text, and asks for a pause."""
+    fault(desk, "sendMessage", "fail", code=429, retry_after=seconds,
+          description=f"Too Many Requests: retry after {seconds}")
+
+
+def call_times(desk, method, user=None):
+    """When each call of a method reached Telegram, in milliseconds."""
+    return [call["milliseconds"] for call in desk.standin.get(f"/standin/bots/{desk.bot}/calls")
+            if call["method"] == method.lower() and user in (None, call["chat"])]
 
 
 def changes(desk, session):
@@ -113,8 +127,8 @@ def test_a_message_is_changed_and_both_texts_stay_in_the_history(desk):
     told = desk.browser("Ana", 2).put(path(session, ordinal), {
         "text": "new words", "entities": [{"type": "bold", "offset": 0, "length": 3}]})
     assert int(told["outbox"]) > 0
-    wait_until("changed", lambda: received(desk, user) == ["new words"], 20)
-    wait_until("known", lambda: changes(desk, session) == [
+    hurry_until(desk, "changed", lambda: received(desk, user) == ["new words"])
+    hurry_until(desk, "known", lambda: changes(desk, session) == [
         ("revised", ordinal, "new words", "sent")])
     assert item(desk, session, ordinal)["text"] == "old words"
 
@@ -123,7 +137,7 @@ def test_a_message_is_deleted_once(desk):
     user, session = begin(desk)
     ordinal = sent(desk, session, "a mistake")
     desk.browser("Ana", 3).send("DELETE", path(session, ordinal))
-    wait_until("deleted", lambda: received(desk, user) == [], 20)
+    hurry_until(desk, "deleted", lambda: received(desk, user) == [])
     wait_until("known", lambda: changes(desk, session) == [("deleted", ordinal, None, "sent")])
     refused = desk.browser("Ana").attempt("DELETE", path(session, ordinal))
     assert refused.status == 409 and refused.json()["code"] == "wrong_state"
@@ -134,33 +148,30 @@ def test_search_finds_what_the_customer_has(desk):
     ordinal = sent(desk, session, "xylophone")
 
     def found(text):
-        index = int(desk.admin.get("/api/v1/me")["index"])
-        wait_until("read", lambda: int(desk.browser("Ana").get(
-            "/api/v1/search", text="a")["searchIndex"]) >= index, 20)
+        desk.cluster.settle()
         page = desk.browser("Ana").get("/api/v1/search", text=text, project=desk.id)
         return [each["item"]["text"] for each in page["items"]]
 
     assert found("xylophone") == ["xylophone"]
     desk.browser("Ana").put(path(session, ordinal), {"text": "harpsichord"})
-    wait_until("changed", lambda: changes(desk, session)[-1:] == [
-        ("revised", ordinal, "harpsichord", "sent")], 20)
+    hurry_until(desk, "changed", lambda: changes(desk, session)[-1:] == [
+        ("revised", ordinal, "harpsichord", "sent")])
     assert found("xylophone") == [] and found("harpsichord") == ["harpsichord"]
     desk.browser("Ana").send("DELETE", path(session, ordinal))
-    wait_until("deleted", lambda: changes(desk, session)[-1][3] == "sent", 20)
+    hurry_until(desk, "deleted", lambda: changes(desk, session)[-1][3] == "sent")
     assert found("harpsichord") == []
 
 
 def test_what_waits_is_changed_in_its_place_or_withdrawn(desk):
     user, session = begin(desk)
-    fault(desk, "sendMessage", "fail", code=429, description="Too Many Requests: retry after 3",
-          retry_after=3)
+    hold_back(desk, 10)
     answer(desk, session, "first")
     waiting = answer(desk, session, "seccond")
     unwanted = answer(desk, session, "never mind")
     api = desk.browser("Ana")
     api.put(path(session, waiting), {"text": "second"})
     api.send("DELETE", path(session, unwanted))
-    wait_until("both", lambda: received(desk, user) == ["first", "second"], 30)
+    hurry_until(desk, "both", lambda: received(desk, user) == ["first", "second"], within=20)
     assert item(desk, session, unwanted)["delivery"] == "withdrawn"
     wait_until("sent", lambda: item(desk, session, waiting)["delivery"] == "sent")
     now = item(desk, session, waiting)
@@ -184,10 +195,10 @@ def test_what_telegram_refuses_is_shown_and_tried_again_by_hand(desk):
     fault(desk, "editMessageText", "fail", code=400,
           description="Bad Request: message can't be edited")
     outbox = desk.browser("Ana").put(path(session, ordinal), {"text": "others"})["outbox"]
-    wait_until("failed", lambda: changes(desk, session)[-1][3] == "failed", 20)
+    hurry_until(desk, "failed", lambda: changes(desk, session)[-1][3] == "failed")
     assert "can't be edited" in history(desk, session)[-1]["failure"]
     desk.browser("Ana").post(f"/api/v1/outbox/{outbox}/resend")
-    wait_until("changed", lambda: received(desk, user) == ["others"], 20)
+    hurry_until(desk, "changed", lambda: received(desk, user) == ["others"])
 
 
 def test_a_change_whose_answer_is_lost_is_made_again_by_itself(desk):
@@ -195,7 +206,7 @@ def test_a_change_whose_answer_is_lost_is_made_again_by_itself(desk):
     ordinal = sent(desk, session, "words")
     fault(desk, "editMessageText", "drop_afterwards")
     desk.browser("Ana").put(path(session, ordinal), {"text": "others"})
-    wait_until("known", lambda: changes(desk, session)[-1][3] == "sent", 30)
+    hurry_until(desk, "known", lambda: changes(desk, session)[-1][3] == "sent")
     assert received(desk, user) == ["others"]
 
 
@@ -204,19 +215,18 @@ def test_a_change_in_doubt_is_made_five_times_and_then_left_to_a_person(desk):
     ordinal = sent(desk, session, "words")
     fault(desk, "editMessageText", "drop", count=5)
     outbox = desk.browser("Ana").put(path(session, ordinal), {"text": "others"})["outbox"]
-    # The pauses are 1, 2, 4 and 8 seconds.
-    wait_until("uncertain", lambda: changes(desk, session)[-1][3] == "uncertain", 40)
-    calls = [call for call in desk.standin.get(f"/standin/bots/{desk.bot}/calls")
-             if call["method"] == "editmessagetext" and call["chat"] == user]
-    assert len(calls) == 5
+    hurry_until(desk, "uncertain", lambda: changes(desk, session)[-1][3] == "uncertain", within=25)
+    assert len(call_times(desk, "editMessageText", user)) == 5
     assert received(desk, user) == ["words"]
     desk.browser("Ana").post(f"/api/v1/outbox/{outbox}/resend")
-    # The bot waits for 16 seconds after the fifth.
-    wait_until("changed", lambda: received(desk, user) == ["others"], 40)
+    hurry_until(desk, "changed", lambda: received(desk, user) == ["others"], within=16)
+    times = call_times(desk, "editMessageText", user)
+    for pause, earlier, later in zip((1, 2, 4, 8, 16), times[:-1], times[1:], strict=True):
+        assert later - earlier >= pause * 1000, times
 
 
-def test_rules_about_texts_count_for_changes_too(new_desk):
-    desk = new_desk("Ana", permissions=ALL)
+def test_rules_about_texts_count_for_changes_too(desk):
+    desk = Desk(desk.cluster, desk.standin, ["Ana"], permissions=ALL)
     rules = [{"text": "price", "match": "word", "direction": "out", "action": "confirm"},
              {"text": "casino", "match": "word", "direction": "out", "action": "block"}]
     desk.admin.put(f"/api/v1/projects/{desk.id}/moderation", {"rules": rules})
@@ -228,7 +238,7 @@ def test_rules_about_texts_count_for_changes_too(new_desk):
     blocked = api.attempt("PUT", path(session, ordinal), {"text": "casino", "confirm": True})
     assert blocked.status == 422 and blocked.json()["code"] == "text_blocked"
     api.put(path(session, ordinal), {"text": "the price", "confirm": True})
-    wait_until("changed", lambda: changes(desk, session)[-1][3] == "sent", 20)
+    hurry_until(desk, "changed", lambda: changes(desk, session)[-1][3] == "sent")
     hidden = {"text": "look here", "entities": [
         {"type": "text_link", "offset": 0, "length": 4, "url": "https://a.example/casino"}]}
     for method, where in [("PUT", path(session, ordinal)),

@@ -14,8 +14,11 @@ PNG = base64.b64decode(
 
 @pytest.fixture(scope="module")
 def desk(shared_desk):
-    """A desk whose webhook is at the second node."""
-    desk = shared_desk("Ana", "Wei")
+    return with_webhook(shared_desk("Ana", "Wei"))
+
+
+def with_webhook(desk):
+    """Opens Ana's console, and points the webhook at the second node."""
     desk.open_console("Ana")
     desk.admin.at(desk.cluster[2].url).post(
         f"/api/v1/projects/{desk.id}/webhook", {"url": desk.cluster[2].url})
@@ -38,7 +41,8 @@ def fetch(desk, session, item, name="Ana", node=1, size=None):
         "GET", f"/api/v1/sessions/{session}/messages/{item['ordinal']}/file{query}")
 
 
-def test_a_photo_comes_from_every_node_in_two_sizes(desk):
+def test_a_photo_comes_from_every_node_in_two_sizes(new_desk, three_nodes):
+    desk = with_webhook(new_desk("Ana", on=three_nodes))
     whole = PNG + bytes(500)
     session, item = sends(desk, new_user(), kind="photo", bytes=whole, caption="Look")
     assert item["messageKind"] == "photo" and item["text"] == "Look"
@@ -92,7 +96,6 @@ def test_what_is_no_file_is_said(desk):
     assert fetch(desk, session, item, size="tiny").status == 422
 
 
-@pytest.mark.alone
 def test_a_large_file_comes_whole_and_one_too_large_is_refused_in_words(desk):
     large = bytes(range(256)) * 20_000
     session, item = sends(desk, new_user(), kind="video", bytes=large)

@@ -215,7 +215,9 @@ def test_a_pinned_message_or_another_background_opens_no_session(desk):
     assert (only["text"], only["opening"]) == ("Hello", "opened")
 
 
-def test_a_pressed_button_is_answered_once(desk):
+def test_a_pressed_button_is_answered_once(new_desk, three_nodes):
+    desk = new_desk("Ana", permissions=ALL, on=three_nodes)
+    point(desk)
     user = new_user()
     does(desk, user, "send", text="Hello")
     arrive(desk, user, 1)

@@ -45,6 +45,7 @@ def desk(module_cluster, tmp_path_factory):
 def assert_refused(desk, message, phrase):
     refused = fetch(desk, *message)
     assert refused.status == 502 and phrase in refused.json()["detail"], refused.body
+    desk.cluster.settle()
     assert desk.token.split(":")[1] not in refused.body.decode() + desk.cluster[1].log.read_text()
 
 

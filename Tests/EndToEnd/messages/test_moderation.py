@@ -1,7 +1,7 @@
 """What a project does not want said: by customers, and to them."""
 
 import pytest
-from desk import Desk, new_user
+from desk import new_user
 
 RULES = [
     {"text": "casino", "match": "word", "direction": "in", "action": "flag"},
@@ -13,8 +13,15 @@ RULES = [
 @pytest.fixture
 def desk(new_desk):
     """A desk whose project has rules."""
-    desk = new_desk("Ana")
-    desk.browser("Ana")
+    return with_rules(new_desk("Ana"))
+
+
+@pytest.fixture
+def desk_on_three(new_desk, three_nodes):
+    return with_rules(new_desk("Ana", on=three_nodes))
+
+
+def with_rules(desk):
     desk.version = set_rules(desk, RULES)
     return desk
 
@@ -40,8 +47,8 @@ def texts(desk, session, who, node=1):
             if i["kind"] == "message" and i["from"] == who]
 
 
-def test_customers_texts_are_flagged_or_blocked_at_every_node(desk):
-    user = new_user()
+def test_customers_texts_are_flagged_or_blocked_at_every_node(desk_on_three):
+    desk, user = desk_on_three, new_user()
     desk.write(user, "see T.me/evil_BOT", node=2)
     assert desk.session_of(user) is None
     desk.write(user, "A Casino for you", node=3)
@@ -84,8 +91,9 @@ def test_rules_apply_to_the_end_of_a_long_reply(desk):
     assert api.attempt("POST", path, {"text": filler + "price", "confirm": True}).status == 201
 
 
-def test_a_text_that_is_repeated_under_its_key_is_answered_as_it_was_whatever_rules_say(desk):
-    user = new_user()
+def test_a_text_that_is_repeated_under_its_key_is_answered_as_it_was_whatever_rules_say(
+        desk_on_three):
+    desk, user = desk_on_three, new_user()
     desk.write(user, "Hello")
     session = desk.session_of(user)
 

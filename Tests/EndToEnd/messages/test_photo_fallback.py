@@ -3,7 +3,6 @@
 import struct
 
 import pytest
-from desk import Desk
 from test_agent_files import arrived, from_bot, sends, wait_delivery
 from test_edits import ALL, begin, fault
 from test_files import PNG
@@ -43,14 +42,9 @@ def extended_webp(width, height):
         b"VP8X", bytes(4) + (width - 1).to_bytes(3, "little") + (height - 1).to_bytes(3, "little"))
 
 
-@pytest.fixture(scope="module")
-def single(module_cluster, standin):
-    return module_cluster(1, telegram=standin.url)
-
-
 @pytest.fixture
-def desk(single, standin):
-    return Desk(single, standin, ["Ana"], permissions=ALL)
+def desk(new_desk):
+    return new_desk("Ana", permissions=ALL)
 
 
 def deliver(desk, data, state="sent"):

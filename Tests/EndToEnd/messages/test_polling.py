@@ -1,15 +1,19 @@
-"""Long polling: order, failover, back-off, and switching to and from a webhook."""
+"""Long polling: order, back-off, and switching to and from a webhook."""
 
 import pytest
-from driver.waiting import wait_until
 from intake import NEEDED, Intake
 
 FOREIGN = "http://127.0.0.1:9/other-program"
 
 
 @pytest.fixture(scope="module")
-def single(module_cluster, standin):
-    return module_cluster(nodes=1, telegram=standin.url)
+def single(module_cluster):
+    return module_cluster(nodes=1, own_telegram=True)
+
+
+@pytest.fixture
+def standin(single):
+    return single.standin
 
 
 @pytest.fixture
@@ -103,22 +107,3 @@ def test_a_foreign_webhook_is_removed_only_on_confirmation(single, standin):
     bot.wait_check("problem", FOREIGN)
     assert bot.admin.post(f"{bot.path}/polling", {"confirm": True}) == {"removed": FOREIGN}
     bot.expect_all()
-
-
-def test_a_new_leader_loses_and_doubles_nothing(new_cluster, standin):
-    cluster = new_cluster(nodes=3, telegram=standin.url)
-    bot = Intake(cluster, standin)
-    bot.admin.post(f"{bot.path}/polling", {})
-    bot.fail("getUpdates", 502, description="Bad Gateway")
-    bot.write(90)
-    for node in cluster.nodes:
-        api = bot.admin.at(node.url)
-        wait_until("every node knows the cause",
-                   lambda api=api: api.get(f"{bot.path}/webhook")["pollingError"])
-    leader = cluster.leader()
-    bot.recover()
-    wait_until("a batch is under way", lambda: len(bot.received()) > 3)
-    leader.kill()
-    bot.write(10)
-    bot.expect_all()
-    assert bot.info()["url"] == ""

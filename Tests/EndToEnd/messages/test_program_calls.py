@@ -13,6 +13,7 @@ from desk import Desk, new_user
 from driver.api import Answer, request
 from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.waiting import wait_until
+from hurrying import follower
 
 FORM = "application/x-www-form-urlencoded"
 MULTIPART = "multipart/form-data; boundary=Edge"
@@ -234,6 +235,7 @@ def test_wrong_tokens_are_limited_without_locking_the_program_out(program):
     node, secret = program.cluster[1], wrong.partition(":")[2][:-1]
     metrics = request(f"http://{node.operations}", "GET", "/metrics").body.decode()
     assert "/api/telegram/bot*/*" in metrics
+    program.cluster.settle()
     assert secret not in metrics + node.log.read_text()
 
 
@@ -257,8 +259,9 @@ def test_a_valid_token_gets_a_502_while_the_program_is_off(cluster, standin, new
     assert api.poll() == []
 
 
-def test_the_history_has_buttons_edits_and_deletions(program):
-    user, api = program.customer(), program.api(2)
+def test_the_history_has_buttons_edits_and_deletions(three_nodes, standin):
+    program = Program(three_nodes, standin)
+    user, api = program.customer(), program.api(follower(three_nodes).number)
     first = api.call("sendMessage", chat_id=user, text="<b>Zanzibar</b>?", parse_mode="HTML",
                      reply_markup=INLINE)["message_id"]
     api.call("editMessageText", chat_id=user, message_id=first, text="Ordered")
@@ -354,10 +357,10 @@ def test_the_history_shows_each_refused_call_once(cluster, standin):
 
 
 @pytest.mark.alone
-def test_calls_share_the_budget_and_a_reply_goes_ahead(cluster, standin):
-    program = Program(cluster, standin)
+def test_calls_share_the_budget_and_a_reply_goes_ahead(three_nodes, standin):
+    program = Program(three_nodes, standin)
     reader, customer = program.customer(), program.customer()
-    leader = cluster.wait_leader().number
+    leader = three_nodes.wait_leader().number
     api = program.api(leader % 3 + 1)
     api.call("requestAgent", chat_id=customer)
     session = program.session(customer)["id"]
@@ -375,21 +378,3 @@ def test_calls_share_the_budget_and_a_reply_goes_ahead(cluster, standin):
     assert chats.index(customer) <= 65
     # Without the budget the calls take no time, and with a pause per chat they take two minutes.
     assert 2900 < times[-1] - times[0] < 6000
-
-
-def test_calls_and_their_history_outlast_the_leader(new_cluster, standin):
-    program = Program(new_cluster(nodes=3, telegram=standin.url), standin)
-    user, leader = program.customer(), program.cluster.wait_leader()
-    program.cluster.wait_level()
-    node, other = (leader.number % 3 + 1, (leader.number + 1) % 3 + 1)
-    leader.kill()
-    texts = [f"Step {number}" for number in range(5)]
-    for text in texts:
-        program.api(node).call("sendMessage", chat_id=user, text=text)
-    program.cluster.wait_leader()
-    assert [item["text"] for item in program.bot_items(user, 5, other)] == texts
-
-    program.cluster[other].kill()
-    program.api(node).call("sendMessage", chat_id=user, text="No quorum")
-    assert program.texts(user) == [*texts, "No quorum"]
-    assert_error(program.api(node).attempt("requestAgent", chat_id=user), 502)

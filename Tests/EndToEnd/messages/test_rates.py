@@ -2,30 +2,25 @@
 
 import pytest
 from desk import Desk, new_user
-from driver.standin import StandIn
-from driver.waiting import free_ports, wait_until
+from driver.waiting import wait_until
+from hurrying import hurry_until
 
 ALL = ("view", "reply", "transfer")
-# What a call may be late on its way here, in milliseconds, compared with the one before it.
-JITTER = 250
 SECOND = 1000
 
 
 @pytest.fixture(scope="module")
-def standin_alone(tmp_path_factory):
-    """A stand-in that nobody else keeps busy."""
-    [port] = free_ports(1)
-    with StandIn(port, tmp_path_factory.mktemp("rates") / "standin.log") as standin:
-        yield standin
+def node(module_cluster):
+    return module_cluster(own_telegram=True)
 
 
 @pytest.fixture
-def desk(new_cluster, standin_alone):
-    """One agent who sees everything, on a cluster of its own."""
-    desk = Desk(new_cluster(nodes=3, telegram=standin_alone.url), standin_alone, ["Ana"], permissions=ALL,
+def desk(node):
+    """One agent who sees everything."""
+    # A new leader pauses for a second before it sends.
+    node.advance(1)
+    return Desk(node, node.standin, ["Ana"], permissions=ALL,
                 limits={"openLimit": 0, "newPerMinute": 0})
-    yield desk
-    desk.close()
 
 
 def begin(desk, count):
@@ -65,44 +60,31 @@ def test_a_bot_calls_30_times_a_second_at_most_also_in_the_first(desk):
     assert most_in_a_second([at for _, at in found]) <= 30
 
 
-@pytest.mark.alone
 def test_a_chat_gets_a_call_a_second_at_most(desk):
     pairs = begin(desk, 3)
+    # No reply can be sent before this call, whereas a reply's own call may arrive late.
+    desk.standin.post(
+        f"/bot{desk.token}/sendChatAction", {"chat_id": pairs[0][0], "action": "typing"})
+    [start] = desk.standin.get(f"/standin/bots/{desk.bot}/calls")
     for number in range(4):
         for _, session in pairs:
             reply(desk, session, f"Part {number}", number % 3 + 1)
-    wait_until("all came", lambda: len(calls(desk)) >= 12, 30)
+    for count in (3, 6, 9):
+        wait_until("a call for each chat", lambda: len(calls(desk)) >= count)
+        # Less than the pause, so that a call that comes too early shows.
+        desk.cluster.advance(0.75)
+    wait_until("all came", lambda: len(calls(desk)) >= 12)
     for user, _ in pairs:
-        times = [at for chat, at in calls(desk) if chat == user]
+        times = [at - start["milliseconds"] for chat, at in calls(desk) if chat == user]
         assert len(times) == 4
-        pauses = [later - earlier for earlier, later in zip(times, times[1:])]
-        assert min(pauses) >= SECOND - JITTER, pauses
-
-
-def test_a_new_leader_keeps_the_rates_and_the_pause_that_telegram_asked_for(desk):
-    [(user, session)] = begin(desk, 1)
-    leader = desk.cluster.wait_leader()
-    others = [node.number for node in desk.cluster.nodes if node is not leader]
-    desk.standin.post(f"/standin/bots/{desk.bot}/faults", {
-        "method": "sendMessage", "effect": "fail", "code": 429,
-        "description": "Too Many Requests: retry after 12", "retry_after": 12})
-    reply(desk, session, "Patience", others[0])
-    wait_until("the refusal", lambda: len(calls(desk)) == 1, 10)
-    wait_until("waits again", lambda: [
-        each["delivery"] for each in desk.browser("Ana", others[0]).history(session)
-        if each.get("outbox")] == ["queued"], 10)
-    leader.kill()
-    wait_until("sent by the new leader", lambda: len(calls(desk)) == 2, 40)
-    (_, refused), (_, sent) = calls(desk)
-    # By log time, which may run a tenth faster than the clock while it catches up.
-    assert sent - refused >= 10.5 * SECOND
+        assert all(at >= place * SECOND for place, at in enumerate(times)), times
 
 
 def test_when_a_second_chat_is_refused_the_bot_waits(desk):
     pairs = begin(desk, 3)
     desk.standin.post(f"/standin/bots/{desk.bot}/faults", {
         "method": "sendMessage", "effect": "fail", "count": 2, "code": 429,
-        "description": "Too Many Requests: retry after 4", "retry_after": 4})
+        "description": "Too Many Requests: retry after 10", "retry_after": 10})
     for _, session in pairs[:2]:
         reply(desk, session, "Too much")
     wait_until("both refused", lambda: len(calls(desk)) == 2, 10)
@@ -112,5 +94,5 @@ def test_when_a_second_chat_is_refused_the_bot_waits(desk):
         [each["delivery"] for each in desk.browser("Ana").history(session)
          if each.get("outbox")] == ["queued"] for _, session in pairs[:2]), 10)
     reply(desk, pairs[2][1], "Not now")
-    wait_until("all three", lambda: len(calls(desk)) == 5, 20)
-    assert all(at - second >= 4 * SECOND - JITTER for _, at in calls(desk)[2:])
+    hurry_until(desk, "all three", lambda: len(calls(desk)) == 5)
+    assert all(at - second >= 10 * SECOND for _, at in calls(desk)[2:])

@@ -6,6 +6,7 @@ from desk import Desk
 from driver.processes import binary
 from driver.waiting import wait_until
 from held_levels import allow_newest
+from hurrying import hurry_until
 from test_agent_files import from_bot, sends
 from test_edits import begin, history
 
@@ -15,10 +16,10 @@ RULES = [
 ]
 
 
-def test_replies_are_sent_at_level_3_and_retried_after_the_raise(new_cluster, standin):
-    cluster = new_cluster(1, telegram=standin.url, changes={"newestLevel": 3})
+def test_replies_are_sent_at_level_3_and_retried_after_the_raise(new_cluster):
+    cluster = new_cluster(1, own_telegram=True, changes={"newestLevel": 3})
     wait_until("level 3", lambda: int(cluster[1].status()["level"]) == 3)
-    desk = Desk(cluster, standin, ["Ana"])
+    desk = Desk(cluster, cluster.standin, ["Ana"])
     desk.browser("Ana")
     desk.admin.put(f"/api/v1/projects/{desk.id}/moderation", {"rules": RULES})
     user, session = begin(desk)
@@ -42,7 +43,7 @@ def test_replies_are_sent_at_level_3_and_retried_after_the_raise(new_cluster, st
     assert [status for status, _ in first] == [201, 201, 201, 201, 422]
     assert first[-1][1] == "text_blocked"
     sends(desk, session, b"bytes", caption="file")
-    wait_until("five messages", lambda: len(from_bot(desk, user)) == 5, 30)
+    hurry_until(desk, "five messages", lambda: len(from_bot(desk, user)) == 5)
     assert [text for _, text in from_bot(desk, user)] == [
         "plain", "bold", "price", "quoting", "file"]
 

@@ -6,7 +6,6 @@ import json
 import os
 import threading
 import time
-from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from desk import Desk, new_update_id, new_user
@@ -23,6 +22,8 @@ def desk(module_cluster, standin):
     """One node with short timeouts, and a slow link to the Bot API."""
     with SlowLink(int(standin.url.rsplit(":", 1)[1])) as link:
         cluster = module_cluster(1, telegram=link.url, changes={"limits": LIMITS})
+        # A new leader pauses for a second before it sends.
+        cluster.advance(1)
         desk = Desk(cluster, standin, ["Ana"], permissions=ALL)
         desk.link = link
         yield desk
@@ -65,21 +66,19 @@ def test_19_mb_at_4_mbit_in_both_directions(desk, link):
     assert arrived(desk, user)[1] == whole
 
 
-def test_slow_clients_upload_small_and_large_files(desk):
-    def upload(size, user, session):
-        whole = os.urandom(size)
-        with SlowLink(int(desk.cluster[1].public.rsplit(":", 1)[1])) as slow:
-            slow.rate = 30_000 if size < 200_000 else 45_000
-            headers = headers_of(
-                desk, Host=desk.cluster[1].public, **{"Content-Type": "application/pdf"})
-            taken = request(slow.url, "POST", target(session), headers, whole)
-        assert taken.status == 201, taken.body
-        wait_delivery(desk, session, taken.json()["outbox"], "sent")
-        assert arrived(desk, user)[1] == whole
+@pytest.mark.parametrize(("size", "rate"), [(100_000, 30_000), (300_000, 45_000)])
+def test_a_slow_client_uploads_a_small_or_a_large_file(desk, size, rate):
+    def slowly():
+        for start in range(0, size, rate // 2):
+            desk.cluster.advance(0.5)
+            yield whole[start:start + rate // 2]
 
-    with ThreadPoolExecutor() as pool:
-        for done in [pool.submit(upload, size, *begin(desk)) for size in (100_000, 300_000)]:
-            done.result()
+    (user, session), whole = begin(desk), os.urandom(size)
+    headers = headers_of(desk, **{"Content-Type": "application/pdf", "Content-Length": str(size)})
+    taken = request(desk.cluster[1].url, "POST", target(session), headers, slowly())
+    assert taken.status == 201, taken.body
+    wait_delivery(desk, session, taken.json()["outbox"], "sent")
+    assert arrived(desk, user)[1] == whole
 
 
 def test_a_client_that_waits_for_telegram_is_not_idle(desk):
@@ -113,7 +112,7 @@ def test_seeking_beyond_what_has_arrived_uses_up_no_quota(desk, link):
 def test_a_stalled_upload_ends(desk, link):
     _, session = begin(desk)
     link.budget = 300_000
-    shown = wait_delivery(desk, session, sends(desk, session, bytes(2 << 20)), "uncertain", 10)
+    shown = wait_delivery(desk, session, sends(desk, session, bytes(2 << 20)), "uncertain")
     assert "timed out" in shown["failure"]
 
 

@@ -41,7 +41,8 @@ def replies(desk):
     return desk.admin.get(f"/api/v1/projects/{desk.id}/desk")["cannedReplies"]
 
 
-def test_an_agent_gets_a_canned_file_from_every_node(desk):
+def test_an_agent_gets_a_canned_file_from_every_node(new_desk, three_nodes):
+    desk = new_desk("Ana", on=three_nodes)
     file = stored(desk, **{"Idempotency-Key": "list"})
     assert stored(desk, **{"Idempotency-Key": "list"}) == file
     assert set_replies(desk, {"name": "prices", "text": "", "files": [file]}).status == 200

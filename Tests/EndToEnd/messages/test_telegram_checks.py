@@ -3,8 +3,9 @@
 import json
 
 import pytest
+from desk import Desk
 from driver.api import request
-from driver.waiting import wait_until
+from hurrying import hurry_until
 from test_agent_files import attempt
 from test_edits import ALL, begin, history, path, sent
 
@@ -22,8 +23,9 @@ INVISIBLE = ["\u200b", "\u2800\n\u00a0", "\u200f \ufeff", "\x01", "\u3000", "\U0
 
 
 @pytest.fixture(scope="module")
-def desk(shared_desk):
-    return shared_desk("Ana", permissions=ALL)
+def desk(module_cluster):
+    cluster = module_cluster(own_telegram=True)
+    return Desk(cluster, cluster.standin, ["Ana"], permissions=ALL)
 
 
 def entity(kind, offset, length, **more):
@@ -46,7 +48,7 @@ def fault(answer):
 def delivered(desk, user, count):
     def messages():
         return [each for each in desk.standin.chat(desk.bot, user) if each["from"] == "bot"]
-    wait_until(f"the customer has {count} messages", lambda: len(messages()) == count)
+    hurry_until(desk, f"the customer has {count} messages", lambda: len(messages()) == count)
     return messages()
 
 
@@ -90,7 +92,8 @@ def test_an_entity_never_splits_an_emoji(desk):
     neighbours = [entity("bold", 0, 2), entity("code", 2, 2)]
     desk.browser("Ana").put(path(session, ordinal), {"text": text, "entities": neighbours})
     corrected = [entity("bold", 0, 3), entity("code", 3, 1)]
-    wait_until("the edit arrives", lambda: delivered(desk, user, 1)[0]["entities"] == corrected)
+    hurry_until(
+        desk, "the edit arrives", lambda: delivered(desk, user, 1)[0]["entities"] == corrected)
     caption = {"caption": text, "entities": json.dumps(neighbours)}
     assert attempt(desk, session, b"x", **caption).status == 201
     assert delivered(desk, user, 2)[1]["entities"] == corrected

@@ -20,6 +20,12 @@ def desk(shared_desk):
     return shared_desk("Ana", permissions=WATCHING)
 
 
+@pytest.fixture(scope="module")
+def spread(shared_desk, three_nodes):
+    """The same on three nodes."""
+    return shared_desk("Ana", permissions=WATCHING, on=three_nodes)
+
+
 def texts(desk, session):
     """What the customer wrote in a session."""
     return [
@@ -28,36 +34,36 @@ def texts(desk, session):
 
 
 @pytest.mark.parametrize("node", [1, 2, 3])
-def test_a_message_at_any_node_opens_a_session_on_all(desk, node):
+def test_a_message_at_any_node_opens_a_session_on_all(spread, node):
     user = new_user()
-    desk.write(user, "Hello", node)
+    spread.write(user, "Hello", node)
     for each in (1, 2, 3):
-        session = wait_until("the session", lambda: desk.session_of(user, each))
+        session = wait_until("the session", lambda: spread.session_of(user, each))
         assert session["state"] == "unassigned"
         assert session["lastMessage"]["text"] == "Hello"
 
 
-def test_the_second_message_goes_into_the_same_session(desk):
+def test_the_second_message_goes_into_the_same_session(spread):
     user = new_user()
-    desk.write(user, "One", node=1)
-    desk.write(user, "Two", node=3)
-    session = desk.session_of(user)
-    assert texts(desk, session) == ["One", "Two"]
-    assert len([s for s in desk.all_sessions() if s["customer"]["id"] == str(user)]) == 1
+    spread.write(user, "One", node=1)
+    spread.write(user, "Two", node=3)
+    session = spread.session_of(user)
+    assert texts(spread, session) == ["One", "Two"]
+    assert len([s for s in spread.all_sessions() if s["customer"]["id"] == str(user)]) == 1
 
 
-def test_the_same_update_twice_is_one_message(desk):
+def test_the_same_update_twice_is_one_message(spread):
     user, update = new_user(), new_update_id()
     for node in (1, 2, 3, 1):
-        desk.write(user, "Once", node, update)
-    assert texts(desk, desk.session_of(user)) == ["Once"]
+        spread.write(user, "Once", node, update)
+    assert texts(spread, spread.session_of(user)) == ["Once"]
 
 
-def test_the_same_update_at_all_nodes_at_once_is_one_message(desk):
+def test_the_same_update_at_all_nodes_at_once_is_one_message(spread):
     user, update = new_user(), new_update_id()
     with concurrent.futures.ThreadPoolExecutor(9) as pool:
-        list(pool.map(lambda n: desk.write(user, "Once", n % 3 + 1, update), range(9)))
-    assert texts(desk, desk.session_of(user)) == ["Once"]
+        list(pool.map(lambda n: spread.write(user, "Once", n % 3 + 1, update), range(9)))
+    assert texts(spread, spread.session_of(user)) == ["Once"]
 
 
 @pytest.mark.parametrize("secret", [None, "", "wrong", SECRET + "x", SECRET[:-1]])

@@ -12,6 +12,7 @@ from driver.configuration import peer_section, write_secret
 from driver.processes import binary
 from driver.seeding import SECRET
 from driver.waiting import free_ports, wait_until
+from hurrying import follower, hurried, hurry_until
 from intake import NEEDED, Intake
 from proxies import SlowLink
 
@@ -26,10 +27,10 @@ def self_signed(folder, name):
     return pair
 
 
-def start(new_cluster, standin, pairs, authorities=None, **changes):
+def start(new_cluster, pairs, authorities=None, **changes):
     """A cluster with one certificate per node; gives its bot."""
     cluster = new_cluster(
-        len(pairs), start=False, telegram=standin.url, certificate=pairs[0], changes=changes)
+        len(pairs), start=False, own_telegram=True, certificate=pairs[0], changes=changes)
     for node, (certificate, key) in zip(cluster.nodes, pairs, strict=True):
         node.configuration["public"].update(certificateFile=str(certificate), keyFile=str(key))
         node.path.write_text(json.dumps(node.configuration))
@@ -37,8 +38,8 @@ def start(new_cluster, standin, pairs, authorities=None, **changes):
     trusted = authorities or [certificate for certificate, _ in pairs]
     tls = ssl.create_default_context(cadata="".join(each.read_text() for each in trusted))
     tls.verify_flags &= ~ssl.VERIFY_X509_STRICT
-    bot = Intake(cluster, standin, tls=tls)
-    wait_until("every URL is known", lambda: len(bot.view()["entrances"]) == len(pairs))
+    bot = Intake(cluster, cluster.standin, tls=tls)
+    hurry_until(bot.desk, "every URL is known", lambda: len(bot.view()["entrances"]) == len(pairs))
     return bot
 
 
@@ -49,15 +50,15 @@ def register_by_hand(bot, certificate):
     body = "".join(
         f'--cut\r\nContent-Disposition: form-data; name="{name}"{more}\r\n\r\n{value}\r\n'
         for name, more, value in parts) + "--cut--\r\n"
-    wait_until("Telegram accepts the webhook", lambda: request(
+    hurry_until(bot.desk, "Telegram accepts the webhook", lambda: request(
         bot.standin.url, "POST", f"/bot{bot.desk.token}/setWebhook",
-        {"Content-Type": "multipart/form-data; boundary=cut"}, body.encode()).status == 200,
-        every=0.2)
+        {"Content-Type": "multipart/form-data; boundary=cut"}, body.encode()).status == 200)
     expect_intake(bot)
 
 
 def expect_intake(bot):
-    wait_until("the webhook has a certificate", lambda: bot.info()["has_custom_certificate"])
+    hurry_until(
+        bot.desk, "the webhook has a certificate", lambda: bot.info()["has_custom_certificate"])
     bot.write()
     bot.expect_all()
 
@@ -68,33 +69,34 @@ def change(bot, **settings):
     expect_intake(bot)
 
 
-def test_each_node_has_its_own_certificate(new_cluster, standin, tmp_path):
+def test_each_node_has_its_own_certificate(new_cluster, tmp_path):
     pairs = [self_signed(tmp_path, f"node{number}") for number in (1, 2, 3)]
-    bot = start(new_cluster, standin, pairs)
+    bot = start(new_cluster, pairs)
     cluster = bot.cluster
-    follower = next(node for node in cluster.nodes if node is not cluster.wait_leader())
-    bot.url = follower.url + bot.desk.path
-    register_by_hand(bot, pairs[follower.number - 1][0])
+    first = follower(cluster)
+    bot.url = first.url + bot.desk.path
+    register_by_hand(bot, pairs[first.number - 1][0])
     change(bot, webhookSecret="second")
     assert bot.info()["url"] == bot.url and set(bot.info()["allowed_updates"]) == NEEDED
 
     # A stopping node uploads its successor's certificate.
-    follower.stop()
+    cluster.advance(1)
+    first.stop()
     assert bot.info()["url"] != bot.url
     expect_intake(bot)
-    follower.start()
-    follower.wait_ready()
+    first.start()
+    first.wait_ready()
 
     holder = next(node for node in cluster.nodes if bot.info()["url"].startswith(node.url + "/"))
     holder.kill()
-    wait_until("the webhook fails over",
-               lambda: not bot.info()["url"].startswith(holder.url + "/"), 40, every=0.2)
+    hurry_until(bot.desk, "the webhook fails over",
+                lambda: not bot.info()["url"].startswith(holder.url + "/"), within=15)
     expect_intake(bot)
 
 
-def test_every_kind_of_registration_keeps_the_certificate(new_cluster, standin, tmp_path):
+def test_every_kind_of_registration_keeps_the_certificate(new_cluster, tmp_path):
     pair = self_signed(tmp_path, "node")
-    bot = start(new_cluster, standin, [pair])
+    bot = start(new_cluster, [pair])
     register_by_hand(bot, pair[0])
     bot.revoke()
     change(bot, token=bot.desk.token)
@@ -102,19 +104,21 @@ def test_every_kind_of_registration_keeps_the_certificate(new_cluster, standin, 
     change(bot, intake="webhook")
 
     bot.control("refuse-webhook")
-    refused = bot.admin.attempt("POST", f"{bot.path}/webhook", {"url": bot.url})
+    refused = hurried(bot.desk, lambda: bot.admin.attempt(
+        "POST", f"{bot.path}/webhook", {"url": bot.url}), within=2)
     assert refused.json()["detail"].endswith("was restored.")
     expect_intake(bot)
 
     # Another URL that leads to the same listener.
     with SlowLink(int(bot.cluster[1].public.rsplit(":", 1)[1])) as link:
         bot.url = link.url.replace("http:", "https:") + bot.desk.path
+        bot.cluster.advance(1)
         bot.register()
         expect_intake(bot)
 
 
-def test_a_webhook_can_be_registered_after_a_key_rotation(new_cluster, standin, tmp_path):
-    bot = start(new_cluster, standin, [self_signed(tmp_path, "node")])
+def test_a_webhook_can_be_registered_after_a_key_rotation(new_cluster, tmp_path):
+    bot = start(new_cluster, [self_signed(tmp_path, "node")])
     node = bot.cluster[1]
     key_file = pathlib.Path(node.configuration["clusterKeyFile"])
     write_secret(key_file, key_file.read_text() + "ab12" * 8 + "34cd" * 8)
@@ -127,10 +131,10 @@ def test_a_webhook_can_be_registered_after_a_key_rotation(new_cluster, standin, 
 
 
 @pytest.mark.parametrize("is_configured", [False, True])
-def test_a_private_ca_must_be_configured(new_cluster, standin, certificates, is_configured):
+def test_a_private_ca_must_be_configured(new_cluster, certificates, is_configured):
     authority = certificates / "ca.pem"
     settings = {"webhookCertificateFile": str(authority)} if is_configured else {}
-    bot = start(new_cluster, standin, [(certificates / "good.pem", certificates / "good.key")],
+    bot = start(new_cluster, [(certificates / "good.pem", certificates / "good.key")],
                 [authority], telegram=settings)
     register_by_hand(bot, authority)
     if is_configured:
@@ -144,13 +148,13 @@ def test_a_private_ca_must_be_configured(new_cluster, standin, certificates, is_
     expect_intake(bot)
 
 
-def test_the_clusters_own_ca_is_uploaded(new_cluster, standin, tmp_path):
+def test_the_clusters_own_ca_is_uploaded(new_cluster, tmp_path):
     folder = tmp_path
     subprocess.run([binary("roundhouse"), "certificate", "issue", "1", "127.0.0.1", "--cluster",
                     "local", "--directory", folder], check=True, capture_output=True)
     peer = peer_section(f"127.0.0.1:{free_ports(1)[0]}", folder, 1) | {"insecure": False}
     members = [{"node": 1, "peer": peer["listen"]}]
-    bot = start(new_cluster, standin, [(folder / "node1.pem", folder / "node1.key")],
+    bot = start(new_cluster, [(folder / "node1.pem", folder / "node1.key")],
                 [folder / "ca.pem"], peer=peer, members=members)
     bot.register()
     change(bot, webhookSecret="second")

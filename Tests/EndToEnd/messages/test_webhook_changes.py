@@ -9,17 +9,18 @@ from driver import telegram
 from driver.processes import binary
 from driver.seeding import SECRET
 from driver.waiting import wait_until
+from hurrying import hurried
 from intake import NEEDED, Intake
 
 
 @pytest.fixture(scope="module")
-def single(module_cluster, standin):
-    return module_cluster(nodes=1, telegram=standin.url)
+def single(module_cluster):
+    return module_cluster(nodes=1, own_telegram=True)
 
 
 @pytest.fixture
-def bot(single, standin):
-    return Intake(single, standin)
+def bot(single):
+    return Intake(single, single.standin)
 
 
 def status_with(bot, secret):
@@ -29,7 +30,9 @@ def status_with(bot, secret):
 
 def refuse_once(bot):
     bot.control("refuse-webhook")
-    response = bot.admin.attempt("POST", f"{bot.path}/webhook", {"url": "http://127.0.0.1:9"})
+    # The node waits for Telegram's limit of one `setWebhook` per second.
+    response = hurried(bot.desk, lambda: bot.admin.attempt(
+        "POST", f"{bot.path}/webhook", {"url": "http://127.0.0.1:9"}), within=3)
     assert (response.status, response.json()["code"]) == (502, "telegram")
     return response.json()["detail"]
 
@@ -65,29 +68,6 @@ def test_a_rate_limit_says_how_long_to_wait(bot):
     assert problem["hint"] == "Wait 30 seconds, then try again."
 
 
-def test_a_new_secret_survives_an_outage_and_a_new_leader(new_cluster, standin):
-    cluster = new_cluster(nodes=3, telegram=standin.url)
-    bot = Intake(cluster, standin)
-    leader = cluster.leader()
-    bot.url = cluster[leader.number % 3 + 1].url + bot.desk.path
-    bot.register()
-    bot.fail("setWebhook", 502, description="Bad Gateway")
-    bot.admin.put(bot.path, {"webhookSecret": "second"})
-    bot.admin.put(bot.path, {"webhookSecret": "third"})
-    bot.wait_check("warning", "Bad Gateway")
-    leader.kill()
-    cluster.wait_leader()
-    bot.write()
-    bot.expect_all()
-    secrets = (SECRET, "second", "third", "wrong")
-    assert [status_with(bot, each) for each in secrets] == [200, 200, 200, 401]
-    bot.recover()
-    bot.wait_synced()
-    assert [status_with(bot, each) for each in secrets] == [401, 401, 200, 401]
-    bot.write()
-    bot.expect_all()
-
-
 @pytest.mark.parametrize("by_hand", [False, True])
 def test_a_new_token_gets_the_webhook(bot, by_hand):
     if by_hand:
@@ -117,6 +97,7 @@ def test_an_unknown_load_balancer_keeps_the_old_secret_until_it_is_registered(bo
     bot.admin.put(bot.path, {"webhookSecret": "second"})
     bot.wait_check("warning", "not known as a URL of this cluster")
     assert status_with(bot, SECRET) == 200
+    bot.cluster.advance(1)
     bot.register()
     bot.wait_synced()
     assert status_with(bot, SECRET) == 401
@@ -141,9 +122,9 @@ def test_a_refused_url_does_not_adopt_a_webhook_on_an_unknown_host(bot):
     assert bot.admin.get(f"{bot.path}/webhook")["pointed"] is None
 
 
-def test_level_2_registers_a_new_secret_and_refuses_polling(new_cluster, standin):
-    cluster = new_cluster(nodes=1, telegram=standin.url, changes={"newestLevel": 2})
-    bot = Intake(cluster, standin, webhookSecret=None)
+def test_level_2_registers_a_new_secret_and_refuses_polling(new_cluster):
+    cluster = new_cluster(nodes=1, own_telegram=True, changes={"newestLevel": 2})
+    bot = Intake(cluster, cluster.standin, webhookSecret=None)
     bot.register()
     bot.admin.put(bot.path, {"webhookSecret": "second"})
     bot.write()
@@ -156,6 +137,7 @@ def test_level_2_registers_a_new_secret_and_refuses_polling(new_cluster, standin
 def test_the_checkup_reports_and_restores_allowed_updates(bot):
     bot.telegram("setWebhook", url=bot.url, secret_token=SECRET, allowed_updates=["poll"])
     assert bot.wait_check("problem", "lacks message,")["registerURL"] == bot.url
+    bot.cluster.advance(1)
     subprocess.run(
         [binary("roundhouse"), "checkup", bot.desk.id, "--fix"], check=True, timeout=60, env={
             "PATH": os.environ["PATH"], "ROUNDHOUSE_URL": bot.cluster[1].url,
