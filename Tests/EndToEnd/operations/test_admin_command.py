@@ -43,6 +43,12 @@ class Admin:
 
 
 @pytest.fixture(scope="module")
+def cluster(module_cluster, standin):
+    """Not the shared cluster, whose export would depend on the tests that ran before."""
+    return module_cluster(telegram=standin.url)
+
+
+@pytest.fixture(scope="module")
 def desk(shared_desk):
     """A project with an agent and a link; nobody is there."""
     return shared_desk("Ana", permissions=("view", "reply", "transfer"), links=("ad",))
@@ -149,6 +155,7 @@ def test_a_what_if_is_a_table_with_both_sides(admin, desk):
     start = datetime.datetime.now(datetime.UTC).isoformat(
         timespec="milliseconds").replace("+00:00", "Z")
     desk.write(new_user(), "Hello")
+    desk.cluster.settle()
     lines = admin(
         "whatif", "@" + desk.bot, "--from", start, "mode=onlineFirst", "assignOffline=never",
     ).splitlines()
@@ -209,8 +216,8 @@ def test_a_file_that_can_not_be_read_or_written_has_exit_codes_of_its_own(cluste
     assert "cannot write" in told
 
 
-def test_behind_a_balancer_every_node_has_what_the_command_saw(cluster, admin):
-    balancer = Balancer(cluster)
+def test_behind_a_balancer_every_node_has_what_the_command_saw(three_nodes):
+    admin, balancer = Admin(three_nodes), Balancer(three_nodes)
     try:
         run("project", "list", **{**admin.environment, "ROUNDHOUSE_URL": balancer.url})
     finally:
@@ -308,14 +315,9 @@ def test_a_backup_is_made_of_a_running_node_and_becomes_a_new_cluster(new_cluste
     follower = cluster.leader().number % 3 + 1
     file = tmp_path / "state.backup"
     written = cluster.leader().status()["applied"]
-
-    def backed_up():
-        file.unlink(missing_ok=True)
-        told = json.loads(run(
-            "backup", "--config", cluster[follower].path, "--to", file, "--json"))
-        return told if told["index"] >= written else None
-
-    told = wait_until("a copy with everything", backed_up)
+    cluster.settle()
+    told = json.loads(run("backup", "--config", cluster[follower].path, "--to", file, "--json"))
+    assert told["index"] >= written
     assert file.stat().st_size == told["bytes"]
     assert stat.S_IMODE(file.stat().st_mode) == 0o600
     subprocess.run(["sha256sum", "-c", file.name + ".sha256"], cwd=tmp_path, check=True)
@@ -372,8 +374,8 @@ def test_a_customer_is_shown_and_erased(admin, desk):
     assert "please forget me" in str(admin.json("customer", "show", f"@{desk.bot}", user))
     begun = admin("customer", "erase", desk.bot, user)
     assert begun.startswith("erasure ") and "started" in begun
-    wait_until("the rows say nothing of them", lambda: admin.json(
-        "customer", "erasures", desk.bot)[0]["finishedAt"])
+    wait_until("the rows say nothing of them", lambda: desk.admin.get(
+        f"/api/v1/projects/{desk.id}/erasures", fresh=1)["items"][0]["finishedAt"])
     [erased] = admin.json("customer", "erasures", desk.bot)
     assert erased["sessions"] == 1 and int(erased["customer"]) < 0
     admin("customer", "show", desk.bot, user, code=EX_NOINPUT)

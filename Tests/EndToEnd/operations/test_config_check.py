@@ -7,6 +7,7 @@ import socket
 import subprocess
 
 import pytest
+from driver.configuration import make_certificates, peer_section
 from driver.processes import binary
 
 EX_CONFIG = 78
@@ -43,11 +44,19 @@ def assert_both_refuse(node, named):
     assert served.returncode != 0 and named in served.stderr
 
 
+@pytest.fixture(scope="module")
+def peer_certificates(tmp_path_factory):
+    return make_certificates(tmp_path_factory.mktemp("peer"), "local", [1])
+
+
 @pytest.fixture
-def node(new_cluster, certificates):
+def node(new_cluster, certificates, peer_certificates):
     """One of three nodes that have never run, with all kinds of certificates."""
     pair = (certificates / "good.pem", certificates / "good.key")
-    return new_cluster(nodes=3, start=False, tls=True, certificate=pair, telegram="https://127.0.0.1:1")[1]
+    made = new_cluster(nodes=3, start=False, certificate=pair, telegram="https://127.0.0.1:1")[1]
+    folder = shutil.copytree(peer_certificates, made.path.parent / "certs")
+    configure(made, "peer", peer_section(made.configuration["peer"]["listen"], folder, 1))
+    return made
 
 
 @pytest.mark.parametrize("setting", [

@@ -1,25 +1,35 @@
 """The demo's made-up history."""
 
 import datetime
+import os
+import time
 
+from clusters import LIMITS, STEADY_LEADER, shim_library
 from driver.api import Api
 from driver.configuration import make_cluster
 from driver.history import start_with_history
 from driver.processes import Cluster
 from driver.waiting import free_ports
 
+# The history depends on the weekday and the hour, and is shortest just after midnight.
+NOW = datetime.datetime(2026, 3, 4, 0, 30, tzinfo=datetime.UTC)
 
-def test_every_node_reports_the_same_two_weeks(tmp_path):
+
+def test_every_node_reports_the_same_two_weeks(tmp_path, monkeypatch):
+    # Through the environment, the clock also reaches `state-filler`.
+    offset = int(os.environ.get("STORM_WALL_SECONDS", "0")) + NOW.timestamp() - time.time()
+    monkeypatch.setenv("STORM_WALL_SECONDS", str(int(offset)))
+    monkeypatch.setenv("LD_PRELOAD", str(shim_library()))
+    monkeypatch.setenv("TZ", "UTC")
     make_cluster(tmp_path, [free_ports(3) for _ in range(3)], changes={
-        "limits": {"diskReserveMiB": 16, "passwordCost": 10}})
+        "limits": {**LIMITS, **STEADY_LEADER}})
     cluster = Cluster(tmp_path, bound=True)
     try:
         seeded = start_with_history(cluster)
         assert len({status["digest"] for status in cluster.wait_level()}) == 1
         you = Api(cluster[1].url, seen=seeded.admin.seen)
         you.sign_in("you", seeded.agents[0]["password"])
-        now = datetime.datetime.now(datetime.UTC)
-        week = {"from": f"{now - datetime.timedelta(7):%FT%TZ}", "to": f"{now:%FT%TZ}"}
+        week = {"from": f"{NOW - datetime.timedelta(7):%FT%TZ}", "to": f"{NOW:%FT%TZ}"}
         project = f"/api/v1/projects/{seeded.project}"
         report, *others = [
             you.at(node.url).get(f"{project}/numbers", **week) for node in cluster.nodes]

@@ -20,19 +20,26 @@ def run(*words, **options):
         stdin=subprocess.DEVNULL, **options)
 
 
-def commands(path=()):
-    """Every command and subcommand."""
-    for word in run("completion", "words", "--", *path, "").stdout.split():
-        yield (*path, word)
-        if word != "help":
-            yield from commands((*path, word))
+def completions(path):
+    return run("completion", "words", "--", *path, "").stdout.split()
+
+
+def commands(manual):
+    """Every command and subcommand of the man page, all of which completion must offer."""
+    names = re.findall(r"^\.SS ((?:[a-z]\S*\s)+)", manual.replace("\\-", "-"), re.MULTILINE)
+    paths = [tuple(name.split()) for name in names]
+    found = {path[:length] for path in paths for length in range(1, len(path) + 1)}
+    parents = {path[:-1] for path in found} | {("members", "add")}
+    assert {(*parent, word) for parent in parents for word in completions(parent)} == found
+    return sorted(found)
 
 
 def test_every_command_has_help_and_a_valid_example(tmp_path):
-    found = list(commands())
+    manual = run("man").stdout
+    found = commands(manual)
     assert {("serve",), ("members",), ("members", "update"), ("session", "send-file")} <= set(found)
     page = subprocess.run(
-        ["mandoc", "-Tascii", "-Wwarning,stop", "-Owidth=300"], input=run("man").stdout, text=True,
+        ["mandoc", "-Tascii", "-Wwarning,stop", "-Owidth=300"], input=manual, text=True,
         capture_output=True, check=True).stdout
     page = re.sub(".\b", "", page)
     for command in found:

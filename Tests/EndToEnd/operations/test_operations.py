@@ -30,15 +30,15 @@ def fetch(node, path):
         return answer.headers, answer.read().decode()
 
 
-def test_health_and_readiness(cluster):
-    for node in cluster.nodes:
+def test_health_and_readiness(three_nodes):
+    for node in three_nodes.nodes:
         for path in ("/healthz", "/readyz"):
             assert get_status(node.operations, path) == 200
         assert get_status(node.operations, "/nothing") == 404
 
 
-def test_status_tells_roles_and_indexes(cluster):
-    statuses = [get_json(node.operations, "/status") for node in cluster.nodes]
+def test_status_tells_roles_and_indexes(three_nodes):
+    statuses = [get_json(node.operations, "/status") for node in three_nodes.nodes]
     assert sorted(s["node"] for s in statuses) == [1, 2, 3]
     assert sorted(s["role"] for s in statuses) == ["follower", "follower", "leader"]
     assert len({s["leader"] for s in statuses}) == 1
@@ -46,8 +46,8 @@ def test_status_tells_roles_and_indexes(cluster):
         assert status["applied"] <= status["commit"] <= status["last"]
 
 
-def test_the_status_command_shows_a_table(cluster):
-    addresses = ",".join(node.operations for node in cluster.nodes)
+def test_the_status_command_shows_a_table(three_nodes):
+    addresses = ",".join(node.operations for node in three_nodes.nodes)
     shown = roundhouse("status", "--operations", addresses)
     assert shown.returncode == 0, shown.stderr
     head, *lines = shown.stdout.splitlines()
@@ -117,8 +117,10 @@ def test_metrics_are_prometheus_text(cluster, new_desk):
     assert int(accepted[1]) >= 1
 
 
-def test_every_log_line_is_a_json_object(cluster):
-    for node in cluster.nodes:
+def test_every_log_line_is_a_json_object(cluster, three_nodes):
+    for each in (cluster, three_nodes):
+        each.settle()
+    for node in (*cluster.nodes, *three_nodes.nodes):
         lines = node.log.read_text().splitlines()
         assert lines
         for line in lines:
@@ -129,12 +131,12 @@ def test_every_log_line_is_a_json_object(cluster):
         assert not [line for line in lines if json.loads(line)["level"] == "error"]
 
 
-def test_secrets_are_in_no_file_in_clear(new_desk):
-    desk = new_desk("Ana", project={"webhookSecret": "a-secret-of-its-own-0123456789"})
+def test_secrets_are_in_no_file_in_clear(new_desk, three_nodes):
+    desk = new_desk(
+        "Ana", on=three_nodes, project={"webhookSecret": "a-secret-of-its-own-0123456789"})
     answer = desk.post_update(b'{"update_id":1}', secret="a-secret-of-its-own-0123456789")
     assert answer.status == 200
-    for node in desk.cluster.nodes:
-        wait_until("state.db is written", lambda: node.status()["statePendingRows"] == 0)
+    desk.cluster.settle()
     cookie = desk.browsers["Ana"].cookie.split("=", 1)[1]
     key = (desk.cluster.directory / "cluster.key").read_text().strip()
     hidden = {
@@ -267,12 +269,14 @@ def test_serve_alone_needs_nothing(tmp_path):
         [binary("roundhouse"), "serve"], cwd=tmp_path, stdin=subprocess.DEVNULL,
         stdout=open(tmp_path / "out", "wb"), stderr=open(tmp_path / "err", "wb"))
     try:
-        wait_until("ready", lambda: child.poll() is not None
-                   or get_status("127.0.0.1:9080", "/readyz") == 200, 30)
-        output = (tmp_path / "out").read_text() + (tmp_path / "err").read_text()
-        assert child.poll() is None, output
-        password = re.search(r"password[^\n]*?[:\s\"]+([A-Za-z0-9_-]{10,})", output)
-        assert password, output
+        def printed_password():
+            output = (tmp_path / "out").read_text() + (tmp_path / "err").read_text()
+            assert child.poll() is None, output
+            return re.search(r"password[^\n]*?[:\s\"]+([A-Za-z0-9_-]{10,})", output)
+
+        # Only a node that has bound the default ports gets this far.
+        password = wait_until("the password is printed", printed_password, 30)
+        wait_until("ready", lambda: get_status("127.0.0.1:9080", "/readyz") == 200)
         agent = Api("http://127.0.0.1:8080").sign_in("admin", password[1])
         assert agent["name"]
         assert roundhouse("status").returncode == 0

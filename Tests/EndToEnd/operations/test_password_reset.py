@@ -6,7 +6,6 @@ import subprocess
 import pytest
 from driver.api import Api, ApiError, request
 from driver.processes import binary
-from driver.waiting import wait_until
 
 EX_USAGE, EX_NOINPUT, EX_UNAVAILABLE, EX_NOPERM = 64, 66, 69, 77
 
@@ -32,21 +31,20 @@ def test_an_operator_sets_a_password_that_counts_at_every_node(cluster):
     told = reset("admin", "--config", cluster[1].path).splitlines()
     assert told[0] == "password of administrator admin changed; the account is signed out"
     password = told[1].removeprefix("new password: ")
+    cluster.settle()
     for node in cluster.nodes:
-        admin = Api(node.url)
-        wait_until("the new password counts", lambda admin=admin: (
-            admin.attempt("POST", "/api/v1/sign-in", {"login": "admin", "password": password})
-            .status == 200))
-    wait_until("the old sign-in ended", lambda: old.attempt("GET", "/api/v1/me").status == 401)
+        answer = Api(node.url).send(
+            "POST", "/api/v1/sign-in", {"login": "admin", "password": password})
+    assert old.attempt("GET", "/api/v1/me").status == 401
     with pytest.raises(ApiError) as refused:
         Api(cluster[3].url).sign_in("admin", cluster.admin_password)
     assert refused.value.status == 401
-    admin = Api(cluster[1].url)
-    admin.sign_in("admin", password)
+    admin = Api(cluster[3].url, cookie=answer.headers["Set-Cookie"].split(";")[0])
     line = admin.get("/api/v1/audit", limit=1, fresh=1)["items"][0]
     assert line["act"] == "changedAgent" and line["actor"] is None
     assert [each["field"] for each in line["changes"]][0] == "password"
     assert all(password not in json.dumps(each) for each in [line])
+    cluster.settle()
     for node in cluster.nodes:
         assert password not in node.log.read_text(errors="replace")
 

@@ -64,6 +64,9 @@ def test_the_first_node_starts_alone_and_a_later_one_when_it_is_ready(new_cluste
     cluster = new_cluster(nodes=3, start=False)
     first, second = new_manager(), new_manager()
     cluster[1].start(first.environment)
+    cluster[1].wait_logged('"serving"')
+    # It waits this long for a leader.
+    cluster[1].shim.hurry(5)
     assert any("needs every founder" in line for line in first.read_through("READY=1"))
     assert request(cluster[1].url, "GET", "/readyz").status == 503
 
