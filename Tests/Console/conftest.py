@@ -12,9 +12,10 @@ sys.path[:0] = [str(HERE), str(HERE.parent)]
 
 import builds  # noqa: E402
 from clusters import cluster_maker  # noqa: E402
+from context_pool import ContextPool  # noqa: E402
 from driver.standin import StandIn  # noqa: E402
 from driver.waiting import free_ports  # noqa: E402
-from office import Office  # noqa: E402
+from office import CONTEXT_OPTIONS, Office  # noqa: E402
 
 RUNS = itertools.count(1)
 
@@ -50,15 +51,20 @@ def new_cluster(tmp_path_factory, standin):
             telegram=standin.url)
 
 
+@pytest.fixture(scope="session")
+def context_pool(chromium):
+    return ContextPool(chromium, **CONTEXT_OPTIONS)
+
+
 @pytest.fixture
-def new_office(new_cluster, standin, chromium):
+def new_office(new_cluster, standin, chromium, context_pool):
     """Makes offices, each on a running cluster of its own."""
     made = []
 
     def make(nodes=1, **changes):
         cluster = new_cluster(nodes, **changes)
         cluster.start()
-        made.append(Office(cluster, standin, chromium, next(RUNS)))
+        made.append(Office(cluster, standin, chromium, next(RUNS), pool=context_pool))
         return made[-1]
 
     yield make

@@ -11,19 +11,27 @@ from playwright.sync_api import Page, expect
 UNDRAWN = "could not be drawn"
 # Console messages that fail a test, like any uncaught exception.
 FAULTS = ("Content Security Policy", "missing translation", UNDRAWN)
+WIDTH, HEIGHT = 1440, 900
+# Every frame of an animation costs processor time, and a click waits for the last one.
+CONTEXT_OPTIONS = {"viewport": {"width": WIDTH, "height": HEIGHT}, "reduced_motion": "reduce"}
+# Typing a password activates a page. Otherwise the console starts its audio to test for a block.
+ACTIVATE = "Object.defineProperty(navigator, 'userActivation', { value: { hasBeenActive: true } })"
 
 
 class Office:
-    """`admin` is the administrator's API client, `project` the first project's ID."""
+    """`admin` is the administrator's API client, `project` the first project's ID.
 
-    def __init__(self, cluster, standin, chromium, run, project=None):
+    With a `pool`, pages open in browser contexts that earlier tests have used.
+    """
+
+    def __init__(self, cluster, standin, chromium, run, project=None, pool=None):
         self.cluster, self.standin, self.chromium, self.run = cluster, standin, chromium, run
         self.url = cluster[1].url
         self.login, self.password = "admin", cluster.admin_password
         self.admin = administrator(self.url, self.password)
         self.admin.seen = Seen()
         self.numbers = itertools.count(7_000_000 + run * 100_000)
-        self.contexts = []
+        self.pool, self.contexts = pool, []
         self.errors = []
         self.members = []
         # Logins and IDs by the agent's name, and the bots' usernames by project.
@@ -97,16 +105,26 @@ class Office:
         """The messages that the customer sees in Telegram."""
         return self.standin.chat(self.bots[self.project], user)
 
-    def page(self, width=1440, height=900, at="", **options) -> Page:
+    def page(self, width=WIDTH, height=HEIGHT, at="", **options) -> Page:
         """A fresh browser, not signed in, at an address such as `#/admin/board`."""
-        context = self.chromium.new_context(
-            viewport={"width": width, "height": height}, **options)
-        self.contexts.append(context)
-        page = context.new_page()
+        page = self.blank_page(width, height, **options)
+        page.goto(f"{self.url}/{at}")
+        return page
+
+    def blank_page(self, width=WIDTH, height=HEIGHT, **options) -> Page:
+        """A fresh browser that has loaded nothing. `options` are those of its context."""
+        viewport = {"width": width, "height": height}
+        if self.pool and not options:
+            page = self.pool.new_page()
+            if page.viewport_size != viewport:
+                page.set_viewport_size(viewport)
+        else:
+            page = self.chromium.new_context(
+                **{**CONTEXT_OPTIONS, "viewport": viewport, **options}).new_page()
+        self.contexts.append(page.context)
         page.on("pageerror", lambda error: self.errors.append(str(error)))
         page.on("console", lambda message: self.errors.extend(
             message.text for fault in FAULTS if fault in message.text))
-        page.goto(f"{self.url}/{at}")
         return page
 
     def sign_in(self, page: Page, login: str, password: str) -> None:
@@ -116,19 +134,33 @@ class Office:
         page.locator("#password").press("Enter")
 
     def desk_of(self, name: str, **options) -> Page:
-        """The agent's console, signed in and online. `options` are those of `page`."""
-        return self._console(self.agents[name], f"{self.agents[name]}-password", options)
+        """The agent's console, signed in through the API and online.
+
+        `options` are those of `page`, and `prepare`, which gets the page before the console loads.
+        """
+        return self._console(self.agents[name], f"{self.agents[name]}-password", **options)
 
     def desk_of_admin(self, **options) -> Page:
-        return self._console(self.login, self.password, options)
+        return self._console(self.login, self.password, **options)
 
-    def _console(self, login, password, options) -> Page:
-        page = self.page(**options)
-        self.sign_in(page, login, password)
+    def _console(self, login, password, at="", prepare=None, **options) -> Page:
+        page = self.blank_page(**options)
+        response = page.request.post(
+            f"{self.url}/api/v1/sign-in", data={"login": login, "password": password},
+            headers={"Origin": self.url})
+        assert response.ok, response.text()
+        page.add_init_script(ACTIVATE)
+        if prepare:
+            prepare(page)
+        page.goto(f"{self.url}/{at}")
         expect(page.locator(".belief")).to_have_attribute("data-seen", "receiving")
         return page
 
     def close(self) -> None:
-        for context in self.contexts:
-            context.close()
+        while self.contexts:
+            context = self.contexts.pop()
+            if self.pool:
+                self.pool.give_back(context)
+            else:
+                context.close()
         assert self.errors == [], self.errors

@@ -7,7 +7,8 @@ from asset_files import FOLDER
 
 
 def test_the_table_of_renderers_has_exactly_the_kinds_of_the_api():
-    description = yaml.safe_load((FOLDER.parents[2] / "docs/openapi.yaml").read_text())
+    description = yaml.load(
+        (FOLDER.parents[2] / "docs/openapi.yaml").read_text(), Loader=yaml.CSafeLoader)
     item = description["components"]["schemas"]["HistoryItem"]["properties"]
     source = (FOLDER / "inbox/conversation/kinds.js").read_text()
     table = source.split("const RENDERERS = {\n")[1].split("\n};")[0]
