@@ -3,9 +3,10 @@
 import json
 
 import pytest
-from desk import new_user
+from desk import Desk, new_user
 from driver.api import ApiError, request
 from driver.waiting import wait_until
+from hurrying import hurried
 
 ALL = ("view", "reply", "transfer", "manage")
 TEN = ["botToken", "webhook", "links", "roster", "scope", "seats", "stalePages", "notifications",
@@ -35,12 +36,12 @@ def expect(desk, name, verdict, *words):
 
 
 def wait_for(desk, name, verdict, seconds=20, meanwhile=lambda: None):
-    """Waits until a check has a verdict; looks twice a second, because Telegram is asked."""
+    """Waits until a check has a verdict."""
     def has_it():
         meanwhile()
         return check(desk, name)["verdict"] == verdict
 
-    wait_until(f"{name} is {verdict}", has_it, seconds, every=0.5)
+    wait_until(f"{name} is {verdict}", has_it, seconds)
 
 
 def telegram(desk, method, **arguments):
@@ -63,8 +64,8 @@ def members(desk, **changes):
         for name in desk.browsers])
 
 
-def test_the_ten_checks_are_good_at_every_node(new_desk):
-    desk = new_desk("Ana", "Wei", permissions=ALL, links=["poster"])
+def test_the_ten_checks_are_good_at_every_node(new_desk, three_nodes):
+    desk = new_desk("Ana", "Wei", permissions=ALL, links=["poster"], on=three_nodes)
     desk.open_consoles()
     register(desk)
     # Every ten seconds the nodes tell what pages may do.
@@ -82,8 +83,9 @@ def test_the_ten_checks_are_good_at_every_node(new_desk):
     assert f"{desk.cluster[1].url}{desk.path}" in found["webhook"][0]["text"]
 
 
-def test_the_bot_token_is_revoked_is_another_bots_or_telegram_does_not_say(new_desk):
-    desk = new_desk("Ana", permissions=ALL, links=["poster"])
+def test_the_bot_token_is_revoked_is_another_bots_or_telegram_does_not_say(new_cluster):
+    cluster = new_cluster(own_telegram=True)
+    desk = Desk(cluster, cluster.standin, ["Ana"], permissions=ALL, links=["poster"])
     expect(desk, "botToken", "ok")
     desk.admin.put(f"/api/v1/projects/{desk.id}", {"botUsername": "another_bot"})
     expect(desk, "botToken", "problem", f"@{desk.bot}", "@another_bot")
@@ -92,15 +94,16 @@ def test_the_bot_token_is_revoked_is_another_bots_or_telegram_does_not_say(new_d
     desk.admin.put(f"/api/v1/projects/{desk.id}", {"botUsername": desk.bot})
     desk.standin.post(f"/standin/bots/{desk.bot}/faults", {
         "method": "getMe", "effect": "delay", "milliseconds": 7000})
-    expect(desk, "botToken", "unknown", "no response for 5 seconds")
+    hurried(desk, lambda: expect(desk, "botToken", "unknown", "no response for 5 seconds"), 5)
+    cluster.advance(2)
     desk.standin.post(f"/standin/bots/{desk.bot}/revoke", {})
     wait_for(desk, "botToken", "problem")
     expect(desk, "botToken", "problem", "Unauthorized")
     expect(desk, "webhook", "unknown")
 
 
-def test_the_webhook_is_missing_leads_elsewhere_or_fails(new_desk):
-    desk = new_desk("Ana", permissions=ALL)
+def test_the_webhook_is_missing_leads_elsewhere_or_fails(new_desk, three_nodes):
+    desk = new_desk("Ana", permissions=ALL, on=three_nodes)
     expect(desk, "webhook", "problem", "no webhook")
     register(desk, 2)
     expect(desk, "webhook", "ok", f"{desk.cluster[2].url}{desk.path}")
@@ -218,8 +221,7 @@ def test_what_could_not_be_delivered_says_why_and_what_to_do(new_desk):
         desk.write(each, "Hello")
         desk.browser("Ana").post(
             f"/api/v1/sessions/{desk.session_of(each)['id']}/reply", {"text": "Hi"})
-    wait_until(
-        "both failed", lambda: len(check(desk, "deliveries")["evidence"]) == 2, every=0.5)
+    wait_until("both failed", lambda: len(check(desk, "deliveries")["evidence"]) == 2)
     found = expect(desk, "deliveries", "warning", "blocked by the user", "chat not found")
     assert "can return by writing" in found["fix"] and "presses Start" in found["fix"]
     assert all(each["session"] for each in found["evidence"])
@@ -234,7 +236,7 @@ def test_a_bad_token_is_told_at_the_messages_with_who_repairs_it(new_desk):
     desk.write(user, "Hello")
     desk.browser("Ana").post(
         f"/api/v1/sessions/{desk.session_of(user)['id']}/reply", {"text": "Hi"})
-    wait_until("failed", lambda: check(desk, "deliveries")["verdict"] == "warning", every=0.5)
+    wait_until("failed", lambda: check(desk, "deliveries")["verdict"] == "warning")
     found = expect(desk, "deliveries", "warning", "Unauthorized")
     assert "Ask a manager to set a new bot token" in found["fix"]
 

@@ -18,9 +18,9 @@ FIVE = ("Ana", "Wei", "Lena", "Omar", "Ines")
 
 def owner(desk, user, node=1):
     """The name of who has a customer's session."""
-    [session] = [s for s in desk.admin.at(desk.cluster[node].url).export_sessions(fresh=1)
-                 if s["project"] == desk.id and s["user"] == str(user)]
-    return next((name for name, number in desk.ids.items() if number == session["owner"]), None)
+    sessions = desk.admin.at(desk.cluster[node].url).sessions("all", project=desk.id, fresh=1)
+    [session] = [each for each in sessions if each["customer"]["id"] == str(user)]
+    return session["owner"] and session["owner"]["name"]
 
 
 def arrive(desk, count):
@@ -191,8 +191,8 @@ def test_two_language_links_lead_to_two_teams(new_desk):
         assert session["source"]["name"] == f"ads {language}"
 
 
-def test_an_advertisement_is_known_from_the_click_to_the_agent(new_desk):
-    desk = new_desk("Ana", permissions=ALL, links=["campaign"])
+def test_an_advertisement_is_known_from_the_click_to_the_agent(new_desk, three_nodes):
+    desk = new_desk("Ana", permissions=ALL, links=["campaign"], on=three_nodes)
     desk.open_console("Ana")
     bot, text = start(
         desk, desk.links["campaign"], "?utm_source=google&utm_campaign=spring",
@@ -206,6 +206,7 @@ def test_an_advertisement_is_known_from_the_click_to_the_agent(new_desk):
         "the click is known at node 3",
         lambda: desk.session_of(user, node=3)["source"]["status"] == "click")
     assert desk.session_of(user, node=3)["source"]["name"] == "campaign"
+    desk.cluster.settle()
     [link] = [each for each in desk.admin.get("/api/v1/links")["items"]
               if each["code"] == desk.links["campaign"]]
     [clicked] = desk.admin.get(f"/api/v1/links/{link['id']}/clicks")["items"]
@@ -217,8 +218,8 @@ def test_an_advertisement_is_known_from_the_click_to_the_agent(new_desk):
     assert [(each["value"], each["human"]) for each in report["items"]] == [("google", 1)]
 
 
-def test_transferred_the_giver_no_longer_finds_it_anywhere(new_desk):
-    desk = new_desk("Ana", "Wei", permissions=AGENT)
+def test_transferred_the_giver_no_longer_finds_it_anywhere(new_desk, three_nodes):
+    desk = new_desk("Ana", "Wei", permissions=AGENT, on=three_nodes)
     desk.open_consoles()
     [user], [name] = arrive(desk, 1)
     assert name == "Ana"
@@ -233,6 +234,7 @@ def test_transferred_the_giver_no_longer_finds_it_anywhere(new_desk):
         with pytest.raises(ApiError) as caught:
             desk.browser("Ana", node).get(f"/api/v1/sessions/{session['id']}")
         assert caught.value.status == 404
+    desk.cluster.settle()
     found = desk.browser("Ana").get("/api/v1/search", project=desk.id, text="Hello")
     assert session["id"] not in [item["session"]["id"] for item in found["items"]]
 

@@ -68,6 +68,7 @@ def test_a_conversation_is_listed_apart_until_the_customer_asks_for_a_person(des
     [session] = with_bot(desk, ana)
     assert (session["state"], session["botOnly"], session["canClaim"]) == ("bot", True, True)
     assert desk.all_sessions() == [] and (counts(desk)["all"], counts(desk)["bot"]) == (0, 1)
+    desk.cluster.settle()
     for status, found in (({}, 0), ({"status": "bot"}, 1)):
         assert len(ana.get("/api/v1/search", project=desk.id, **status)["items"]) == found
     for query in ("state=assigned", "state=bot&list=waiting"):
@@ -123,12 +124,13 @@ def test_an_idle_conversation_ends_and_can_be_erased(desk):
     desk.admin.put(f"/api/v1/projects/{desk.id}", {"botProgram": {"idleSeconds": 1}})
     user = new_user()
     desk.write(user, "My address")
-    [session] = wait_until("it is idle", lambda: with_bot(desk, list="completed"))
+    [session] = desk.cluster.advance_until("it is idle", lambda: with_bot(desk, list="completed"))
     assert desk.admin.history(session["id"])[-1]["kind"] == "botEnded"
     assert counts(desk)["completed"] == 0
     assert with_bot(desk, desk.browser("Ana"), list="completed") == []
     desk.admin.attempt("DELETE", f"/api/v1/projects/{desk.id}/customers/{user}")
-    wait_until("it is erased", lambda: "address" not in str(desk.admin.history(session["id"])))
+    desk.cluster.advance_until(
+        "it is erased", lambda: "address" not in str(desk.admin.history(session["id"])))
 
 
 def test_switching_the_program_off_hands_its_conversations_over(desk):

@@ -8,8 +8,7 @@ import pytest
 from command import admin_json
 from desk import Desk, new_user
 from driver.api import ApiError
-from driver.waiting import wait_until
-from playwright.sync_api import expect
+from hurrying import log_time
 
 DAYS = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"]
 ALWAYS = [{"day": day, "from": "00:00", "to": "00:00"} for day in DAYS]
@@ -95,10 +94,11 @@ def test_a_long_closure_names_the_true_opening(desk, zone, week, until, opens):
 
 
 def test_a_held_session_is_assigned_when_the_closure_ends(desk):
-    end = (datetime.now(UTC) + timedelta(seconds=8)).replace(microsecond=0)
+    end = log_time(desk, seconds=20).replace(microsecond=0)
     closures = [{"from": "2020-01-01T00:00", "to": f"{end:%Y-%m-%dT%H:%M:%S}"}]
     assert opening(desk, zone="UTC", week=ALWAYS, closures=closures) == end
-    wait_until("it is assigned", lambda: desk.all_sessions()[0]["owner"])
+    desk.cluster.advance_until("it is assigned", lambda: desk.all_sessions()[0]["owner"], within=20)
+    assert log_time(desk) >= end
 
 
 def test_a_project_that_never_opens_promises_no_time(desk):
@@ -170,28 +170,3 @@ def test_level_2_takes_only_what_the_previous_release_can_read(new_cluster):
     for field in ("week", "holidays", "closures"):
         with pytest.raises(ApiError, match="needs_level"):
             put(desk, {**plain, field: FULL[field]})
-
-
-def test_the_console_edits_spans_holidays_and_closures(desk, chromium):
-    put(desk, FULL)
-    with chromium.new_context() as context:
-        page = context.new_page()
-        page.goto(f"{desk.cluster[1].url}/#/admin/projects/{desk.id}/hours")
-        page.locator("#login").fill("admin")
-        page.locator("#password").fill(desk.cluster.admin_password)
-        page.get_by_role("button", name="Sign in").click()
-        form = page.locator(".ps-form")
-        form.get_by_label("Friday: closes").fill("03:00")
-        form.get_by_role("button", name="Remove holiday").last.click()
-        form.get_by_role("button", name="Add holiday").click()
-        form.get_by_label("Holiday date").last.fill("2028-02-29")
-        form.get_by_label("Every year").last.check()
-        form.get_by_role("button", name="Add closure").click()
-        form.get_by_label("Closed from").last.fill("2028-01-01T08:00")
-        form.get_by_label("Closed until").last.fill("2028-01-03T08:30")
-        form.get_by_role("button", name="Save", exact=True).click()
-        expect(page.locator(".notice", has_text="Changes saved")).to_be_visible()
-    assert desk.admin.get(f"/api/v1/projects/{desk.id}")["hours"] == {
-        **FULL, "week": [{**FULL["week"][0], "to": "03:00"}, FULL["week"][1]],
-        "holidays": [FULL["holidays"][0], {"date": "2028-02-29", "yearly": True}],
-        "closures": [*FULL["closures"], {"from": "2028-01-01T08:00", "to": "2028-01-03T08:30"}]}

@@ -1,15 +1,13 @@
 """Whatever an open console announces also reaches the devices of a closed or lost one."""
 
 import json
-from datetime import UTC, datetime, timedelta
 
-import jsonschema
 import pytest
-import yaml
 from desk import Desk, new_update_id, new_user
 from driver import telegram
 from driver.processes import ROOT
 from driver.waiting import wait_until
+from hurrying import hurry_until, log_time, press
 from push_service import SETTINGS, PushService
 
 AVAILABILITY = "/api/v1/me/phone-availability"
@@ -18,18 +16,28 @@ PROJECT = {"name": "Shop", "pushNotifications": True, "phoneAvailabilitySeconds"
 
 
 @pytest.fixture(scope="module")
-def node(module_cluster, standin):
-    return module_cluster(nodes=1, telegram=standin.url, changes=SETTINGS)
-
-
-@pytest.fixture(scope="module")
-def schema():
-    description = yaml.load((ROOT / "docs/openapi.yaml").read_text(), yaml.CSafeLoader)
-    return {**description, "$ref": "#/components/schemas/PushPayload"}
+def node(module_cluster):
+    return module_cluster(nodes=1, own_telegram=True, changes=SETTINGS)
 
 
 @pytest.fixture
-def subscribe(schema):
+def standin(node):
+    return node.standin
+
+
+@pytest.fixture(scope="module")
+def validator():
+    # Imported here, because every worker collects this module.
+    import jsonschema
+    import yaml
+
+    description = yaml.load((ROOT / "docs/openapi.yaml").read_text(), yaml.CSafeLoader)
+    return jsonschema.Draft202012Validator(
+        {**description, "$ref": "#/components/schemas/PushPayload"})
+
+
+@pytest.fixture
+def subscribe(validator):
     """Registers a device of an account. Afterwards, every payload must match the API's schema."""
     devices = []
     with PushService() as service:
@@ -43,7 +51,7 @@ def subscribe(schema):
             api.send("DELETE", f"/api/v1/me/push/devices/{device['id']}")
         for subscription in service.subscriptions.values():
             for payload in subscription.payloads:
-                jsonschema.validate(payload, schema)
+                validator.validate(payload)
 
 
 def arrive(desk):
@@ -66,7 +74,7 @@ def shown(payload):
 @pytest.mark.parametrize("reports_index", [True, False])
 def test_a_session_that_a_lost_console_did_not_show_is_pushed_and_moves_on(
         node, standin, subscribe, reports_index):
-    desk = Desk(node, standin, ["Ana"], project={**PROJECT, "phoneOpenSeconds": 2})
+    desk = Desk(node, standin, ["Ana"], project={**PROJECT, "phoneOpenSeconds": 8})
     ana = desk.browser("Ana")
     phone = subscribe(ana)
     ana.put(AVAILABILITY, {"seconds": 3600})
@@ -81,7 +89,8 @@ def test_a_session_that_a_lost_console_did_not_show_is_pushed_and_moves_on(
 
     assert [(each["kind"], each["sessionId"]) for each in phone.wait(1)] == [
         ("assigned", unseen["id"])]
-    wait_until("it moves on", lambda: desk.admin.history(unseen["id"])[-1]["kind"] == "rerouted")
+    hurry_until(
+        desk, "it moves on", lambda: desk.admin.history(unseen["id"])[-1]["kind"] == "rerouted")
     assert desk.admin.history(unseen["id"])[-1]["text"] == "unopened"
     assert [each["id"] for each in ana.sessions("mine")] == ([seen["id"]] if reports_index else [])
     assert len(phone.payloads) == 1
@@ -99,8 +108,9 @@ def test_an_ended_snooze_and_a_late_edit_are_pushed(node, standin, subscribe):
         return [shown(each.wait(count)[count - 1]) for each in (discreet, chinese)]
 
     wait(1)
-    until = (datetime.now(UTC) + timedelta(seconds=2)).isoformat(timespec="milliseconds")
+    until = log_time(desk, seconds=10).isoformat(timespec="milliseconds")
     ana.post(f"{path}/snooze", {"version": session["version"], "until": until})
+    node.advance(10, step=10)
     assert wait(2) == [("woke", "Snooze ended", "Shop"), ("woke", "暂缓已结束：Customer", "Hello")]
     ana.post(f"{path}/complete", {"version": ana.get(path)["version"]})
     edit(desk, session, "Wrong address")
@@ -119,7 +129,7 @@ def test_a_poor_rating_is_pushed_to_managers(node, standin, subscribe):
     path = f"/api/v1/sessions/{session['id']}"
     ana.post(f"{path}/reply", {"text": "Solved"})
     ana.post(f"{path}/complete", {"version": ana.get(path)["version"]})
-    standin.press(desk.bot, user, "1 ★")
+    press(desk, user, "1 ★")
     [payload] = phone.wait(1)
     assert shown(payload) == ("ratedPoor", "Poor rating", "Shop")
     assert payload["sessionId"] == session["id"]
@@ -141,8 +151,8 @@ def test_the_end_of_the_availability_is_pushed_with_its_reason(node, standin, su
     for count, cause in enumerate(causes, 1):
         ana.put(AVAILABILITY, {"seconds": 3600})
         cause()
-        wait_until("the end", lambda count=count: (
-            len(endings(english)) == len(endings(chinese)) == count))
+        hurry_until(desk, "the end", lambda count=count: (
+            len(endings(english)) == len(endings(chinese)) == count), within=1)
     assert endings(english)[0] == {
         "kind": "phoneEnded", "sessionId": None, "projectId": None, "tag": "phone",
         "title": "You are no longer available on your phone", "body": "The period has ended."}
@@ -160,11 +170,12 @@ def test_a_reply_that_fails_after_complete_is_pushed(node, standin, subscribe):
     standin.customer_writes(desk.bot, user, "Help")
     session = wait_until("the session opens", lambda: desk.session_of(user))
     phone, path = subscribe(ana, showText=True), f"/api/v1/sessions/{session['id']}"
-    standin.post(f"/standin/bots/{desk.bot}/faults", {
-        "method": "sendMessage", "effect": "fail", "code": 502, "description": "Bad Gateway"})
+    for fault in ({"effect": "fail", "code": 429, "retry_after": 5},
+                  {"effect": "fail", "code": 502, "description": "Bad Gateway"}):
+        standin.post(f"/standin/bots/{desk.bot}/faults", {"method": "sendMessage", **fault})
     ana.post(f"{path}/reply", {"text": "Solved"})
     ana.post(f"{path}/complete", {"version": ana.get(path)["version"]})
-    payload = phone.wait(1)[0]
+    payload = hurry_until(desk, "the push", lambda: phone.payloads, within=6)[0]
     assert shown(payload) == (
         "undelivered", f"Reply not delivered: {session['customer']['name']}", "Shop")
     assert payload["sessionId"] == session["id"]

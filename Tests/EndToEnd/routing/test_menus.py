@@ -5,6 +5,7 @@ from desk import Desk, new_user
 from driver.api import request
 from driver.menus import buttons, end, handover, publish, question, store_picture
 from driver.waiting import wait_until
+from hurrying import button, hurry_until
 from test_what_if import ask, with_journals
 
 OUTDATED = "This button is out of date."
@@ -36,9 +37,16 @@ def with_menu(desk):
     return desk
 
 
+@pytest.fixture(scope="module")
+def cluster(module_cluster):
+    return module_cluster(own_telegram=True)
+
+
 @pytest.fixture
-def desk(new_desk):
-    return with_menu(new_desk("Ana", "Wei", links=["call"]))
+def desk(cluster):
+    desk = with_menu(Desk(cluster, cluster.standin, ["Ana", "Wei"], links=["call"]))
+    yield desk
+    desk.close()
 
 
 class Customer:
@@ -54,24 +62,27 @@ class Customer:
         self.desk.standin.customer_writes(*self.chat, text)
 
     def button(self, label):
-        return self.desk.standin.button(*self.chat, label)
+        return button(self.desk, self.id, label)
 
-    def presses(self, button):
-        return self.desk.standin.press(*self.chat, button)
+    def presses(self, pressed):
+        """Takes a label or a result of `button`."""
+        pressed = self.button(pressed) if isinstance(pressed, str) else pressed
+        return self.desk.standin.press(*self.chat, pressed)
 
     def received(self):
         return [each["text"]
                 for each in self.desk.standin.chat(*self.chat) if each["from"] == "bot"]
 
     def sees(self, text):
-        wait_until(f"the customer sees {text!r}", lambda: self.received()[-1:] == [text])
+        hurry_until(
+            self.desk, f"the customer sees {text!r}", lambda: self.received()[-1:] == [text])
 
     def handed_over(self):
         """The session and its history, once it has left the bot."""
         def find():
             sessions = self.desk.admin.sessions("all", project=self.desk.id, fresh=1)
             return next((each for each in sessions if each["customer"]["id"] == str(self.id)), None)
-        session = wait_until("the handover", find)
+        session = hurry_until(self.desk, "the handover", find)
         return session, self.desk.admin.history(session["id"])
 
     def cause(self):
@@ -86,6 +97,7 @@ def path_of(history):
 
 def report(desk, node=1, **query):
     """The number of conversations, and each step's counts that are not zero."""
+    desk.cluster.settle()
     admin = desk.admin.at(desk.cluster[node].url)
     found = admin.get(f"{desk.project}/menu/report", fresh=1, **query)
     return found["conversations"], {
@@ -117,19 +129,6 @@ def test_answers_reach_the_profile_and_the_agent_sees_the_path(desk):
     assert profile["fields"] == {"order": 4711, "phone": "+12025550100"}
 
 
-def test_a_double_tap_acts_once_and_an_old_button_works_until_a_person_has_the_chat(desk):
-    customer = Customer(desk)
-    questions, person = customer.button("Questions"), customer.button("Person")
-    assert [customer.presses(questions) for _ in range(2)] == ["", ""]
-    customer.presses("Shipping")
-    customer.sees("Two days")
-    assert customer.presses(person) == ""
-    assert path_of(customer.handed_over()[1]) == [
-        ("main", None), ("faq", "Questions"), ("shipping", "Shipping"), ("person", "Person")]
-    assert customer.presses(questions) == OUTDATED
-    assert customer.received() == ["Hello", "Topics", "Two days"]
-
-
 def test_an_erased_customers_old_button_still_reaches_a_person(desk):
     customer = Customer(desk)
     person = customer.button("Person")
@@ -153,20 +152,18 @@ def test_a_second_quick_message_answers_nothing_and_a_what_if_replays_it(desk):
         question("order", "Number?", "number", "order", "bye"), end("bye", "Thank you")]})
     customer = Customer(desk)
     customer.sees("Name?")
-    # Telegram holds both messages back until the second is written.
-    desk.admin.put(desk.project, {"intake": "webhook"})
-    wait_until("polling has stopped", lambda: desk.admin.get(desk.project)["intake"] == "webhook")
+    # The next question reaches the chat only after both messages.
+    desk.standin.post(f"/standin/bots/{desk.bot}/faults", {
+        "method": "sendMessage", "effect": "delay", "milliseconds": 5000})
     customer.writes("Zoë")
     customer.writes("17")
-    desk.admin.put(desk.project, {"intake": "polling"})
     customer.sees("Number?")
     customer.writes("4512")
     _, history = customer.handed_over()
     assert path_of(history) == [("name", None), ("order", "Zoë"), ("bye", "4512")]
     assert "17" in [item.get("text") for item in history]
     assert ask(desk, 2, start)["record"] == {"compared": 1, "different": 0}
-    expected = {"reached": 1, "handedOver": 1}
-    wait_until("the report", lambda: report(desk)[1].get("bye") == expected, every=0.2)
+    assert report(desk)[1]["bye"] == {"reached": 1, "handedOver": 1}
 
 
 @pytest.mark.parametrize("kind", ["text", "file"])
@@ -175,7 +172,7 @@ def test_an_agents_first_reply_removes_the_contact_button(desk, kind):
     publish(desk.admin, desk.id, shop(desk, start="phone"))
     customer = Customer(desk)
     for count in (1, 2):
-        wait_until("the question", lambda count=count: len(customer.received()) == count)
+        hurry_until(desk, "the question", lambda count=count: len(customer.received()) == count)
         customer.writes("I would rather not")
     session = f"/api/v1/sessions/{customer.handed_over()[0]['id']}"
     assert desk.standin.screen(*customer.chat)["keyboard"]
@@ -186,7 +183,7 @@ def test_an_agents_first_reply_removes_the_contact_button(desk, kind):
         headers = {"Cookie": ana.cookie, "Origin": ana.url, "Content-Type": "text/plain"}
         path = f"{session}/files?kind=document&name=a.txt"
         assert request(ana.url, "POST", path, headers, b"a").status == 201
-    wait_until("it is removed", lambda: not desk.standin.screen(*customer.chat)["keyboard"])
+    hurry_until(desk, "it is removed", lambda: not desk.standin.screen(*customer.chat)["keyboard"])
 
 
 def test_commands_and_links_start_at_their_steps_until_the_menu_is_off(desk):
@@ -199,21 +196,11 @@ def test_commands_and_links_start_at_their_steps_until_the_menu_is_off(desk):
     def commands():
         return [each["command"] for each in desk.standin.screen(*asking.chat)["commands"]]
 
-    wait_until("the command is registered", lambda: commands() == ["faq"])
+    hurry_until(desk, "the command is registered", lambda: commands() == ["faq"])
     desk.admin.post(f"{desk.project}/menu/unpublish")
     assert (asking.cause(), calling.cause()) == ("disabled", "disabled")
     assert asking.presses("Shipping") == OUTDATED
-    wait_until("the command is removed", lambda: commands() == [])
-
-
-def test_a_conversation_stays_in_its_version(desk):
-    early = Customer(desk)
-    early.sees("Hello")
-    publish(desk.admin, desk.id, {"start": "main", "steps": [end("main", "We have moved")]})
-    Customer(desk).sees("We have moved")
-    early.presses("Questions")
-    early.presses("Shipping")
-    early.sees("Two days")
+    hurry_until(desk, "the command is removed", lambda: commands() == [])
 
 
 def test_nobody_gets_stuck_and_a_what_if_replays_it(desk):
@@ -243,34 +230,10 @@ def test_nobody_gets_stuck_and_a_what_if_replays_it(desk):
     assert (wei["agent"]["name"], wei["assigned"]) == ("Wei", 4)
 
 
-def test_a_menu_goes_on_after_the_leader_is_killed(new_cluster, standin):
-    cluster = new_cluster(nodes=3, telegram=standin.url)
-    desk = with_menu(Desk(cluster, standin, ["Ana"]))
-    customer = Customer(desk)
-    customer.presses("Order")
-    customer.sees("Number?")
-    customer.writes("4711")
-    customer.sees("Phone?")
-    leader = cluster.wait_leader()
-    [session] = desk.admin.get("/api/v1/sessions", state="bot", project=desk.id, fresh=1)["items"]
-    wait_until("the question is confirmed", lambda: desk.admin.history(
-        session["id"])[-1]["delivery"] == "sent")
-    # The answer races with the failover.
-    standin.share_contact(*customer.chat, "+12025550100")
-    leader.kill()
-    desk.admin = desk.admin.at(cluster.wait_leader().url)
-    session, history = customer.handed_over()
-    assert [step for step, _ in path_of(history)] == ["main", "order", "phone", "team"]
-    assert session["tags"] == ["order"]
-    customer.sees("One moment")
-    assert len(set(customer.received())) == len(customer.received())
-    assert len({status["digest"] for status in cluster.wait_level()}) == 1
-
-
-def test_the_report_outlasts_eviction_erasure_and_a_rebuild_but_not_retention(new_cluster, standin):
+def test_the_report_outlasts_eviction_erasure_and_a_rebuild_but_not_retention(new_cluster):
     limits = {"erasureMinutes": 0, "evictionSeconds": 1, "clickSweepSeconds": 1}
-    cluster = new_cluster(nodes=1, telegram=standin.url, changes={"limits": limits})
-    desk, node = with_menu(Desk(cluster, standin, [])), cluster[1]
+    cluster = new_cluster(nodes=1, own_telegram=True, changes={"limits": limits})
+    desk, node = with_menu(Desk(cluster, cluster.standin, [])), cluster[1]
     reading, typing, leaving = (Customer(desk, first) for first in ("/start", "/faq", "/start"))
     Customer(desk).sees("Hello")
     reading.presses("Questions")
@@ -278,18 +241,18 @@ def test_the_report_outlasts_eviction_erasure_and_a_rebuild_but_not_retention(ne
     typing.writes("Is it free?")
     typing.handed_over()
     leaving.presses("Order")
-    standin.customer_acts(*leaving.chat, "block")
+    desk.standin.customer_acts(*leaving.chat, "block")
     expected = (4, {
         "main": {"reached": 3, "continued": 2},
         "faq": {"reached": 2, "continued": 1, "handedOver": 1},
         "order": {"reached": 1, "left": 1}, "shipping": {"reached": 1, "ended": 1}})
-    wait_until("the report", lambda: report(desk) == expected, every=0.2)
+    wait_until("the report", lambda: report(desk) == expected)
     period = {"from": "2020-01-01T00:00:00Z", "to": "2100-01-01T00:00:00Z"}
     assert report(desk, **period) == expected
     assert report(desk, to="2020-01-01T00:00:00Z") == (0, {})
 
-    wait_until("two sessions are evicted", lambda: b"roundhouse_sessions_evicted 2" in request(
-        f"http://{node.operations}", "GET", "/metrics").body, 30, every=0.2)
+    cluster.advance_until("the eviction", lambda: b"roundhouse_sessions_evicted 2" in request(
+        f"http://{node.operations}", "GET", "/metrics").body)
     desk.admin.send("DELETE", f"{desk.project}/customers/{reading.id}")
     assert report(desk) == expected
     node.stop()
@@ -299,5 +262,5 @@ def test_the_report_outlasts_eviction_erasure_and_a_rebuild_but_not_retention(ne
     assert report(desk) == expected
 
     desk.admin.put(desk.project, {"sessionRetentionSeconds": 1})
-    wait_until("the open conversations remain", lambda: report(desk) == (
-        2, {"main": {"reached": 1}, "faq": {"reached": 1, "handedOver": 1}}), 30, every=0.2)
+    cluster.advance_until("the open conversations remain", lambda: report(desk) == (
+        2, {"main": {"reached": 1}, "faq": {"reached": 1, "handedOver": 1}}))

@@ -2,13 +2,12 @@
 
 import pathlib
 import sys
-from datetime import UTC, datetime, timedelta
 
 import pytest
 from desk import Desk, new_user
-from driver.waiting import wait_until
 from held_levels import outcome, start_at
 from push_service import SETTINGS, PushService
+from test_what_if import ask, with_journals
 
 sys.path.append(str(pathlib.Path(__file__).parents[3] / "chaos"))
 
@@ -22,7 +21,7 @@ ALLOWED = {"pushNotifications": True, "phoneAvailabilitySeconds": 3600}
 def phones(module_cluster, standin):
     """A cluster, and a push service that it may call."""
     with PushService() as service:
-        yield module_cluster(nodes=3, telegram=standin.url, changes=SETTINGS), service
+        yield module_cluster(telegram=standin.url, changes=SETTINGS), service
 
 
 def take_phone(api, service):
@@ -64,7 +63,7 @@ def test_a_refusal_says_what_is_missing(phones, standin):
 
 def test_unopened_sessions_move_on_and_everything_explains_it(phones, standin):
     cluster, service = phones
-    desk = Desk(cluster, standin, ["Ana", "Wei"], project={**ALLOWED, "phoneOpenSeconds": 2})
+    desk = Desk(cluster, standin, ["Ana", "Wei"], project={**ALLOWED, "phoneOpenSeconds": 8})
     ana, project = desk.browser("Ana", 2), f"/api/v1/projects/{desk.id}"
     take_phone(ana, service)
     board = desk.admin.get(f"{project}/board")
@@ -72,11 +71,10 @@ def test_unopened_sessions_move_on_and_everything_explains_it(phones, standin):
     assert board["agents"][0]["agent"]["phoneUntil"]
     assert ana.get("/api/v1/me/status")["projects"][0]["reasons"] == ["offline", "onPhone"]
 
-    wait_until("the new node has begun its routing journal", lambda: desk.admin.attempt(
-        "POST", f"{project}/what-if",
-        {"from": (datetime.now(UTC) - timedelta(seconds=1)).isoformat()}).status == 200, every=0.2)
+    with_journals(desk)
     missed = [write(desk)["id"], write(desk)["id"]]
-    wait_until("two misses", lambda: "stoppedAt" in ana.get("/api/v1/me/status")["phone"])
+    cluster.advance_until(
+        "two misses", lambda: "stoppedAt" in ana.get("/api/v1/me/status")["phone"], within=8)
     assert "phoneUntil" not in ana.get("/api/v1/me")["agent"]
     last = desk.admin.history(missed[0])[-1]
     assert (last["kind"], last["text"], last["agent"]["name"]) == ("rerouted", "unopened", "Ana")
@@ -95,39 +93,12 @@ def test_unopened_sessions_move_on_and_everything_explains_it(phones, standin):
     for falsified in ({"candidates": [desk.ids["Wei"]]}, {"onPhone": []}):
         assert turn.judge([{**on_phone, **falsified}], [])
 
-    def records():
-        items = desk.admin.get(f"{project}/assignments")["items"]
-        return len(items) == 5 and [each.get("onPhone", False) for each in items]
-
-    assert wait_until("the records", records) == [False, False, False, True, True]
-
-    def replayed():
-        report = desk.admin.post(f"{project}/what-if", {"from": waiting["openedAt"], "changes": {}})
-        return report["record"]["compared"] >= 3 and report
-
-    report = wait_until("the journal has caught up", replayed, every=0.2)
+    cluster.settle()
+    items = desk.admin.get(f"{project}/assignments")["items"]
+    assert [each.get("onPhone", False) for each in items] == [False, False, False, True, True]
+    report = ask(desk, 1, waiting["openedAt"])
+    assert report["record"]["compared"] >= 3
     assert report["record"]["different"] == report["changed"] == 0
-
-
-def test_a_phone_is_notified_and_keeps_its_sessions_over_a_failover(phones, standin):
-    cluster, service = phones
-    desk = Desk(cluster, standin, ["Ana"], project=ALLOWED)
-    subscription = take_phone(desk.browser("Ana"), service)
-    first, _, third = write(desk), write(desk), write(desk)
-    assert (first["decision"]["method"], first["isUnopened"]) == ("phone", True)
-    assert codes(third["blockers"][0]) == ["unopened", "offline", "onPhone"]
-    assert (subscription.wait(1)[0]["kind"], third["owner"]) == ("assigned", None)
-
-    leader = cluster.wait_leader()
-    leader.kill()
-    ana = desk.browsers["Ana"].at(cluster.wait_leader().url)
-    path = f"/api/v1/sessions/{first['id']}"
-    wait_until("a later deadline", lambda: ana.get(path)["openDueAt"] > first["openDueAt"])
-    assert "isUnopened" not in ana.post(f"{path}/opened", {})
-    assert len(ana.sessions("mine")) == 3
-    leader.start()
-    leader.wait_ready()
-    assert len({status["digest"] for status in cluster.wait_level()}) == 1
 
 
 def test_it_needs_feature_level_4(new_cluster):

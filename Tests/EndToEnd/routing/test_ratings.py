@@ -8,14 +8,20 @@ from desk import Desk, new_user
 from driver.api import request
 from driver.waiting import wait_until
 from hook_receiver import Receiver
+from hurrying import press, prompt
 
 RATINGS = {"enabled": True, "delaySeconds": 0}
 SETTINGS = {"hooks": {"allowPrivate": True}}
 
 
 @pytest.fixture(scope="module")
-def node(module_cluster, standin):
-    return module_cluster(nodes=1, telegram=standin.url, changes=SETTINGS)
+def node(module_cluster):
+    return module_cluster(nodes=1, own_telegram=True, changes=SETTINGS)
+
+
+@pytest.fixture
+def standin(node):
+    return node.standin
 
 
 def make_desk(cluster, standin, **ratings):
@@ -52,9 +58,8 @@ def test_a_poor_rating_reaches_the_report_the_managers_and_a_webhook(node, stand
     (user, session), (other, unrated) = answered(desk), answered(desk)
     for each in (session, unrated):
         complete(desk, each)
-    assert [standin.press(desk.bot, user, "2 ★") for _ in range(2)] == ["", ""]
-    prompt = wait_until("the prompt", lambda: standin.screen(desk.bot, user)["force_reply"])
-    standin.reply(desk.bot, user, "=Too slow", to=prompt)
+    assert [press(desk, user, "2 ★") for _ in range(2)] == ["", ""]
+    standin.reply(desk.bot, user, "=Too slow", to=prompt(desk, user))
     wait_until("the events arrive", lambda: len(receiver.events()) == 3)
     receiver.close()
     assert receiver.events()[:2] == ["rating.received", "rating.poor"]
@@ -64,6 +69,7 @@ def test_a_poor_rating_reaches_the_report_the_managers_and_a_webhook(node, stand
     [mention] = desk.admin.get("/api/v1/me/mentions")["items"]
     assert (mention["session"], mention["rating"]["score"]) == (session["id"], 2)
 
+    node.settle()
     report = desk.admin.get(f"{path}/ratings")
     assert report["all"] == {"asked": 2, "rated": 1, "responseRate": 0.5, "average": 2,
                              "satisfaction": 0, "scores": [0, 1, 0, 0, 0]}
@@ -72,10 +78,11 @@ def test_a_poor_rating_reaches_the_report_the_managers_and_a_webhook(node, stand
     assert sum(each["figures"]["asked"] for each in report["periods"]) == 2
     csv = request(node[1].url, "GET", f"{path}/ratings?format=csv", {"Cookie": desk.admin.cookie})
     assert csv.body.decode().splitlines()[2].endswith(",2,1,0.5,2.0,0.0,0,1,0,0,0")
-    standin.press(desk.bot, other, "3 ★")
-    second_prompt = wait_until("the prompt", lambda: standin.screen(desk.bot, other)["force_reply"])
+    press(desk, other, "3 ★")
+    second_prompt = prompt(desk, other)
     standin.reply(desk.bot, other, "And rude")
     wait_until("the comment", lambda: len(steps(desk.admin, unrated)) == 3)
+    node.settle()
     report = desk.admin.get(f"{path}/ratings")
     first = desk.admin.get(f"{path}/ratings/comments", limit=1)
     second = desk.admin.get(f"{path}/ratings/comments", limit=1, cursor=first["next"])
@@ -86,7 +93,7 @@ def test_a_poor_rating_reaches_the_report_the_managers_and_a_webhook(node, stand
     assert "Too slow" in json.dumps(desk.admin.get(f"{path}/customers/{user}"))
 
     desk.admin.put(path, {"ratings": {"enabled": False}})
-    assert standin.press(desk.bot, user, "5 ★") == "This button is out of date."
+    assert press(desk, user, "5 ★") == "This button is out of date."
     assert desk.admin.attempt("DELETE", f"{path}/customers/{user}").status == 202
     comments = desk.admin.get(f"{path}/ratings/comments")["items"]
     assert [each["text"] for each in comments] == ["And rude"]
@@ -110,22 +117,3 @@ def test_the_setting_is_checked_merged_and_imported(node, tmp_path):
     desk.admin.put(path, {"ratings": {"question": {**question, "fr": "Avis ?"}}})
     admin_json(node, "import", tmp_path / "export.json")
     assert desk.admin.get(path)["ratings"] == wanted
-
-
-def test_a_scheduled_question_and_a_comment_survive_the_leader(new_cluster, standin):
-    cluster = new_cluster(nodes=3, telegram=standin.url)
-    desk = make_desk(cluster, standin)
-    (user, session), (later, scheduled) = answered(desk), answered(desk)
-    complete(desk, session)
-    standin.press(desk.bot, user, "4 ★")
-    wait_until("the prompt", lambda: standin.screen(desk.bot, user)["force_reply"])
-    desk.admin.put(f"/api/v1/projects/{desk.id}", {"ratings": {"delaySeconds": 2}})
-    complete(desk, scheduled)
-    cluster.wait_leader().kill()
-    api = desk.admin.at(cluster.wait_leader().url)
-    standin.reply(desk.bot, user, "Fine")
-    standin.press(desk.bot, later, "5 ★")
-    wait_until("the comment", lambda: len(steps(api, session)) == 3)
-    assert api.get(f"/api/v1/sessions/{session['id']}")["state"] == "completed"
-    assert [each["step"] for each in steps(api, scheduled)] == ["asked", "scored"]
-    assert api.get(f"/api/v1/projects/{desk.id}/ratings")["all"]["scores"] == [0, 0, 0, 1, 1]

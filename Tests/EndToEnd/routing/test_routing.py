@@ -44,8 +44,8 @@ def detail(desk, user, node=1, name=None):
     return desk.browser(viewer, node).get(f"/api/v1/sessions/{session['id']}")
 
 
-def test_round_robin_goes_in_turn_whatever_node_takes_the_message(new_desk):
-    desk = new_desk("Ana", "Wei", "Lena", permissions=ALL)
+def test_round_robin_goes_in_turn_whatever_node_takes_the_message(new_desk, three_nodes):
+    desk = new_desk("Ana", "Wei", "Lena", permissions=ALL, on=three_nodes)
     desk.open_consoles()
     users = [new_user() for _ in range(7)]
     for place, user in enumerate(users):
@@ -54,8 +54,8 @@ def test_round_robin_goes_in_turn_whatever_node_takes_the_message(new_desk):
         "Ana", "Wei", "Lena", "Ana", "Wei", "Lena", "Ana"]
 
 
-def test_the_decision_names_every_candidate_with_its_reasons(new_desk):
-    desk = new_desk("Ana", "Wei", "Lena", permissions=ALL)
+def test_the_decision_names_every_candidate_with_its_reasons(new_desk, three_nodes):
+    desk = new_desk("Ana", "Wei", "Lena", permissions=ALL, on=three_nodes)
     desk.open_console("Ana")
     desk.open_console("Wei", node=2)
     desk.browser("Ana").put("/api/v1/me/presence", {"away": True})
@@ -124,8 +124,8 @@ def test_limits_of_open_sessions_hold_and_free_a_place_when_one_ends(new_desk):
     wait_until("the third", lambda: owner(desk, users[2]) == "Ana")
 
 
-def test_claims_at_two_nodes_have_one_winner_and_the_loser_reads_who(new_desk):
-    desk = new_desk("Ana", "Wei", permissions=ALL)
+def test_claims_at_two_nodes_have_one_winner_and_the_loser_reads_who(new_desk, three_nodes):
+    desk = new_desk("Ana", "Wei", permissions=ALL, on=three_nodes)
     for _ in range(5):
         user = new_user()
         desk.write(user, "Mine?")
@@ -145,8 +145,8 @@ def test_claims_at_two_nodes_have_one_winner_and_the_loser_reads_who(new_desk):
         assert owner(desk, user) == won[0]
 
 
-def test_who_claims_or_answers_too_late_reads_whose_it_is(new_desk):
-    desk = new_desk("Ana", "Wei", permissions=("reply",))
+def test_who_claims_or_answers_too_late_reads_whose_it_is(new_desk, three_nodes):
+    desk = new_desk("Ana", "Wei", permissions=("reply",), on=three_nodes)
     user = new_user()
     desk.write(user, "Mine?")
     session = desk.session_of(user)
@@ -162,8 +162,8 @@ def test_who_claims_or_answers_too_late_reads_whose_it_is(new_desk):
         assert answered.status == 403 and answered.json()["owner"]["name"] == "Ana"
 
 
-def test_a_named_transfer_to_somebody_offline_asks_first(new_desk):
-    desk = new_desk("Ana", "Wei")
+def test_a_named_transfer_to_somebody_offline_asks_first(new_desk, three_nodes):
+    desk = new_desk("Ana", "Wei", on=three_nodes)
     desk.open_console("Ana")
     user = new_user()
     desk.write(user, "Hello")
@@ -224,8 +224,8 @@ def test_an_action_on_what_changed_meanwhile_is_409(new_desk):
     assert problem["owner"]["name"] == "Wei"
 
 
-def test_completed_is_reopened_by_the_customer_for_the_last_owner(new_desk):
-    desk = new_desk("Ana", "Wei", permissions=ALL)
+def test_completed_is_reopened_by_the_customer_for_the_last_owner(new_desk, three_nodes):
+    desk = new_desk("Ana", "Wei", permissions=ALL, on=three_nodes)
     desk.open_consoles()
     user = new_user()
     desk.write(user, "Hello")

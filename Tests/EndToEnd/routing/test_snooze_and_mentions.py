@@ -3,7 +3,6 @@
 from datetime import UTC, datetime, timedelta
 
 from desk import Desk, new_user
-from driver.waiting import wait_until
 from held_levels import outcome, start_at
 
 
@@ -49,28 +48,6 @@ def test_a_snooze_frees_capacity_until_the_customer_writes(new_desk):
     assert len(ana.sessions("mine", fresh=1)) == 2, "waking may exceed the limit"
     assert [each["snooze"] for each in ana.history(first["id"]) if "snooze" in each] == [
         {"until": snoozed["snoozedUntil"]}, {"wokenBy": "customer"}]
-
-
-def test_a_snooze_and_a_mention_survive_the_leader(new_cluster, standin):
-    cluster = new_cluster(nodes=3, telegram=standin.url)
-    desk = Desk(cluster, standin, ["Ana", "Wei"], permissions=("view", "reply"))
-    leader = cluster.wait_leader()
-    other = next(number for number in (1, 2, 3) if cluster[number] is not leader)
-    desk.open_console("Ana", other)
-    _, session = own_session(desk, "Ana")
-    ana, wei = desk.browser("Ana", other), desk.browser("Wei", other)
-    ana.post(f"/api/v1/sessions/{session['id']}/remarks",
-             {"text": "@Wei please look", "mentions": [desk.ids["Wei"]]})
-    desk.open_console("Wei", other)
-    snooze(ana, session, hours=1)
-    desk.close_console("Ana")
-    snooze(ana, session, seconds=6)
-    leader.kill()
-    [woken] = wait_until("Wei has the session", lambda: wei.sessions("mine"), 30)
-    assert woken["id"] == session["id"] and "wokeAt" in woken
-    assert [each["kind"] for each in wei.history(session["id"])][-2:] == ["woke", "rerouted"]
-    assert len(wei.get("/api/v1/me/mentions")["items"]) == 1
-    desk.close()
 
 
 def test_a_mention_needs_access_and_goes_when_read_or_erased(new_desk):

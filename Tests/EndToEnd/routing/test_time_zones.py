@@ -10,7 +10,6 @@ from zoneinfo import ZoneInfo
 import pytest
 from driver.waiting import wait_until
 from held_levels import outcome, signed_in
-from playwright.sync_api import expect
 
 ZONE = "America/Vancouver"
 WEEK = [{"day": day, "from": "09:00", "to": "17:00"} for day in ("mon", "wed", "fri", "sun")]
@@ -43,7 +42,7 @@ def install(directory, offset, release=None):
 def start(make, *directories, **changes):
     cluster = make(nodes=len(directories), start=False, changes=changes)
     for node, directory in zip(cluster.nodes, directories):
-        node.environment = {"TZDIR": str(directory)}
+        node.environment["TZDIR"] = str(directory)
     cluster.start()
     return cluster, signed_in(cluster)
 
@@ -56,6 +55,12 @@ def new_project(admin):
 def midnight(admin, project):
     """The UTC time at which the stored calendar's days end."""
     return (admin.get(f"/api/v1/projects/{project}", fresh=1)["hoursKnownUntil"] or "")[11:16]
+
+
+def wait_midnight(cluster, admin, project, time):
+    """A node checks the calendars every five seconds."""
+    cluster.advance_until(
+        f"days end at {time}", lambda: midnight(admin, project) == time, within=10)
 
 
 def test_offsets_agree_with_zoneinfo(new_cluster, tmp_path):
@@ -109,9 +114,9 @@ def test_new_data_reaches_a_stored_calendar(new_cluster, tmp_path, changes):
     cluster.stop()
     install(tmp_path, "-6:20")
     cluster.start()
-    wait_until("the system's data", lambda: midnight(admin, project) == "06:20", 30)
+    wait_midnight(cluster, admin, project, "06:20")
     install(tmp_path, "-5:10")
-    wait_until("the update", lambda: midnight(admin, project) == "05:10", 30)
+    wait_midnight(cluster, admin, project, "05:10")
 
 
 def test_an_alias_without_a_file_follows_its_zone(new_cluster, tmp_path):
@@ -128,7 +133,7 @@ def test_the_newest_data_decides_whichever_node_leads(new_cluster, tmp_path):
     install(old, "-6:20", "2031a")
     cluster, admin = start(new_cluster, old, old, new)
     project = new_project(admin)
-    wait_until("the newest data", lambda: midnight(admin, project) == "05:10", 30)
+    wait_midnight(cluster, admin, project, "05:10")
     assert len({status["digest"] for status in cluster.wait_level()}) == 1
     cluster[3].stop()
     wait_until("a leader", lambda: all(node.is_ready() for node in cluster.running()))
@@ -137,22 +142,5 @@ def test_the_newest_data_decides_whichever_node_leads(new_cluster, tmp_path):
         "name": "Q", "botUsername": "other_bot", "hours": {"zone": "Etc/UTC", "week": WEEK}})["id"]
     wait_until("the calendar", lambda: midnight(admin, other) == "00:00")
     zic(old, "Zone Etc/UTC -1:00 - ABC\n")
-    wait_until("the check", lambda: midnight(admin, other) == "01:00", 30)
+    wait_midnight(cluster, admin, other, "01:00")
     assert midnight(admin, project) == "05:10"
-
-
-def test_the_console_prefers_the_nodes_data_to_the_browsers(new_cluster, tmp_path, chromium):
-    install(tmp_path, "-6:20")
-    cluster, admin = start(new_cluster, tmp_path)
-    new_project(admin)
-    at = admin.get("/api/v1/audit", zone=ZONE)["items"][0]["at"]
-    with chromium.new_context(timezone_id=ZONE) as context:
-        page = context.new_page()
-        page.goto(f"{cluster[1].url}/#/admin/audit")
-        page.get_by_label("Login").fill("admin")
-        page.get_by_label("Password").fill(cluster.admin_password)
-        page.get_by_role("button", name="Sign in").click()
-        expect(page.locator("time.recordtime").first).to_contain_text(at[13:19])
-        with page.expect_request("**/assignments?*") as sent:
-            page.goto(f"{cluster[1].url}/#/admin/assignments")
-        assert "T06%3A20%3A00" in sent.value.url

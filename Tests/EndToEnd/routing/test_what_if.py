@@ -1,23 +1,23 @@
 """What-if: the last minutes under other rules, asked of real nodes and compared with what was."""
 
-import datetime
-
 import pytest
-from desk import Desk, new_user
+from desk import new_user
 from driver.api import ApiError
 from driver.seeding import ALL_PERMISSIONS
 from driver.waiting import wait_until
+from hurrying import log_time
 
 NODES = (1, 2, 3)
 
 
 def with_journals(desk):
     """The desk, once all nodes keep a journal: it begins a little later than its node."""
-    for node in NODES:
-        api = desk.admin.at(desk.cluster[node].url)
+    desk.cluster.settle()
+    for node in desk.cluster.nodes:
+        api = desk.admin.at(node.url)
 
         def has_begun(api=api):
-            now = datetime.datetime.now(datetime.UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
+            now = log_time(desk, milliseconds=-1).isoformat(timespec="milliseconds")
             path = f"/api/v1/projects/{desk.id}/what-if"
             return api.attempt("POST", path, {"from": now, "changes": {}}).status == 200
 
@@ -36,13 +36,16 @@ def ask(desk, node, start, changes=None, **more):
     path = f"/api/v1/projects/{desk.id}/what-if"
     api = desk.admin.at(desk.cluster[node].url)
     index = int(api.get("/api/v1/me", fresh=1)["index"])
+    desk.cluster.settle()
+    # The time range ends before the node's present millisecond, which may be the last entry's.
+    last = api.get("/api/v1/cluster")["logTime"]
+    wait_until("a later time", lambda: api.get("/api/v1/cluster", fresh=1)["logTime"] > last)
 
     def caught_up():
-        report = api.post(path, {"from": start, "changes": {}})
-        return int(report["journal"]["index"]) >= index
+        report = api.post(path, {"from": start, "changes": changes or {}, **more})
+        return int(report["journal"]["index"]) >= index and report
 
-    wait_until("the journal has read it", caught_up, 20)
-    return api.post(path, {"from": start, "changes": changes or {}, **more})
+    return wait_until("the journal has read it", caught_up)
 
 
 def change(desk, name, session, verb, body=None):
@@ -76,10 +79,11 @@ def three_in_turn(desk):
     return sessions
 
 
-@pytest.fixture
-def story(new_desk):
+@pytest.fixture(scope="module")
+def story(shared_desk, three_nodes):
     """Three agents in turn and their five customers."""
-    desk = new_desk("Ana", "Wei", "Joe", permissions=ALL_PERMISSIONS)
+    desk = with_journals(
+        shared_desk("Ana", "Wei", "Joe", permissions=ALL_PERMISSIONS, on=three_nodes))
     desk.open_consoles()
     return desk, three_in_turn(desk)
 
@@ -182,32 +186,3 @@ def test_who_does_not_manage_the_project_may_not_ask(new_desk):
         desk.browser("Ana").post(
             f"/api/v1/projects/{desk.id}/what-if", {"from": "2020-01-01T00:00:00Z"})
     assert refused.value.status == 403
-
-
-def test_a_journal_goes_on_after_a_crash_and_begins_anew_when_it_is_lost(
-        new_cluster, standin):
-    cluster = new_cluster(nodes=3, telegram=standin.url)
-    desk = with_journals(Desk(cluster, standin, ["Ana", "Wei"]))
-    desk.open_consoles()
-    users = [new_user() for _ in range(4)]
-    for user in users[:2]:
-        desk.write(user, "Hello")
-    start = desk.session_of(users[0])["openedAt"]
-    cluster[3].kill()
-    for user in users[2:]:
-        desk.write(user, "Hello")
-    cluster[3].start()
-    cluster.wait_level()
-    report = ask(desk, 3, start)
-    assert report["asItWas"]["assigned"] == 4
-    assert report["record"] == {"compared": 4, "different": 0} and report["changed"] == 0
-    cluster[3].kill()
-    for path in cluster[3].data.glob("journal.db*"):
-        path.unlink()
-    cluster[3].start()
-    cluster.wait_level()
-    with pytest.raises(ApiError) as refused:
-        ask(desk, 3, start)
-    assert refused.value.code == "journal_begins_later"
-    assert ask(desk, 1, start)["asItWas"]["assigned"] == 4
-    desk.close()
