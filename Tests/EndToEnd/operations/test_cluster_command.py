@@ -5,16 +5,19 @@ import json
 import os
 import pathlib
 import re
+import shlex
 import signal
 import socket
 import subprocess
 
 import pytest
+from clusters import shim_library
 from driver.api import Api
 from driver.configuration import STANDIN_OFFSET, node_ports
-from driver.processes import ROOT, Cluster, binary, get_status
+from driver.processes import ROOT, Cluster, binary, get_json, get_status
 from driver.waiting import free_base, wait_until
 from push_service import PushService
+from storm.shim import Shim
 
 
 def base_port():
@@ -30,6 +33,32 @@ def processes_naming(text):
             if text.encode() in path.read_bytes() and int(path.parent.name) != os.getpid():
                 found.append(int(path.parent.name))
     return found
+
+
+@pytest.fixture(autouse=True)
+def limits(monkeypatch):
+    """The nodes get the limits of the other tests' clusters."""
+    monkeypatch.setenv("ROUNDHOUSE_LIMITS_DISK_RESERVE_MIB", "16")
+    monkeypatch.setenv("ROUNDHOUSE_LIMITS_PASSWORD_COST", "10")
+    monkeypatch.setenv("ROUNDHOUSE_LIMITS_ELECTION_TIMEOUT_MILLISECONDS", "1500")
+
+
+@pytest.fixture
+def prepend(tmp_path, monkeypatch):
+    """Makes one of the demo's programs run a line of shell first."""
+    folder, built = tmp_path / "bin", pathlib.Path(binary("roundhouse")).resolve().parent
+    folder.mkdir()
+    for name in ("roundhouse", "state-filler", "telegram-standin"):
+        (folder / name).symlink_to(built / name)
+    monkeypatch.setenv("ROUNDHOUSE_BIN", str(folder))
+
+    def wrap(name, line):
+        (folder / name).unlink()
+        program = shlex.quote(str(built / name))
+        (folder / name).write_text(f'#!/bin/sh\n{line}\nexec {program} "$@"\n')
+        (folder / name).chmod(0o755)
+
+    return wrap
 
 
 @pytest.fixture
@@ -73,7 +102,11 @@ def test_a_cluster_from_configuration_to_stop(command, tmp_path):
     assert command("stop").count("stopped") == 3
 
 
-def test_the_demo_runs_and_ctrl_c_leaves_nothing(tmp_path):
+def test_the_demo_runs_and_ctrl_c_leaves_nothing(tmp_path, prepend):
+    # The fake Telegram server's timers pace the simulated customers.
+    customers_clock = Shim(shim_library(), tmp_path / "shim")
+    variables = map("=".join, customers_clock.environment.items())
+    prepend("telegram-standin", shlex.join(["export", *variables]))
     directory, base = tmp_path / "demo", base_port()
     output = tmp_path / "output"
     with open(output, "wb") as sink:
@@ -93,21 +126,29 @@ def test_the_demo_runs_and_ctrl_c_leaves_nothing(tmp_path):
             assert get_status(url.removeprefix("http://"), "/") == 200
         api = Api(urls[2])
         api.sign_in(login, password)
-        # The simulated customers write, and the simulated colleagues answer.
-        wait_until("conversations", lambda: [
-            s for s in api.get("/api/v1/sessions", list="all")["items"]
-            if s["state"] == "assigned" and s["lastMessage"]
-            and s["lastMessage"]["from"] == "agent"], 60)
-        wait_until("the bot program answers", lambda: any(
-            item["from"] == "bot"
-            for query in ({"state": "bot"}, {"list": "all"})
-            for s in api.get("/api/v1/sessions", limit=5, **query)["items"]
-            for item in api.history(s["id"])), 60, every=0.5)
         [project] = [each["id"] for each in api.get("/api/v1/me")["projects"]
                      if "demo" in each["name"]]
         project = f"/api/v1/projects/{project}"
-        wait_until("customers use the menu",
-                   lambda: api.get(f"{project}/menu/report")["conversations"], 60, every=0.5)
+
+        def hurry_until(what, condition):
+            def poll():
+                customers_clock.hurry(2)
+                get_json(f"127.0.0.1:{base + STANDIN_OFFSET}", "/standin/stats", timeout=20)
+                return condition()
+            wait_until(what, poll, 60, every=0.1)
+
+        hurry_until("customers use the menu",
+                    lambda: api.get(f"{project}/menu/report")["conversations"])
+        hurry_until("the bot program answers", lambda: any(
+            item["from"] == "bot"
+            for query in ({"state": "bot"}, {"list": "all"})
+            for s in api.get("/api/v1/sessions", limit=5, **query)["items"]
+            for item in api.history(s["id"])))
+        # The simulated customers write, and the simulated colleagues answer.
+        hurry_until("conversations", lambda: [
+            s for s in api.get("/api/v1/sessions", list="all", limit=20)["items"]
+            if s["state"] == "assigned" and s["lastMessage"]
+            and s["lastMessage"]["from"] == "agent"])
         segments = api.get(f"{project}/segments")["items"]
         assert {each["name"] for each in segments} == {"Active VIPs", "Buyers"}
         for segment in segments:
@@ -140,7 +181,10 @@ def test_the_demo_runs_and_ctrl_c_leaves_nothing(tmp_path):
     wait_until("no process is left", lambda: processes_naming(str(directory)) == [], 10)
 
 
-def test_a_demo_that_is_killed_leaves_nothing_either(tmp_path):
+def test_a_demo_that_is_killed_leaves_nothing_either(tmp_path, prepend):
+    # It needs no history, and gets no further than starting its nodes.
+    prepend("state-filler", "exit 0")
+    prepend("roundhouse", '[ "$1" != members ] || exec sleep 600')
     directory, base = tmp_path / "demo", base_port()
     demo = subprocess.Popen(
         [ROOT / "cluster" / "demo", "--directory", directory, "--ports", str(base)],
