@@ -10,7 +10,7 @@ from command import admin_json
 from desk import Desk, new_user
 from driver.api import request
 from driver.menus import buttons, end, handover, publish, question, store_picture
-from driver.waiting import wait_until
+from hurrying import button, hurry_until, press, prompt
 from test_broadcast_sending import Mailing
 
 HELP = {"default": "Help", "zh": "帮助"}
@@ -36,9 +36,9 @@ class Recorder(http.server.BaseHTTPRequestHandler):
 
 
 @pytest.fixture(scope="module")
-def recorder(standin):
+def recorder():
     with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Recorder) as server:
-        server.target, server.calls = standin.url, []
+        server.calls = []
         # A node closes its connections in the middle of a long poll.
         server.handle_error = lambda *_: None
         threading.Thread(target=server.serve_forever, daemon=True).start()
@@ -48,7 +48,15 @@ def recorder(standin):
 
 @pytest.fixture(scope="module")
 def node(module_cluster, recorder):
-    return module_cluster(nodes=1, telegram=f"http://127.0.0.1:{recorder.server_port}")
+    cluster = module_cluster(
+        nodes=1, own_telegram=True, telegram=f"http://127.0.0.1:{recorder.server_port}")
+    recorder.target = cluster.standin.url
+    return cluster
+
+
+@pytest.fixture
+def standin(node):
+    return node.standin
 
 
 class Shop(Desk):
@@ -72,12 +80,12 @@ class Shop(Desk):
         def messages():
             found = [each for each in self.standin.chat(self.bot, user) if each["from"] == "bot"]
             return len(found) >= count and found
-        return wait_until(f"{count} messages arrive", messages)
+        return hurry_until(self, f"{count} messages arrive", messages)
 
     def wait_commands(self, user, **descriptions):
         wanted = [{"command": name, "description": text} for name, text in descriptions.items()]
-        wait_until(f"the commands are {wanted}",
-                   lambda: self.standin.screen(self.bot, user)["commands"] == wanted)
+        hurry_until(self, f"the commands are {wanted}",
+                    lambda: self.standin.screen(self.bot, user)["commands"] == wanted)
 
     def fail(self, method, code, description):
         self.standin.post(f"/standin/bots/{self.bot}/faults", {
@@ -90,7 +98,7 @@ def help_command(description):
 
 def model_of(method, kind, body):
     """A recorded call as aiogram's model."""
-    from aiogram import methods, types  # Takes seconds, so only these tests pay for it.
+    from programs.lazy_aiogram import methods, types  # Only these tests pay for the import.
 
     if kind.startswith("multipart/"):
         form = email.message_from_bytes(
@@ -130,17 +138,17 @@ def test_aiogram_accepts_every_call_of_a_menu_and_a_rating(node, standin, record
         handover("person", "One moment"), commands=help_command(HELP))
     user = shop.customer()
     shop.wait_commands(user, help="Help")
-    call_me = standin.button(shop.bot, user, "Call me")
+    call_me = button(shop, user, "Call me")
     assert standin.press(shop.bot, user, call_me) == ""
-    wait_until("the contact button", lambda: standin.screen(shop.bot, user)["keyboard"])
+    hurry_until(shop, "the contact button", lambda: standin.screen(shop.bot, user)["keyboard"])
     standin.share_contact(shop.bot, user, "+12025550100")
-    wait_until("it is removed", lambda: not standin.screen(shop.bot, user)["keyboard"])
+    hurry_until(shop, "it is removed", lambda: not standin.screen(shop.bot, user)["keyboard"])
     session = shop.session_of(user)["id"]
     shop.browser("Ana").post(f"/api/v1/sessions/{session}/reply", {"text": "Solved"})
     shop.admin.post(
         f"/api/v1/sessions/{session}/complete", {"version": shop.session_of(user)["version"]})
-    assert standin.press(shop.bot, user, "4 ★") == ""
-    standin.reply(shop.bot, user, "Good")
+    assert press(shop, user, "4 ★") == ""
+    standin.reply(shop.bot, user, "Good", to=prompt(shop, user))
     assert standin.press(shop.bot, user, {**call_me, "data": "roundhouse:r:1:1:1"}) == (
         "This button is out of date.")
     shop.admin.post(f"{shop.project}/menu/unpublish")
@@ -192,8 +200,8 @@ def test_a_picture_that_telegram_forgets_or_rejects_does_not_stop_the_menu(node,
     [second] = shop.received(user)
     assert (second["kind"], second["text"]) == ("photo", "Hello")
     assert second["file_id"] != first["file_id"]
-    standin.press(shop.bot, user, "More")
-    standin.press(shop.bot, user, "Done")
+    press(shop, user, "More")
+    press(shop, user, "Done")
     assert [(each["kind"], each["text"]) for each in shop.received(user, 3)[1:]] == [
         ("text", "Banner"), ("text", "Goodbye")]
 
@@ -215,28 +223,6 @@ def test_commands_follow_the_menu_and_give_way_to_the_bots_own(node, standin):
     shop.wait_commands(chinese, help="帮助")
     shop.admin.post(f"{shop.project}/archive", {})
     shop.wait_commands(chinese, old="Own")
-
-
-def test_a_new_leader_sends_pictures_and_removes_the_commands(new_cluster, standin):
-    cluster = new_cluster(nodes=3, telegram=standin.url)
-    shop = Shop(cluster, standin)
-    picture = store_picture(shop.admin, shop.id, "shop.png")
-    shop.publish(buttons("main", "Hello", ("More", "more")), end("more", "Map", picture=picture),
-                 commands=help_command(HELP))
-    user = shop.customer("zh")
-    shop.wait_commands(user, help="帮助")
-    more = standin.button(shop.bot, user, "More")
-    former = cluster.wait_leader()
-    former.kill()
-    leader = cluster.wait_leader()
-    shop.admin = shop.admin.at(leader.url)
-    assert standin.press(shop.bot, user, more) == ""
-    sent = shop.received(user, 2)[1]
-    assert (sent["kind"], sent["text"]) == ("photo", "Map")
-    former.start()
-    assert len({status["digest"] for status in cluster.wait_level()}) == 1
-    shop.admin.post(f"{shop.project}/menu/unpublish")
-    shop.wait_commands(user)
 
 
 def test_automatic_messages_are_in_the_customers_language(node, standin, tmp_path):

@@ -28,7 +28,7 @@ SETUPS = [
 class Shop:
     """A project with its program, and the customers' side of Telegram."""
 
-    def __init__(self, balancer, standin, stack, library, mode, intake):
+    def __init__(self, balancer, standin, mode, intake):
         self.standin, self.mode = standin, mode
         self.desk = Desk(
             balancer.cluster, standin, ["Ana"], permissions=("view", "reply"), tls=balancer.tls,
@@ -40,14 +40,7 @@ class Shop:
             self.desk.admin.post(f"{self.path}/polling")
         else:
             self.desk.admin.post(f"{self.path}/webhook", {"url": balancer.url + self.desk.path})
-        self.log = balancer.folder / f"{library}-{mode}.log"
-        # Both libraries take their CA certificates from certifi.
-        authority = str(balancer.folder / "ca.pem")
-        (balancer.folder / "certifi.py").write_text(f"def where(): return {authority!r}\n")
-        self.process = stack.enter_context(running_program(
-            SCRIPTS / f"{library}_shop.py", balancer.url + PROGRAM_PATH, self.desk.token, self.log,
-            WEBHOOK_PORT=str(free_ports(1)[0] if mode == "webhook" else 0),
-            PYTHONPATH=str(balancer.folder), SSL_CERT_FILE=authority))
+        self.log = self.process = None
 
     def wait(self, what, condition, seconds=30):
         try:
@@ -86,7 +79,8 @@ class Shop:
 def balancer(module_cluster):
     [port] = free_ports(1)
     cluster = module_cluster(
-        nodes=3, start=False, telegram=f"http://127.0.0.1:{port}", changes={"hooks": {"allowPrivate": True}})
+        nodes=3, start=False, telegram=f"http://127.0.0.1:{port}",
+        changes={"hooks": {"allowPrivate": True}})
     balancer = Nginx(cluster)
     balancer.standin = StandIn(port, cluster.directory / "standin.log")
     balancer.standin.command += ["--webhook-ca", str(balancer.folder / "ca.pem")]
@@ -96,10 +90,30 @@ def balancer(module_cluster):
             yield balancer
 
 
+@contextlib.contextmanager
+def running(balancer, library, shop, *others, **environment):
+    """Runs the library's program for a shop, and for any others that the environment names."""
+    log = balancer.folder / f"{library}-{shop.mode}.log"
+    authority = str(balancer.folder / "ca.pem")
+    with running_program(
+            SCRIPTS / f"{library}_shop.py", balancer.url + PROGRAM_PATH, shop.desk.token, log,
+            PYTHONPATH=str(balancer.folder), SSL_CERT_FILE=authority, **environment) as process:
+        for each in (shop, *others):
+            each.log, each.process = log, process
+        yield
+
+
 @pytest.fixture(scope="module")
 def shops(balancer):
-    with contextlib.ExitStack() as stack:
-        shops = {setup: Shop(balancer, balancer.standin, stack, *setup) for setup in SETUPS}
+    # Both libraries take their CA certificates from certifi.
+    authority = str(balancer.folder / "ca.pem")
+    (balancer.folder / "certifi.py").write_text(f"def where(): return {authority!r}\n")
+    shops = {setup[:2]: Shop(balancer, balancer.standin, *setup[1:]) for setup in SETUPS}
+    second, ports = shops["aiogram", "webhook"], [str(port) for port in free_ports(2)]
+    with (running(balancer, "aiogram", shops["aiogram", "polling"], second,
+                  WEBHOOK_BOT_TOKEN=second.desk.token, WEBHOOK_PORT=ports[0]),
+          running(balancer, "ptb", shops["ptb", "polling"]),
+          running(balancer, "ptb", shops["ptb", "webhook"], WEBHOOK_PORT=ports[1])):
         for shop in shops.values():
             shop.wait("the program connects", lambda s=shop: s.status()["mode"] == s.mode, 120)
         yield shops
@@ -107,7 +121,7 @@ def shops(balancer):
 
 @pytest.fixture(params=SETUPS, ids=lambda setup: "-".join(setup[:2]))
 def shop(request, shops):
-    return shops[request.param]
+    return shops[request.param[:2]]
 
 
 def test_a_command_a_button_and_a_payment(shop):
@@ -193,6 +207,7 @@ def test_no_update_is_lost_or_reordered_when_the_leader_is_killed(balancer, shop
         assert shop.received(user) == texts
         shop.reply(user, text=f"Echo: {texts[-1]}")
 
+    balancer.cluster.settle()
     logs = [balancer.log, *(node.log for node in balancer.cluster.nodes)]
     for shop in shops.values():
         shop.wait("the backlog is empty", lambda s=shop: s.status()["backlog"]["updates"] == 0)

@@ -13,6 +13,7 @@ from driver import telegram
 from driver.api import request
 from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.waiting import free_ports, pause, wait_until
+from hurrying import hurried, hurry_until, next_leader
 from markers import assert_removed, new_marker, on_disk
 
 SETTINGS = {"hooks": {"allowPrivate": True},
@@ -99,8 +100,13 @@ def texts(updates):
 
 
 @pytest.fixture(scope="module")
-def nodes(module_cluster, standin):
-    return module_cluster(nodes=3, telegram=standin.url, changes=SETTINGS)
+def nodes(module_cluster):
+    return module_cluster(nodes=3, own_telegram=True, changes=SETTINGS)
+
+
+@pytest.fixture
+def standin(nodes):
+    return nodes.standin
 
 
 @pytest.fixture
@@ -158,7 +164,7 @@ def test_offset_and_limit(nodes, standin):
 def test_a_message_that_the_program_will_not_get_reaches_a_person(nodes, standin):
     shop, idle, unwanted = Shop(nodes, standin, idleSeconds=1), new_user(), new_user()
     shop.write(idle, "My parcel is lost")
-    wait_until("the conversation ends", lambda: shop.state_of(idle) == "completed")
+    hurry_until(shop, "the conversation ends", lambda: shop.state_of(idle) == "completed")
     shop.program.poll(allowed_updates=["callback_query"])
     shop.write(unwanted, "Refund please")
     wait_until("the unwanted message is queued", lambda: shop.state_of(unwanted) == "unassigned")
@@ -212,9 +218,9 @@ def test_telegram_is_asked_for_the_programs_kinds(nodes, standin, intake):
     def asked():
         return set(direct.call("getWebhookInfo").get("allowed_updates", []))
 
-    wait_until("the default kinds are requested", lambda: "pre_checkout_query" in asked(), 40)
+    hurry_until(shop, "the default kinds are requested", lambda: "pre_checkout_query" in asked())
     shop.program.poll(allowed_updates=["chat_member"])
-    wait_until("the new kind is requested", lambda: {"chat_member", "message"} <= asked())
+    hurry_until(shop, "the new kind is requested", lambda: {"chat_member", "message"} <= asked())
     standin.customer_writes(shop.bot, new_user(), "Only for agents")
     member = {"chat": {"id": -100, "type": "group"}, "novelty": True}
     standin.post(f"/standin/bots/{shop.bot}/updates", {"chat_member": member})
@@ -295,8 +301,8 @@ def test_a_failing_update_delays_only_its_queue_and_its_chat_gets_a_person(nodes
         shop.press(presser, "broken")
         shop.write(presser, "After the press")
         shop.write(writer, "Poison")
-        wait_until("the message passes", lambda: "After the press" in webhook.accepted())
-        wait_until("both chats have a person", are_handed_over)
+        hurry_until(shop, "the message passes", lambda: "After the press" in webhook.accepted())
+        hurry_until(shop, "both chats have a person", are_handed_over)
         status = shop.status()
     assert (status["connected"], status["unreachable"], status["backlog"]["failing"]) == (
         False, False, 1)
@@ -367,7 +373,7 @@ def test_a_webhook_gets_each_chat_in_order_and_its_method_is_run(nodes, standin)
     with contextlib.closing(Webhook(respond)) as webhook:
         url = f"{webhook.url}/{shop.token}?a=b"
         shop.program.call("setWebhook", url=url, secret_token="s-1", max_connections=2)
-        wait_until("all are delivered", lambda: shop.status()["backlog"]["updates"] == 0)
+        hurry_until(shop, "all are delivered", lambda: shop.status()["backlog"]["updates"] == 0)
     for user in users:
         own = [text for text in webhook.accepted() if text.startswith(str(user))]
         assert own == [f"{user} {number}" for number in range(3)]
@@ -381,6 +387,7 @@ def test_a_webhook_gets_each_chat_in_order_and_its_method_is_run(nodes, standin)
     assert info["last_error_message"] == "Wrong response from the webhook: 500"
     secret = shop.token.partition(":")[2]
     assert shop.status()["webhookUrl"] == url.replace(secret, "***")
+    nodes.settle()
     assert on_disk(nodes, {"token": secret}) == set()
     assert "programWebhook" in json.dumps(shop.admin.get("/api/v1/audit", project=shop.id))
 
@@ -400,6 +407,7 @@ def test_credentials_in_a_webhooks_url_are_sent_as_basic_authentication(nodes, s
     assert (path, headers["Authorization"]) == ("/a@b", "Basic c2hvcDpzM2NyZXQ=")
     assert shop.program.call("getWebhookInfo")["url"] == url
     assert shop.status()["webhookUrl"] == f"{webhook.url}/a@b"
+    nodes.settle()
     assert on_disk(nodes, {"password": "shop:s3cret"}) == set()
 
 
@@ -413,9 +421,9 @@ def test_an_offset_may_have_a_fraction_and_a_polling_loop_is_slowed_down(nodes, 
     assert time.monotonic() - started > 0.25
 
 
-def test_a_bad_webhook_is_refused(new_cluster, standin):
-    cluster = new_cluster(nodes=1, telegram=standin.url)
-    desk = Desk(cluster, standin, ["Ana"], {"botProgram": {"enabled": True}})
+def test_a_bad_webhook_is_refused(new_cluster):
+    cluster = new_cluster()
+    desk = Desk(cluster, None, ["Ana"], {"botProgram": {"enabled": True}})
     program = BotApi(cluster[1].url + PROGRAM_PATH, desk.token)
     url = f"http://127.0.0.1:{free_ports(1)[0]}/"
     for arguments, reason in [
@@ -434,7 +442,7 @@ def test_a_bad_webhook_is_refused(new_cluster, standin):
 def test_a_poller_is_replaced_when_it_is_gone_but_not_when_it_is_slow(nodes, standin):
     shop = Shop(nodes, standin, unreachableSeconds=4)
     served, stranded, late = new_user(), new_user(), new_user()
-    shop.program.poll(timeout=6)
+    hurried(shop, lambda: shop.program.poll(timeout=6), within=6)
     assert not shop.status()["unreachable"]
     shop.write(served, "A hard question")
     assert len(shop.program.poll()) == 1
@@ -442,7 +450,7 @@ def test_a_poller_is_replaced_when_it_is_gone_but_not_when_it_is_slow(nodes, sta
     for user in (stranded, late):
         if user == late:
             shop.write(late, "Anybody?")
-        wait_until("a person is asked", lambda u=user: shop.state_of(u) != "bot")
+        hurry_until(shop, "a person is asked", lambda u=user: shop.state_of(u) != "bot")
     assert shop.state_of(served) == "bot"
     assert '"unreachable"' in json.dumps(shop.admin.history(shop.session_of(late)["id"]))
     assert shop.program.poll() == []
@@ -454,15 +462,20 @@ def test_a_webhook_is_replaced_when_it_fails_but_not_when_it_is_slow(nodes, stan
     stranded, served = new_user(), new_user()
     shop.program.call("setWebhook", url=f"http://127.0.0.1:{port}")
     shop.write(stranded, "Hello?")
-    wait_until("a person is asked", lambda: shop.state_of(stranded) != "bot")
+    hurry_until(shop, "a person is asked", lambda: shop.state_of(stranded) != "bot")
     assert shop.status()["unreachable"]
+    has_arrived, may_respond = threading.Event(), threading.Event()
 
     def respond(update):
-        pause(2.5)
+        has_arrived.set()
+        may_respond.wait(30)
         return 200, None
 
     with contextlib.closing(Webhook(respond, port)) as webhook:
         shop.write(served, "A hard question")
+        wait_until("the update arrives", has_arrived.is_set)
+        nodes.advance(2.5)
+        may_respond.set()
         wait_until("it is connected", lambda: shop.status()["connected"])
     assert webhook.accepted() == ["A hard question"]
     assert shop.state_of(served) == "bot"
@@ -476,8 +489,8 @@ def test_export_and_erasure_cover_a_person_without_a_session(nodes, standin):
     assert [json.loads(each) for each in export["programUpdates"]] == [sent]
     assert shop.admin.attempt("DELETE", path).status == 202
     assert shop.program.poll() == []
-    wait_until("the erasure is done",
-               lambda: shop.admin.get(f"{shop.url}/erasures")["items"][0]["done"], 60)
+    hurry_until(shop, "the erasure is done",
+                lambda: shop.admin.get(f"{shop.url}/erasures")["items"][0]["done"], within=30)
     assert_removed(nodes, {"group message": marker})
 
 
@@ -495,12 +508,13 @@ def test_a_failover_loses_no_update_and_hands_nobody_over(nodes, standin):
         for node in (leader, others[0]):
             node.kill()
         # Longer than the program may be silent.
-        pause(5.5)
+        nodes.advance(5.5)
         others[0].start()
+        wait_until("the node responds", others[0].status)
         is_up.set()
-        nodes.wait_leader()
-        pause(1)
+        next_leader(nodes)
+        nodes.advance(1)
         program = BotApi(others[1].url + PROGRAM_PATH, polled.token)
         assert texts(program.poll()) == ["a", "b"]
-        wait_until("the webhook has both", lambda: webhook.accepted() == ["a", "b"])
-    leader.start()
+        hurry_until(posted, "the webhook has both", lambda: webhook.accepted() == ["a", "b"])
+    nodes.start()

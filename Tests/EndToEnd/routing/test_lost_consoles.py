@@ -3,9 +3,9 @@
 import json
 
 import pytest
+from api_description import description
 from desk import Desk, new_update_id, new_user
 from driver import telegram
-from driver.processes import ROOT
 from driver.waiting import wait_until
 from hurrying import hurry_until, log_time, press
 from push_service import SETTINGS, PushService
@@ -29,11 +29,9 @@ def standin(node):
 def validator():
     # Imported here, because every worker collects this module.
     import jsonschema
-    import yaml
 
-    description = yaml.load((ROOT / "docs/openapi.yaml").read_text(), yaml.CSafeLoader)
     return jsonschema.Draft202012Validator(
-        {**description, "$ref": "#/components/schemas/PushPayload"})
+        {**description(), "$ref": "#/components/schemas/PushPayload"})
 
 
 @pytest.fixture

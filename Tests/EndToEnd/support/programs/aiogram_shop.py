@@ -1,8 +1,13 @@
-"""A shop bot written with aiogram, which knows nothing of Roundhouse. It prints each update."""
+"""A shop bot written with aiogram, which knows nothing of Roundhouse. It prints each update.
+
+One process runs two bots, because aiogram is slow to load: BOT_TOKEN polls, and WEBHOOK_BOT_TOKEN
+has a webhook.
+"""
 
 import asyncio
 import os
 
+import lazy_aiogram  # noqa: F401
 from aiogram import Bot, Dispatcher, F, types
 from aiogram.client.default import DefaultBotProperties
 from aiogram.client.session.aiohttp import AiohttpSession
@@ -11,12 +16,13 @@ from aiogram.filters import Command
 from aiogram.webhook.aiohttp_server import SimpleRequestHandler, setup_application
 from aiohttp import web
 
-PORT = int(os.environ.get("WEBHOOK_PORT", "0"))
+PORT = int(os.environ["WEBHOOK_PORT"])
 SECRET = "secret-of-the-shop"
 
 server = TelegramAPIServer.from_base(os.environ["BOT_API_URL"])
-bot = Bot(os.environ["BOT_TOKEN"], AiohttpSession(api=server),
-          DefaultBotProperties(parse_mode="HTML"))
+polling_bot, webhook_bot = (
+    Bot(os.environ[name], AiohttpSession(api=server), DefaultBotProperties(parse_mode="HTML"))
+    for name in ("BOT_TOKEN", "WEBHOOK_BOT_TOKEN"))
 dispatcher = Dispatcher()
 
 
@@ -52,7 +58,7 @@ async def paid(message):
 
 
 @dispatcher.message(F.document)
-async def reverse(message):
+async def reverse(message, bot):
     content = (await bot.download(message.document)).read()
     await message.answer_document(types.BufferedInputFile(content[::-1], "reversed.bin"))
 
@@ -71,9 +77,9 @@ async def echo(message):
 
 
 @dispatcher.startup()
-async def connect():
+async def connect(bot):
     await bot.set_my_commands([types.BotCommand(command="start", description="Show the menu")])
-    if PORT:
+    if bot is webhook_bot:
         await bot.set_webhook(
             f"http://127.0.0.1:{PORT}/shop", secret_token=SECRET,
             allowed_updates=dispatcher.resolve_used_update_types())
@@ -81,11 +87,16 @@ async def connect():
         await bot.delete_webhook()
 
 
-if PORT:
+async def main():
     application = web.Application()
-    SimpleRequestHandler(dispatcher, bot, handle_in_background=False, secret_token=SECRET).register(
-        application, path="/shop")
-    setup_application(application, dispatcher, bot=bot)
-    web.run_app(application, host="127.0.0.1", port=PORT)
-else:
-    asyncio.run(dispatcher.start_polling(bot))
+    handler = SimpleRequestHandler(
+        dispatcher, webhook_bot, handle_in_background=False, secret_token=SECRET)
+    handler.register(application, path="/shop")
+    setup_application(application, dispatcher, bot=webhook_bot)
+    runner = web.AppRunner(application)
+    await runner.setup()
+    await web.TCPSite(runner, "127.0.0.1", PORT).start()
+    await dispatcher.start_polling(polling_bot)
+
+
+asyncio.run(main())
