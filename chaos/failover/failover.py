@@ -35,11 +35,15 @@ CAUGHT_UP_ENTRIES = 200
 class Failover:
     """One run: the cluster, its load, the kills and the measurements."""
 
-    def __init__(self, directory, say):
+    def __init__(self, directory, say, calm_seconds=CALM_SECONDS,
+                 observed_seconds=OBSERVED_SECONDS):
         ports = free_ports(9)
-        make_cluster(directory, list(zip(ports[:3], ports[3:6], ports[6:])), name="failover")
+        make_cluster(directory, list(zip(ports[:3], ports[3:6], ports[6:])), name="failover",
+                     changes={"limits": {"passwordCost": 10}})
         self.cluster = Cluster(directory, bound=True)
         self.say = say
+        self.calm_seconds = calm_seconds
+        self.observed_seconds = observed_seconds
         self.gaps = []
 
     def run(self, kills):
@@ -59,7 +63,7 @@ class Failover:
                 stream.start()
                 for number in range(1, kills + 1):
                     self._kill_once(number, stream)
-                pause(CALM_SECONDS)
+                pause(self.calm_seconds)
                 stream.stop()
             return self._judge(kills, seeded, stream)
         finally:
@@ -71,7 +75,7 @@ class Failover:
     def _kill_once(self, number, stream):
         leader = self.cluster.wait_leader()
         stream.targets = self._others(leader)
-        pause(CALM_SECONDS)
+        pause(self.calm_seconds)
         stream.check()
         leader = self.cluster.wait_leader()
         stream.targets = self._others(leader)
@@ -79,7 +83,9 @@ class Failover:
         leader.kill()
         survivors = [node for node in self.cluster.nodes if node is not leader]
         successor = wait_until("a new leader", self.cluster.leader, 30)
-        pause(OBSERVED_SECONDS)
+        acknowledged = len(stream.acknowledgements)
+        wait_until("the stream flows", lambda: len(stream.acknowledgements) > acknowledged, 30)
+        pause(self.observed_seconds)
         leader.start()
         leader.wait_ready()
         wait_until(

@@ -7,7 +7,8 @@ from failover import Failover
 @pytest.mark.alone
 def test_five_dead_leaders_cost_nothing(tmp_path):
     lines = []
-    summary, verdict = Failover(tmp_path, lines.append).run(kills=5)
+    failover = Failover(tmp_path, lines.append, calm_seconds=0.5, observed_seconds=0.5)
+    summary, verdict = failover.run(kills=5)
     story = "\n".join([*lines, *verdict.notes, str(summary)])
     assert verdict.is_good, story
     assert summary["digests_equal"], story
