@@ -1,28 +1,43 @@
 """Members are reached by host name, and move to other addresses."""
 
+import functools
 import json
 import os
 import pathlib
 import subprocess
 
 import pytest
-from desk import Desk, new_user
+from bulk_writes import SHORT_LOG, compact_logs
+from desk import Desk
 from driver.processes import binary
 from driver.waiting import free_ports, wait_until
+from node_control import new_joiner, start_nodes, wait_serving
 from storm import shim
+
+
+@functools.cache
+def hosts_library(directory):
+    source = pathlib.Path(__file__).parent.parent / "support" / "hosts.c"
+    library = directory / "hosts.so"
+    subprocess.run(
+        [shim.compiler(), "-Wall", "-Werror", "-shared", "-fPIC", "-o", library, source, "-ldl"],
+        check=True)
+    return library
 
 
 class Hosts:
     """The names that nodes and commands resolve, in place of DNS."""
 
-    def __init__(self, directory):
-        source = pathlib.Path(__file__).parent.parent / "support" / "hosts.c"
-        library, self.file, self.names = directory / "hosts.so", directory / "hosts", {}
-        subprocess.run(
-            [shim.compiler(), "-Wall", "-Werror", "-shared", "-fPIC", "-o", library, source,
-             "-ldl"], check=True)
+    def __init__(self, library, directory):
+        self.file, self.names = directory / "hosts", {}
         self.environment = {"LD_PRELOAD": str(library), "TEST_HOSTS": str(self.file)}
         self.set("unused.test")
+
+    def attach(self, *nodes):
+        """Makes the nodes resolve these names from their next start."""
+        for node in nodes:
+            libraries = f"{node.environment['LD_PRELOAD']}:{self.environment['LD_PRELOAD']}"
+            node.environment.update(self.environment, LD_PRELOAD=libraries)
 
     def set(self, name, *addresses):
         self.names[name] = addresses
@@ -43,8 +58,8 @@ class Hosts:
 
 
 @pytest.fixture
-def hosts(tmp_path):
-    return Hosts(tmp_path)
+def hosts(tmp_path_factory, tmp_path):
+    return Hosts(hosts_library(tmp_path_factory.getbasetemp()), tmp_path)
 
 
 def peer_port(node):
@@ -66,18 +81,15 @@ def stored(node):
     return {each["node"]: each["peer"] for each in node.status()["membership"]}
 
 
-def wait_connected(*nodes):
+def wait_connected(cluster):
+    """Skips time until the running nodes reach each other, and waits until they are ready."""
+    nodes = cluster.running()
     numbers = {node.number for node in nodes}
     for node in nodes:
-        wait_until(
-            f"node {node.number} reaches {numbers}",
-            lambda node=node: set(node.status()["reachablePeers"]) >= numbers - {node.number})
-    for node in nodes:
-        node.wait_ready()
-
-
-def wait_logged(node, text):
-    wait_until(f"node {node.number} logs {text}", lambda: text in node.log.read_text())
+        wait_serving(node)
+    cluster.advance_until(f"nodes {numbers} reach each other", lambda: all(
+        set(node.status()["reachablePeers"]) >= numbers - {node.number} for node in nodes))
+    start_nodes(cluster, *nodes)
 
 
 def test_a_cluster_of_names_that_appear_late_and_move(new_cluster, hosts):
@@ -86,41 +98,43 @@ def test_a_cluster_of_names_that_appear_late_and_move(new_cluster, hosts):
     names = {node.number: f"node{node.number}.test:{peer_port(node)}" for node in cluster.nodes}
     for node in cluster.nodes:
         configure(node, names[node.number], members=listed(names))
-        node.environment = hosts.environment
+        hosts.attach(node)
 
     # One name hangs and one is unknown, also to its own node.
     hosts.set("node1.test", "slow")
     hosts.set("node3.test", "127.0.0.3")
     two.start(flags=["--allow-missing-founders"])
     three.start(flags=["--allow-missing-founders"])
-    wait_logged(two, "waiting for a listen address")
-    wait_logged(three, "cannot look up node2.test")
+    two.wait_logged("waiting for a listen address")
+    three.wait_logged("cannot look up node2.test")
     # Nothing listens at the first address.
     hosts.set("node2.test", "::1", "127.0.0.2")
-    wait_connected(two, three)
+    wait_connected(cluster)
+    cluster.settle()
     assert three.log.read_text().count("cannot look up node2.test") == 1
 
     for address in ("127.0.0.11", "127.0.0.12"):
         one.stop()
         hosts.set("node1.test", address)
         one.start()
-        wait_connected(*cluster.nodes)
+        wait_connected(cluster)
     assert stored(three) == names
 
     # The name that a new node joins through lists that node too, as a headless service does.
     hosts.set("all.test", "127.0.0.4", "127.0.0.2")
     hosts.set("node4.test", "127.0.0.4")
     hosts.set("operations.test", "::1", "127.0.0.1")
-    four = cluster.join(4, free_ports(3))
-    four.kill()
+    four = new_joiner(cluster, 4, "nowhere.test:1", f"all.test:{peer_port(two)}")
     address = f"node4.test:{peer_port(two)}"
-    configure(four, address, join=["nowhere.test:1", f"all.test:{peer_port(two)}"])
-    four.start(hosts.environment)
+    configure(four, address)
+    hosts.attach(four)
+    four.start()
     operations = two.operations.replace("127.0.0.1", "operations.test")
     wait_until("level 3", lambda: two.status()["level"] >= 3)
     assert "next unused node ID: 4" in hosts.members(one, "list", "--operations", operations)
     hosts.members(one, "add", 4, address.upper(), "--wait", "--operations", operations)
-    wait_connected(*cluster.nodes)
+    wait_connected(cluster)
+    cluster.settle()
     assert stored(four) == {**names, 4: address}
     assert four.log.read_text().count("cannot look up nowhere.test") == 1
     assert json.loads(hosts.run("status", "--json", "--operations", operations))["node"] == 2
@@ -130,38 +144,32 @@ def test_a_cluster_of_names_that_appear_late_and_move(new_cluster, hosts):
 
 @pytest.mark.timeout(120)
 def test_every_member_moves_although_one_is_down(new_cluster, hosts):
-    cluster = new_cluster(nodes=3, changes={"limits": {"trailingEntries": 100}})
+    cluster = new_cluster(nodes=3, changes=SHORT_LOG)
     one, two, three = cluster.nodes
     wait_until("level 3", lambda: all(node.status()["level"] >= 3 for node in cluster.nodes))
     desk = Desk(cluster, None, ["Ana"])
     hosts.set("moved.test", "127.0.0.1")
     moved = {number: f"moved.test:{port}" for number, port in enumerate(free_ports(3), 1)}
-    behind = three.status()["last"]
     three.stop()
-    wait_connected(one, two)
+    wait_connected(cluster)
     for node in cluster.nodes:
         assert "now has the address" in hosts.members(
             two, "update", node.number, moved[node.number])
         # `members` keeps the old addresses.
         configure(node, moved[node.number])
-        node.environment = hosts.environment
+        hosts.attach(node)
     for node in (one, two):
         node.stop()
         node.start()
-    wait_connected(one, two)
-
-    def is_compacted():
-        desk.write(new_user(), "Hello", 1)
-        return all(node.status()["base"] > behind + 20 for node in (one, two))
-
-    wait_until("the log is compacted", is_compacted, seconds=60, every=0)
+    wait_connected(cluster)
+    compact_logs(desk)
     # Node 3 knows no address that is still in use, and learns them from a snapshot.
     three.start()
-    wait_logged(three, "snapshot installed")
-    wait_connected(*cluster.nodes)
+    three.wait_logged("snapshot installed")
+    wait_connected(cluster)
     cluster.kill()
-    cluster.start()
-    wait_connected(*cluster.nodes)
+    start_nodes(cluster)
+    wait_connected(cluster)
     assert [stored(node) for node in cluster.nodes] == [moved] * 3
 
     # Without a quorum nothing can be updated, but `members` still helps.
@@ -169,8 +177,8 @@ def test_every_member_moves_although_one_is_down(new_cluster, hosts):
     again = {number: f"127.0.0.1:{port}" for number, port in enumerate(free_ports(3), 1)}
     for node in cluster.nodes:
         configure(node, again[node.number], members=listed(again))
-    cluster.start()
-    wait_connected(*cluster.nodes)
+    start_nodes(cluster)
+    wait_connected(cluster)
     assert len({status["digest"] for status in cluster.wait_level()}) == 1
 
     assert "Member not found" in hosts.members(one, "update", 9, again[1], code=os.EX_TEMPFAIL)
@@ -180,18 +188,22 @@ def test_every_member_moves_although_one_is_down(new_cluster, hosts):
 
 
 def test_level_2_stores_nothing_that_the_first_release_cannot_use(new_cluster, hosts):
-    node = new_cluster(nodes=1, start=False, changes={"newestLevel": 2})[1]
-    node.start(hosts.environment)
-    node.wait_ready()
+    def start(name=None):
+        cluster = new_cluster(nodes=1, start=False, changes={"newestLevel": 2})
+        [node] = cluster.nodes
+        if name:
+            configure(node, members=listed({1: f"{name}:{peer_port(node)}"}))
+        hosts.attach(node)
+        cluster.start()
+        return node
+
+    node = start()
     before = stored(node)
     for words in (("add", 2, "node2.test:1"), ("update", 1, f"127.0.0.2:{peer_port(node)}")):
         assert "roundhouse level raise" in hosts.members(node, *words, code=os.EX_TEMPFAIL)
     assert stored(node) == before
 
-    named = new_cluster(nodes=1, start=False, changes={"newestLevel": 2})[1]
-    configure(named, members=listed({1: f"node1.test:{peer_port(named)}"}))
-    named.start(hosts.environment)
-    named.wait_ready()
+    named = start("node1.test")
     assert "cannot resolve node1.test" in hosts.members(
         named, "add", 2, f"127.0.0.1:{free_ports(1)[0]}", code=os.EX_TEMPFAIL)
 
@@ -206,5 +218,6 @@ def test_without_tls_a_name_must_resolve_to_loopback(new_cluster, hosts):
     configure(one, f"nowhere.test:{peer_port(one)}")
     assert "cannot look up" in hosts.run("config", "check", one.path, code=os.EX_CONFIG)
     configure(two, members=listed({1: address, 2: two.configuration["peer"]["listen"]}))
-    two.start(hosts.environment)
-    wait_logged(two, "open.test is not a loopback address")
+    hosts.attach(two)
+    two.start()
+    two.wait_logged("open.test is not a loopback address")

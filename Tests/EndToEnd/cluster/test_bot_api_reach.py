@@ -8,6 +8,7 @@ import pytest
 from driver.api import request
 from driver.waiting import free_ports, wait_until
 from intake import Intake
+from node_control import lead
 from proxies import SlowLink
 
 TRANSFERS = "roundhouse_bot_api_leader_transfers_total"
@@ -70,7 +71,7 @@ def test_polling_moves_to_the_only_node_whose_packets_arrive(routed):
     routes[leader].budget = 0
     routes[refused].fail()
     bot.write(3)
-    wait_until("leadership moves", lambda: bot.cluster.leader() is healthy, 60, every=0.2)
+    bot.cluster.advance_until("leadership moves", lambda: bot.cluster.leader() is healthy)
     bot.expect_all()
     wait_until("the transfer is counted", lambda: transfers(leader) == 1)
     leader.wait_logged("transferred leadership to a node that reaches")
@@ -81,7 +82,7 @@ def test_a_firewall_page_with_status_200_moves_leadership(routed):
     leader = bot.cluster.wait_leader()
     routes[leader].fail(b"HTTP/1.1 200 OK\r\nContent-Length: 14\r\n\r\n<p>blocked</p>")
     bot.write(3)
-    wait_until("leadership moves", lambda: transfers(leader) == 1, 60, every=0.2)
+    bot.cluster.advance_until("leadership moves", lambda: transfers(leader) == 1)
     bot.expect_all()
 
 
@@ -92,8 +93,8 @@ def test_trouble_that_every_node_would_have_moves_nothing(routed):
     gateway = b"HTTP/1.1 502 Bad Gateway\r\nContent-Length: 0\r\n\r\n"
     for route in routes.values():
         route.fail(gateway)
-    wait_until("the followers have probed for a while",
-               lambda: all(route.faults >= 5 for route in routes.values()), 40, every=0.2)
+    bot.cluster.advance_until("the followers have probed for a while", lambda: all(
+        route.faults >= 5 for route in routes.values()))
     # The outage ends, but the bot's own calls keep failing.
     for code in (500, 429, 401):
         bot.fail("getUpdates", code, count=1, retry_after=1 if code == 429 else None)
@@ -114,17 +115,17 @@ def test_a_reply_and_a_new_secret_reach_telegram_through_another_leader(
     else:
         configure(broken, apiURL=standin.url, proxy=f"http://127.0.0.1:{free_ports(1)[0]}")
     cluster.start()
+    lead(cluster, cluster[2])
     bot = Intake(cluster, standin)
     bot.register()
     bot.write()
     bot.expect_all()
     bot.wait_synced()
-    if cluster.wait_leader() is not broken:
-        bot.admin.post("/api/v1/cluster/transfer", {"to": 1})
+    lead(cluster, broken)
     session = bot.desk.session_of(bot.user)["id"]
     bot.desk.browser("Ana").post(f"/api/v1/sessions/{session}/reply", {"text": "Welcome"})
     bot.admin.put(bot.path, {"webhookSecret": "second"})
-    wait_until("the reply", lambda: "Welcome" in json.dumps(standin.chat(bot.desk.bot, bot.user)),
-               60, every=0.2)
+    cluster.advance_until("leadership moves", lambda: transfers(broken) == 1)
+    wait_until("the reply", lambda: "Welcome" in json.dumps(standin.chat(bot.desk.bot, bot.user)))
     bot.wait_synced()
     assert cluster.wait_leader() is not broken and transfers(broken) == 1

@@ -11,39 +11,36 @@ from desk import Desk, new_user
 from driver.api import request
 from driver.processes import binary
 from driver.waiting import wait_until
-from storm.shim import Shim, build
+from node_control import start_nodes
 
 DAY = 86_400
 
 
 @pytest.fixture
-def new_clocked_desk(new_cluster, tmp_path):
-    """Makes a desk that keeps clicks for a day, and gives it with the clock of each node."""
+def new_clocked_desk(new_cluster):
+    """Makes a desk that keeps clicks for a day."""
     desks = []
 
     def make(nodes, ahead=0, **changes):
         cluster = new_cluster(
             nodes=nodes, start=False, changes={"limits": {"clickSweepSeconds": 1}, **changes})
-        library = build("shim.c", tmp_path)
-        clocks = {node.number: Shim(library, tmp_path / f"{node.number}") for node in cluster.nodes}
         for node in cluster.nodes:
-            clocks[node.number].set_clock(ahead)
-            node.environment = clocks[node.number].environment
+            node.shim.set_clock(ahead)
         cluster.start()
         desks.append(Desk(cluster, None, ["Ana"], links=["ad"], project={"clickRetentionDays": 1}))
-        return desks[-1], clocks
+        return desks[-1]
 
     yield make
     for desk in desks:
         desk.close()
 
 
-def seconds_ahead(text):
-    return datetime.datetime.fromisoformat(text).timestamp() - time.time()
+def seconds_ahead(cluster, text):
+    return datetime.datetime.fromisoformat(text).timestamp() - time.time() - cluster.skipped
 
 
-def log_time_error(node):
-    return seconds_ahead(node.status()["logTime"])
+def log_time_error(cluster, node):
+    return seconds_ahead(cluster, node.status()["logTime"])
 
 
 def click(desk, node, code=None):
@@ -58,9 +55,9 @@ def link_until_tomorrow(desk):
     return "until-tomorrow"
 
 
-def restart(node, clock, ahead):
+def restart(node, ahead):
     node.stop()
-    clock.set_clock(ahead)
+    node.shim.set_clock(ahead)
     node.start()
     node.wait_ready()
 
@@ -81,32 +78,36 @@ def checkup(desk, node):
     return desk.admin.at(node.url).get(f"/api/v1/projects/{desk.id}/checkup")["clocks"]
 
 
-def allow_sweeps(node):
-    """Waits for three seconds of log time; retention runs every second here."""
-    def now():
-        return datetime.datetime.fromisoformat(node.status()["logTime"]).timestamp()
-    end = now() + 3
-    wait_until("three seconds have passed", lambda: now() >= end)
+def stored_clicks(desk, node):
+    desk.cluster.settle()
+    return clicks_on_disk(node)
+
+
+def allow_sweeps(cluster):
+    """Retention runs every second here."""
+    for _ in range(5):
+        cluster.advance(1)
+        cluster.settle()
 
 
 @pytest.mark.parametrize("days, direction", [(40, "ahead of"), (-40, "behind")])
 def test_a_wrong_clock_leads_without_moving_log_time(new_clocked_desk, days, direction):
-    desk, clocks = new_clocked_desk(3)
+    desk = new_clocked_desk(3)
     cluster = desk.cluster
     code = link_until_tomorrow(desk)
-    leader = cluster.leader()
+    leader = cluster.wait_leader()
     wrong, right = [node for node in cluster.nodes if node is not leader]
     assert click(desk, leader) == 302
-    wait_until("the click is stored", lambda: clicks_on_disk(wrong) == 1)
-    restart(wrong, clocks[wrong.number], days * DAY)
+    assert stored_clicks(desk, wrong) == 1
+    restart(wrong, days * DAY)
     assert roundhouse(leader, "transfer", "--to", str(wrong.number)).returncode == 0
     leader.stop()
 
     assert click(desk, wrong, code) == 302
-    wait_until("both clicks are stored", lambda: clicks_on_disk(right) == 2)
-    allow_sweeps(wrong)
+    assert stored_clicks(desk, right) == 2
+    allow_sweeps(cluster)
     assert clicks_on_disk(right) == 2
-    assert abs(log_time_error(cluster.wait_leader())) < 30
+    assert abs(log_time_error(cluster, cluster.wait_leader())) < 30
 
     finding = f"The clock of node {wrong.number} is 40 days {direction} the cluster's time."
     wrong.wait_logged(finding)
@@ -119,62 +120,63 @@ def test_a_wrong_clock_leads_without_moving_log_time(new_clocked_desk, days, dir
     refused = roundhouse(right, "clock", "sync")
     assert refused.returncode == 75 and "Clocks disagree" in refused.stderr
 
-    clocks[wrong.number].set_clock(0)
-    wait_until("the checkup is ok", lambda: checkup(desk, right)["verdict"] == "ok")
+    wrong.shim.set_clock(0)
+    cluster.advance_until("the checkup is ok", lambda: checkup(desk, right)["verdict"] == "ok")
 
 
 def test_a_single_node_makes_a_long_jump_only_for_its_operator(new_clocked_desk):
-    desk, clocks = new_clocked_desk(1)
+    desk = new_clocked_desk(1)
     [node] = desk.cluster.nodes
     code = link_until_tomorrow(desk)
     assert click(desk, node) == 302
-    wait_until("the click is stored", lambda: clicks_on_disk(node) == 1)
-    restart(node, clocks[1], 40 * DAY)
-    allow_sweeps(node)
-    assert abs(log_time_error(node)) < 30 and clicks_on_disk(node) == 1
+    assert stored_clicks(desk, node) == 1
+    restart(node, 40 * DAY)
+    allow_sweeps(desk.cluster)
+    assert abs(log_time_error(desk.cluster, node)) < 30 and clicks_on_disk(node) == 1
     assert click(desk, node, code) == 302
     node.wait_logged("Log time is 40 days behind the node's clock.")
     found = checkup(desk, node)
     assert found["verdict"] == "problem" and "roundhouse clock sync" in found["fix"]
 
     assert roundhouse(node, "clock", "sync").returncode == 0
-    assert abs(log_time_error(node) - 40 * DAY) < 30
+    assert abs(log_time_error(desk.cluster, node) - 40 * DAY) < 30
     assert click(desk, node, code) == 410
 
 
 def test_retention_does_not_follow_a_short_jump_of_a_single_node(new_clocked_desk):
-    desk, clocks = new_clocked_desk(1)
+    desk = new_clocked_desk(1)
     [node] = desk.cluster.nodes
     assert click(desk, node) == 302
-    wait_until("the click is stored", lambda: clicks_on_disk(node) == 1)
-    restart(node, clocks[1], 2 * DAY)
-    allow_sweeps(node)
-    assert abs(log_time_error(node) - 2 * DAY) < 30 and clicks_on_disk(node) == 1
+    assert stored_clicks(desk, node) == 1
+    restart(node, 2 * DAY)
+    allow_sweeps(desk.cluster)
+    assert abs(log_time_error(desk.cluster, node) - 2 * DAY) < 30 and clicks_on_disk(node) == 1
     assert roundhouse(node, "clock", "sync").returncode == 0
-    wait_until("the click is deleted", lambda: clicks_on_disk(node) == 0)
+    desk.cluster.advance_until("the click is deleted", lambda: stored_clicks(desk, node) == 0)
 
 
 def test_a_single_clock_that_is_behind_does_not_backdate_clicks(new_clocked_desk):
-    desk, clocks = new_clocked_desk(1)
+    desk = new_clocked_desk(1)
     [node] = desk.cluster.nodes
-    clocks[1].set_clock(-3 * DAY)
-    wait_until("skew is seen", lambda: metric(node, "roundhouse_log_time_skew_ms") > DAY)
+    node.shim.set_clock(-3 * DAY)
+    desk.cluster.advance_until(
+        "skew is seen", lambda: metric(node, "roundhouse_log_time_skew_ms") > DAY)
     assert click(desk, node) == 302
-    wait_until("the click is stored", lambda: clicks_on_disk(node) == 1)
-    clocks[1].set_clock(0)
-    allow_sweeps(node)
+    assert stored_clicks(desk, node) == 1
+    node.shim.set_clock(0)
+    allow_sweeps(desk.cluster)
     assert clicks_on_disk(node) == 1
 
 
 def test_log_time_that_is_ahead_is_set_back(new_clocked_desk):
-    desk, clocks = new_clocked_desk(3, ahead=40 * DAY, newestLevel=2)
+    desk = new_clocked_desk(3, ahead=40 * DAY, newestLevel=2)
     cluster = desk.cluster
     code = link_until_tomorrow(desk)
     earlier = new_user()
     desk.write(earlier, "Written while log time was ahead")
-    for clock in clocks.values():
-        clock.set_clock(0)
-    wait_until("every node has read the corrected clocks", lambda: all(
+    for node in cluster.nodes:
+        node.shim.set_clock(0)
+    cluster.advance_until("every node has read the corrected clocks", lambda: all(
         metric(node, "roundhouse_log_time_skew_ms") > DAY
         and metric(node, "roundhouse_cluster_clock_skew_max_ms") < DAY for node in cluster.nodes))
     assert click(desk, cluster[1], code) == 410
@@ -183,21 +185,21 @@ def test_log_time_that_is_ahead_is_set_back(new_clocked_desk):
 
     for node in cluster.nodes:
         node.path.write_text(node.path.read_text().replace('"newestLevel": 2', '"newestLevel": 3'))
-        restart(node, clocks[node.number], 0)
+        restart(node, 0)
     wait_until("level 3", lambda: roundhouse(cluster[1], "level", "raise").returncode == 0)
     follower = next(node for node in cluster.nodes if node is not cluster.leader())
     done = roundhouse(follower, "clock", "sync")
     assert done.returncode == 0, done.stderr
     cluster.wait_level()
     for node in cluster.nodes:
-        assert abs(log_time_error(node)) < 30 and click(desk, node, code) == 302
+        assert abs(log_time_error(cluster, node)) < 30 and click(desk, node, code) == 302
 
     cluster.kill()
-    cluster.start()
+    start_nodes(cluster)
     desk.open_console("Ana")
     later = new_user()
     desk.write(later, "Written afterwards")
-    assert abs(seconds_ahead(desk.session_of(later)["openedAt"])) < 30
+    assert abs(seconds_ahead(cluster, desk.session_of(later)["openedAt"])) < 30
     for user in (earlier, later):
         assert desk.session_of(user)["state"] == "assigned"
     assert len({status["digest"] for status in cluster.wait_level()}) == 1

@@ -2,18 +2,14 @@
 
 import json
 import re
-import signal
-import subprocess
 import time
 
 import pytest
 from desk import Desk, new_user
 from driver.api import ApiError, request
-from driver.processes import binary
-from driver.waiting import pause, wait_until
+from driver.waiting import free_ports, wait_until
+from node_control import elect, freeze, heal, lead
 
-# Who is away for ten seconds is gone: a test that is held up for so long sees other nodes go, too.
-pytestmark = pytest.mark.alone
 WATCHING = ("view", "reply", "transfer")
 
 
@@ -25,7 +21,7 @@ def webhook(desk, node):
 def register(desk, node):
     """Points a desk's webhook at a node, as a manager does; once all nodes know where each is."""
     for each in desk.cluster.nodes:
-        wait_until("the entrances are known", lambda: len(
+        desk.cluster.advance_until("the entrances are known", lambda: len(
             webhook(desk, each.number)["entrances"]) == len(desk.cluster.nodes))
     return desk.admin.at(desk.cluster[node].url).post(
         f"/api/v1/projects/{desk.id}/webhook", {"url": f"{desk.cluster[node].url}/"})
@@ -62,11 +58,11 @@ def test_the_webhooks_node_dies_and_intake_goes_on_within_15_seconds(
     cluster = new_cluster(nodes=3, telegram=standin.url)
     desk = Desk(cluster, standin, ["Ana"], permissions=WATCHING)
     foreign = Desk(cluster, standin, ["Ana"], permissions=WATCHING)
-    leader = cluster.leader().number
+    leader = cluster.wait_leader().number
     victim = leader if victim_leads else leader % 3 + 1
     rest = [n for n in (1, 2, 3) if n != victim]
     assert register(desk, victim)["url"] == cluster[victim].url + desk.path
-    elsewhere = "http://127.0.0.1:9/elsewhere"
+    elsewhere = f"http://127.0.0.1:{free_ports(1)[0]}/elsewhere"
     standin.post(f"/bot{foreign.token}/setWebhook", {"url": elsewhere})
     seen = webhook(desk, rest[0])
     assert seen["nodes"] == [victim] and seen["url"] == cluster[victim].url + desk.path
@@ -77,18 +73,28 @@ def test_the_webhooks_node_dies_and_intake_goes_on_within_15_seconds(
     wait_until("the first message", lambda: texts(desk, user, rest[0]) == ["before"])
     wait_until("Telegram has its answer", lambda: info(desk)["pending_update_count"] == 0)
 
+    killed = time.monotonic() + cluster.skipped
     cluster[victim].kill()
-    killed = time.monotonic()
+
+    def elapsed():
+        return time.monotonic() + cluster.skipped - killed
+
     written = ["before"]
     for number in range(8):
         written.append(f"during {number}")
         standin.customer_writes(desk.bot, user, written[-1])
     assert info(desk)["pending_update_count"] == 8
-    wait_until("intake goes on", lambda: info(desk)["pending_update_count"] == 0, 15)
+    elect(cluster)
+    cluster.advance_until("the move is due", lambda: (
+        info(desk)["url"] != cluster[victim].url + desk.path or elapsed() >= 11))
     # The 10 seconds count from the node's last message, shortly before it was killed.
-    assert 9 <= time.monotonic() - killed <= 15
+    assert elapsed() >= 9
+    wait_until("intake goes on", lambda: info(desk)["pending_update_count"] == 0)
+    assert elapsed() <= 15
     wait_until("every message is there", lambda: texts(desk, user, rest[0]) == written)
 
+    wait_until("the move is counted", lambda: any(moved(cluster[n]) for n in rest))
+    cluster.settle()
     seen = webhook(desk, rest[1])
     [owner] = seen["nodes"]
     assert owner in rest and seen["pending"] == 0
@@ -116,13 +122,15 @@ def test_the_webhooks_node_dies_and_intake_goes_on_within_15_seconds(
 def test_a_node_that_is_away_for_a_moment_keeps_its_webhook(new_cluster, standin):
     cluster = new_cluster(nodes=3, telegram=standin.url)
     desk = Desk(cluster, standin, ["Ana"], permissions=WATCHING)
-    leader = cluster.leader().number
+    leader = cluster.wait_leader().number
     victim = leader % 3 + 1
     register(desk, victim)
-    cluster[victim].signal(signal.SIGSTOP)
-    pause(7)
-    cluster[victim].signal(signal.SIGCONT)
-    pause(6)
+    freeze(cluster[victim])
+    cluster.advance(7)
+    heal(cluster)
+    cluster.advance(10)
+    cluster.settle()
+    assert webhook(desk, leader)["pointed"]["gone"] is None
     assert info(desk)["url"] == cluster[victim].url + desk.path
     assert sum(moved(node) for node in cluster.nodes) == 0
 
@@ -130,43 +138,41 @@ def test_a_node_that_is_away_for_a_moment_keeps_its_webhook(new_cluster, standin
 def test_a_call_that_telegram_refuses_is_made_again(new_cluster, standin):
     cluster = new_cluster(nodes=3, telegram=standin.url)
     desk = Desk(cluster, standin, ["Ana"], permissions=WATCHING)
-    leader = cluster.leader().number
+    leader = cluster.wait_leader().number
     victim = leader % 3 + 1
     register(desk, victim)
     cluster[victim].kill()
     standin.post(f"/standin/bots/{desk.bot}/faults", {
         "method": "setWebhook", "effect": "fail", "code": 500})
-    wait_until("the webhook is at another node", lambda: info(desk)["url"] not in (
-        "", cluster[victim].url + desk.path), 25)
+    cluster.advance_until("the webhook is at another node", lambda: info(desk)["url"] not in (
+        "", cluster[victim].url + desk.path), within=20)
     wait_until("it is confirmed", lambda: webhook(desk, leader)["pointed"]["confirmed"])
-    assert log_lines(cluster[leader], "failed to check or re-register the telegram webhook")
+    cluster[leader].wait_logged("failed to check or re-register the telegram webhook")
 
 
 def test_a_move_that_telegram_refused_goes_on_though_the_node_is_back_and_another_leads(
         new_cluster, standin):
     cluster = new_cluster(nodes=3, telegram=standin.url)
     desk = Desk(cluster, standin, ["Ana"], permissions=WATCHING)
-    leader = cluster.leader()
+    leader = cluster.wait_leader()
     victim = leader.number % 3 + 1
     register(desk, victim)
     cluster[victim].kill()
     standin.post(f"/standin/bots/{desk.bot}/faults", {
         "method": "setWebhook", "effect": "fail", "code": 400, "count": 1000,
         "description": "Bad Request: bad webhook: Failed to resolve host"})
-    wait_until("the refusal", lambda: any(
+    cluster.advance_until("the refusal", lambda: any(
         "resolve" in line["reason"]
-        for line in log_lines(leader, "failed to check or re-register the telegram webhook")), 25)
+        for line in log_lines(leader, "failed to check or re-register the telegram webhook")), 20)
     # As the real Telegram does: the old webhook is gone although the new one is refused.
     standin.post(f"/bot{desk.token}/deleteWebhook", {})
     cluster[victim].start()
     cluster[victim].wait_ready()
-    subprocess.run([binary("roundhouse"), "transfer", "--config", leader.path], check=True)
-    wait_until(
-        "another leads", lambda: (cluster.leader() or leader).number != leader.number)
+    lead(cluster, cluster[victim % 3 + 1])
     assert info(desk)["url"] == ""
     assert request(standin.url, "DELETE", f"/standin/bots/{desk.bot}/faults").status == 200
-    wait_until("a node has the webhook", lambda: info(desk)["url"] in [
-        node.url + desk.path for node in cluster.nodes], 30)
+    cluster.advance_until("a node has the webhook", lambda: info(desk)["url"] in [
+        node.url + desk.path for node in cluster.nodes], within=30)
     wait_until("it is confirmed", lambda: webhook(desk, victim)["pointed"]["confirmed"])
 
 

@@ -10,7 +10,7 @@ from driver.api import Api
 from driver.seeding import administrator, seed
 from driver.waiting import wait_until
 from driver.websocket import LiveFeed, WebSocket
-from storm.shim import Shim, build
+from node_control import freeze, heal
 
 # A node applies what its own disk has, so it is behind by this much or up to twice as much.
 SYNC_SECONDS = 0.3
@@ -19,18 +19,13 @@ PASSWORD = "a password for one test"
 
 
 @pytest.fixture(scope="module")
-def cluster(module_cluster, tmp_path_factory):
+def cluster(module_cluster):
     """Three nodes: `quick` leads, and `slow` has a slow disk."""
     cluster = module_cluster(nodes=3)
-    folder = tmp_path_factory.mktemp("shim")
-    disk = Shim(build("shim.c", folder), folder / "control")
     cluster.quick = cluster.wait_leader()
     cluster.slow = next(node for node in cluster.nodes if node is not cluster.quick)
     cluster.admin = administrator(cluster.quick.url, cluster.admin_password)
-    cluster.slow.stop()
-    cluster.slow.start(disk.environment)
-    cluster.slow.wait_ready()
-    disk.slow_syncs(SYNC_SECONDS)
+    cluster.slow.shim.slow_syncs(SYNC_SECONDS)
     return cluster
 
 
@@ -114,26 +109,41 @@ def test_a_new_cookie_opens_the_feed_and_who_left_meanwhile_is_no_ghost(cluster,
     wait_until("Ana is offline", lambda: presence(cluster, agent) == "offline")
 
 
-def test_a_node_that_is_cut_off_says_that_it_cannot_tell(new_cluster):
-    cluster = new_cluster(nodes=3, changes={"limits": {"commandSeconds": 2}})
-    known = administrator(cluster[1].url, cluster.admin_password)
+@pytest.fixture(scope="module")
+def patient_cluster(module_cluster):
+    """Three nodes whose requests wait long for a quorum."""
+    cluster = module_cluster(nodes=3, changes={"limits": {"commandSeconds": 30}})
+    cluster.admin = administrator(cluster[1].url, cluster.admin_password)
+    return cluster
+
+
+@pytest.fixture
+def cut_off(patient_cluster):
+    """The cluster with nodes 2 and 3 frozen, and a known and an unknown client of node 1."""
+    cluster = patient_cluster
+    heal(cluster)
     unknown = Api(cluster[1].url, cookie=f"roundhouse={secrets.token_urlsafe(32)}")
     assert unknown.attempt("GET", "/api/v1/me").status == 401
     for number in (2, 3):
-        cluster[number].signal(signal.SIGSTOP)
-    assert unknown.attempt("GET", "/api/v1/me").json()["code"] == "no_quorum"
+        freeze(cluster[number])
+    return cluster, cluster.admin, unknown
+
+
+def test_a_node_that_is_cut_off_says_that_it_cannot_tell(cut_off):
+    cluster, known, unknown = cut_off
+    with ThreadPoolExecutor() as clients:
+        calls = [clients.submit(unknown.attempt, "GET", "/api/v1/me"),
+                 clients.submit(known.attempt, "GET", f"/api/v1/projects/{1 << 40}")]
+        wait_until("both wait", lambda: cluster[1].status()["waitingRequests"] >= len(calls))
+        cluster.advance(30, step=10)
+    assert [each.result().json()["code"] for each in calls] == ["no_quorum"] * 2
     assert known.attempt("GET", "/api/v1/me").status == 200
-    assert known.attempt("GET", f"/api/v1/projects/{1 << 40}").json()["code"] == "no_quorum"
     for never_given in (None, "roundhouse=short"):
         assert Api(cluster[1].url, cookie=never_given).attempt("GET", "/api/v1/me").status == 401
 
 
-def test_only_so_many_strangers_wait_and_they_keep_no_agent_from_it(new_cluster):
-    cluster = new_cluster(nodes=3, changes={"limits": {"commandSeconds": 30}})
-    known = administrator(cluster[1].url, cluster.admin_password)
-    unknown = Api(cluster[1].url, cookie=f"roundhouse={secrets.token_urlsafe(32)}")
-    for number in (2, 3):
-        cluster[number].signal(signal.SIGSTOP)
+def test_only_so_many_strangers_wait_and_they_keep_no_agent_from_it(cut_off):
+    cluster, known, unknown = cut_off
     with ThreadPoolExecutor(WAITING_STRANGERS + 2) as clients:
         strangers = [clients.submit(unknown.attempt, "GET", "/api/v1/me")
                      for _ in range(WAITING_STRANGERS + 1)]

@@ -2,7 +2,6 @@
 
 import json
 import pathlib
-import shutil
 import subprocess
 import time
 
@@ -11,20 +10,20 @@ from desk import Desk, new_update_id, new_user
 from driver import telegram
 from driver.api import Api, ApiError, request
 from driver.bot_api import PROGRAM_PATH, BotApi
-from driver.configuration import make_cluster, write_secret
-from driver.processes import Cluster, binary
+from driver.processes import binary
 from driver.seeding import SECRET
-from driver.waiting import free_ports, wait_until
+from driver.waiting import wait_until
 from fixture_level_4 import evicted_sessions, facts_since_level_4
 from held_levels import NEWEST
-from make_fixture import KEY, facts_of, facts_since_level_3, make
+from make_fixture import cluster_over, facts_of, facts_since_level_3, make
+from node_control import new_joiner
 from setup_folders import roundhouse
-from storm.shim import Shim, build
 
 OUTDATED = 76
 # Beyond the update ids and users of the fixture.
 NEW = 10_000
 NOT_NOW = 75
+DAY = 86_400
 # 2026-01-01, in seconds since 1970.
 BEFORE_ALL_RECORDINGS = 1_767_225_600
 FIXTURES = pathlib.Path(__file__).resolve().parents[2] / "Fixtures"
@@ -75,20 +74,16 @@ def unreleased(tmp_path_factory):
 
 
 @pytest.fixture
-def old_cluster(tmp_path, request):
+def old_cluster(new_cluster, request):
     """A node over a copy of a level's data directory: that of a release that knew no levels,
     another one's, or one that the present build writes first."""
     directory = getattr(request, "param", FIXTURES / "level-1")
     if directory is UNRELEASED:
         directory = request.getfixturevalue("unreleased")
-    [ports] = zip(*[iter(free_ports(3))] * 3)
-    write_secret(tmp_path / "cluster.key", KEY)
-    write_secret(tmp_path / "admin.password", "password of admin")
-    make_cluster(tmp_path, [ports], name="fixture")
-    shutil.copytree(directory, tmp_path / "node1")
-    cluster = Cluster(tmp_path, bound=True)
-    yield cluster
-    cluster.kill()
+    cluster = cluster_over(directory, new_cluster)
+    # After so long a downtime, log time continues from the last entry, whatever today's date is.
+    cluster[1].shim.set_clock(30 * DAY)
+    return cluster
 
 
 @pytest.fixture
@@ -151,6 +146,8 @@ def test_data_of_level_1_is_opened_served_raised_and_goes_on(old_node, rows):
 def test_data_of_a_later_level_is_opened_served_and_goes_on(old_node, rows):
     kept = json.loads((old_node.data / "expected.json").read_text())
     (old_node.data / "expected.json").unlink()
+    if "time" in kept:
+        old_node.shim.set_clock(kept["time"] + DAY - time.time())
     if rows == "its log alone":
         (old_node.data / "state.db").unlink()
     old_node.start()
@@ -175,36 +172,34 @@ def test_data_of_a_later_level_is_opened_served_and_goes_on(old_node, rows):
 
 
 @pytest.mark.parametrize("old_cluster", REPLAYED, ids=name_of, indirect=True)
-def test_a_released_log_gives_the_rows_that_its_release_wrote(old_cluster, tmp_path, monkeypatch):
+def test_a_released_log_gives_the_rows_that_its_release_wrote(old_cluster):
     """Node 1 continues the release's digest of every row change. Node 2 computes its own."""
     # Log time then continues from the last entry. With today's date, the privacy sweep would find
     # expired entries and compact the log.
-    shim = Shim(build("shim.c", tmp_path), tmp_path / "control")
-    shim.set_clock(BEFORE_ALL_RECORDINGS - int(time.time()))
-    for name, value in shim.environment.items():
-        monkeypatch.setenv(name, value)
+    node, offset = old_cluster[1], BEFORE_ALL_RECORDINGS - int(time.time())
+    node.shim.set_clock(offset)
     old_cluster.start()
-    node, ports = old_cluster[1], free_ports(3)
     assert level(node, "raise").returncode == 0
     roundhouse("members", "update", 1, node.configuration["peer"]["listen"], "--config", node.path)
-    roundhouse("members", "add", 2, f"127.0.0.1:{ports[2]}", "--config", node.path)
-    joiner = old_cluster.join(2, ports)
+    joiner = new_joiner(old_cluster, 2, node.configuration["peer"]["listen"])
+    roundhouse("members", "add", 2, joiner.configuration["peer"]["listen"], "--config", node.path)
+    joiner.shim.set_clock(offset)
+    joiner.start()
     joiner.wait_ready()
     statuses = old_cluster.wait_level()
     assert [status["base"] for status in statuses] == [0, 0], "no snapshot replaced the log"
     assert len({status["digest"] for status in statuses}) == 1
 
 
-def start_when_recorded(node, tmp_path):
+def start_when_recorded(node):
     """Starts the node with its clock at the end of the recording, so that no timer has run out.
 
     Returns the expected facts and the administrator.
     """
     kept = json.loads((node.data / "expected.json").read_text())
     (node.data / "expected.json").unlink()
-    shim = Shim(build("shim.c", tmp_path), tmp_path / "control")
-    shim.set_clock(kept["time"] - int(time.time()))
-    node.start(environment=shim.environment)
+    node.shim.set_clock(kept["time"] - int(time.time()))
+    node.start()
     node.wait_ready()
     admin = Api(node.url)
     admin.sign_in("admin", "password of admin")
@@ -213,10 +208,10 @@ def start_when_recorded(node, tmp_path):
 
 @pytest.mark.parametrize("old_cluster", [*SINCE_LEVEL_4, UNRELEASED], ids=name_of, indirect=True)
 @pytest.mark.parametrize("rows", ["its rows", "its log alone"])
-def test_the_features_of_level_4_are_found_before_and_after_the_raise(old_node, tmp_path, rows):
+def test_the_features_of_level_4_are_found_before_and_after_the_raise(old_node, rows):
     if rows == "its log alone":
         (old_node.data / "state.db").unlink()
-    kept, admin = start_when_recorded(old_node, tmp_path)
+    kept, admin = start_when_recorded(old_node)
     assert evicted_sessions(old_node) >= 2
     for _ in range(2):
         found = facts_since_level_4(admin, kept["made4"])
@@ -226,8 +221,8 @@ def test_the_features_of_level_4_are_found_before_and_after_the_raise(old_node, 
 
 @pytest.mark.parametrize("old_cluster", SINCE_LEVEL_4, ids=name_of, indirect=True)
 @pytest.mark.parametrize("raised", [False, True], ids=["at its level", "raised"])
-def test_conversations_in_progress_go_on(old_node, tmp_path, raised):
-    kept, admin = start_when_recorded(old_node, tmp_path)
+def test_conversations_in_progress_go_on(old_node, raised):
+    kept, admin = start_when_recorded(old_node)
     made = kept["made4"]
     if raised:
         assert level(old_node, "raise").returncode == 0
@@ -280,7 +275,7 @@ def test_a_cluster_is_upgraded_node_by_node_and_then_raised(new_cluster):
     assert {node.status()["level"] for node in cluster.nodes} == {1}
     for number in (1, 2, 3):
         # As long as one member is old, whoever leads, nothing is raised.
-        refused = level(cluster.leader(), "raise", "--to", "2")
+        refused = level(cluster.wait_leader(), "raise", "--to", "2")
         assert refused.returncode == NOT_NOW, refused
         node = cluster[number]
         node.stop()
@@ -302,7 +297,8 @@ def test_a_cluster_is_upgraded_node_by_node_and_then_raised(new_cluster):
     desk.close()
 
 
-def test_a_new_cluster_is_at_the_newest_level(cluster):
+def test_a_new_cluster_is_at_the_newest_level(three_nodes):
+    cluster = three_nodes
     for node in cluster.nodes:
         assert node.status()["level"] == node.status()["newestLevel"] == NEWEST
         assert [m["newestLevel"] for m in node.status()["membership"]] == [NEWEST] * 3
@@ -314,7 +310,7 @@ def test_a_new_cluster_is_at_the_newest_level(cluster):
 def test_a_release_that_is_too_old_for_the_cluster_stops_and_says_so(new_cluster):
     cluster = new_cluster(nodes=3)
     desk = Desk(cluster, None, ["Ana"])
-    wait_until("the rows tell the level", lambda: cluster[3].status()["statePendingRows"] == 0)
+    cluster.settle()
     # Its own rows tell it.
     node = cluster[3]
     node.stop()
@@ -326,14 +322,10 @@ def test_a_release_that_is_too_old_for_the_cluster_stops_and_says_so(new_cluster
     node.start()
     node.wait_ready()
     # The members tell it to one that joins.
-    ports = free_ports(3)
-    added = subprocess.run(
-        [binary("roundhouse"), "members", "add", "4", f"127.0.0.1:{ports[2]}", "--config",
-         cluster[1].path], capture_output=True, text=True, timeout=60)
-    assert added.returncode == 0, added
-    joiner = cluster.join(4, ports)
-    joiner.kill()
-    shutil.rmtree(joiner.data, ignore_errors=True)
+    joiner = new_joiner(
+        cluster, 4, *(each.configuration["peer"]["listen"] for each in cluster.nodes))
+    roundhouse(
+        "members", "add", 4, joiner.configuration["peer"]["listen"], "--config", cluster[1].path)
     hold_back(joiner, 1)
     joiner.start()
     assert joiner.child.wait(20) == OUTDATED

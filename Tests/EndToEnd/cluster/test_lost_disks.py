@@ -5,15 +5,17 @@ import shutil
 import subprocess
 
 import pytest
+from bulk_writes import write_many
 from desk import Desk, new_update_id, new_user
 from driver import telegram
 from driver.api import request
 from driver.processes import binary
-from driver.waiting import free_ports, pause, wait_until
+from driver.waiting import free_ports, wait_until
+from node_control import elect, start_nodes, wait_serving
 
 FENCED = 70
 # Several election timeouts: a cluster that could elect a leader has done so by then.
-NO_ELECTION_SECONDS = 2
+NO_ELECTION_SECONDS = 15
 
 
 def members(node, *words):
@@ -30,26 +32,28 @@ def metric(node, name):
 
 
 def write(desk, count, node):
-    return {desk.write(new_user(), "Keep this", node) for _ in range(count)}
+    return set(write_many(desk, count, "Keep this", node))
 
 
 def assert_everywhere(desk, updates):
-    for node in desk.cluster.running():
-        node.wait_ready()
+    start_nodes(desk.cluster, *desk.cluster.running())
     assert len({status["digest"] for status in desk.cluster.wait_level()}) == 1
     for node in desk.cluster.running():
         sessions = desk.admin.at(node.url).export_sessions()
         assert updates <= {message for each in sessions for message in each["messages"]}
 
 
-def assert_no_leader(*nodes):
-    """The nodes are connected to each other, and still elect nobody."""
-    for node in nodes:
-        others = sorted(other.number for other in nodes if other is not node)
-        wait_until("links", lambda node=node, others=others: (
-            node.status()["reachablePeers"] == others))
-    pause(NO_ELECTION_SECONDS)
-    assert [node.status().get("leader") for node in nodes] == [None] * len(nodes)
+def assert_no_leader(cluster):
+    """The two running nodes are connected to each other, and still elect nobody."""
+    first, second = nodes = cluster.running()
+    for node, other in ((first, second), (second, first)):
+        wait_serving(node)
+        wait_until("links", lambda node=node, other=other: (
+            node.status()["reachablePeers"] == [other.number]))
+    term = max(node.status()["term"] for node in nodes)
+    cluster.advance(NO_ELECTION_SECONDS)
+    assert [node.status().get("leader") for node in nodes] == [None, None]
+    assert max(node.status()["term"] for node in nodes) == term, "an election has begun"
 
 
 def only_two_have_updates(desk):
@@ -75,7 +79,7 @@ def test_an_emptied_node_elects_no_stale_leader_and_rejoins(new_cluster, level):
     shutil.rmtree(two.data)
 
     start(two, three)
-    assert_no_leader(two, three)
+    assert_no_leader(cluster)
     assert "waiting for a quorum of the other nodes" in two.status()["reason"]
     assert [each["isRejoining"] for each in three.status()["membership"]] == [False, True, False]
     assert "node 2 has a new or outdated data directory" in members(three, "list").stderr
@@ -106,7 +110,7 @@ def test_a_replaced_directory_that_comes_back_does_not_vote(new_cluster, tmp_pat
     shutil.move(tmp_path / "unmounted", two.data)
 
     start(two, three)
-    assert_no_leader(two, three)
+    assert_no_leader(cluster)
     two.wait_logged("another data directory has replaced this one")
     one.start()
     assert_everywhere(desk, updates)
@@ -119,7 +123,7 @@ def test_a_directory_that_was_only_unmounted_still_counts(new_cluster, tmp_path)
     updates = only_two_have_updates(desk)
     shutil.move(two.data, tmp_path / "unmounted")
     start(one, two)
-    assert_no_leader(one, two)
+    assert_no_leader(cluster)
 
     two.kill()
     shutil.rmtree(two.data)
@@ -147,7 +151,7 @@ def test_an_older_copy_is_detected_by_a_peer_that_saw_the_original(new_cluster, 
     shutil.move(tmp_path / "copy", two.data)
 
     start(two, three)
-    assert_no_leader(two, three)
+    assert_no_leader(cluster)
     two.wait_logged("the data directory is an older copy")
     one.start()
     assert_everywhere(desk, updates)
@@ -160,8 +164,7 @@ def test_the_only_good_copy_is_kept_when_no_peer_could_detect_a_restore(new_clus
     three.stop()
     two.stop()
     shutil.copytree(two.data, tmp_path / "copy")
-    two.start()
-    two.wait_ready()
+    start_nodes(cluster, two)
     updates = write(desk, 30, 1)
     two.stop()
     last_term = one.status()["term"]
@@ -170,7 +173,7 @@ def test_the_only_good_copy_is_kept_when_no_peer_could_detect_a_restore(new_clus
     shutil.move(tmp_path / "copy", two.data)
     start(two, three)
     # The terms decide which side stops. With the later one, nodes 2 and 3 keep the leadership.
-    while (leader := cluster.wait_leader()).status()["term"] <= last_term + 1:
+    while (leader := elect(cluster)).status()["term"] <= last_term + 1:
         leader.kill()
         leader.start()
     three.wait_ready()
@@ -190,10 +193,11 @@ def test_a_first_start_waits_for_every_founder(new_cluster):
     cluster = new_cluster(nodes=3, start=False)
     one, two, _ = cluster.nodes
     start(one, two)
-    assert_no_leader(one, two)
+    assert_no_leader(cluster)
     assert "waiting for node 3" in one.status()["reason"]
     assert metric(one, "roundhouse_voters_rejoining") == 0
-    cluster.start()
+    start_nodes(cluster)
+    cluster.settle()
     for node in cluster.nodes:
         assert "data directory" not in node.log.read_text()
 
@@ -203,15 +207,14 @@ def test_founders_that_missed_the_first_start_found_no_second_cluster(new_cluste
     one, two, three = cluster.nodes
     for node in (one, two):
         node.start(flags=["--allow-missing-founders"])
-    one.wait_ready()
-    two.wait_ready()
+    start_nodes(cluster, one, two)
     desk = Desk(cluster, None, ["Ana"])
     updates = write(desk, 5, 1)
     cluster.kill()
     shutil.move(two.data, tmp_path / "unmounted")
 
     start(two, three)
-    assert_no_leader(two, three)
+    assert_no_leader(cluster)
     two.kill()
     shutil.rmtree(two.data)
     shutil.move(tmp_path / "unmounted", two.data)

@@ -169,7 +169,7 @@ def test_members_and_transfer_at_any_node(new_cluster):
     done(roundhouse("transfer", "--to", follower.number, "--config", follower.path))
     assert cluster.wait_leader().number == follower.number
     done(roundhouse("transfer", "--config", leader.path))
-    wait_until("another leads", lambda: cluster.leader().number != follower.number)
+    wait_until("another leads", lambda: cluster.wait_leader().number != follower.number)
     # Refusals say why.
     for words, text in [
             (["remove", 9], "Member not found"), (["add", 2, "127.0.0.1:1"], "Already a member")]:
@@ -199,7 +199,6 @@ def test_only_the_cluster_key_opens_the_operations_listener(new_cluster, tmp_pat
         assert status.stdout == "401"
 
 
-@pytest.mark.alone
 def test_a_node_that_is_asked_to_go_passes_its_clicks_on_first(new_cluster, standin):
     cluster = new_cluster(nodes=3, telegram=standin.url)
     desk = Desk(cluster, standin, ["Ana"], links=("ad",))

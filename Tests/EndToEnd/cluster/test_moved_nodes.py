@@ -1,6 +1,5 @@
 """New nodes join a node whose stored address is stale or missing, and addresses stay distinct."""
 
-import json
 import os
 import re
 import shutil
@@ -8,15 +7,15 @@ import signal
 
 import pytest
 import test_addresses
+from bulk_writes import SHORT_LOG, compact_logs
 from desk import Desk, new_user
-from driver.configuration import make_joiner, write_secret
-from driver.processes import Node
+from driver.configuration import write_secret
 from driver.waiting import free_ports, wait_until
+from node_control import new_joiner, start_nodes, wait_serving
 from setup_folders import roundhouse
-from test_addresses import configure, peer_port, stored, wait_connected, wait_logged
+from test_addresses import configure, peer_port, stored, wait_connected
 
 hosts = test_addresses.hosts
-SHORT_LOG = {"limits": {"trailingEntries": 100}}
 
 
 def members(node, *words):
@@ -25,31 +24,24 @@ def members(node, *words):
 
 def add(cluster, number, through):
     """Adds a node that has this `join` address, and waits until it votes."""
-    node = Node(make_joiner(cluster.directory, number, free_ports(3), [through]), bound=True)
-    cluster.nodes.append(node)
+    node = new_joiner(cluster, number, through)
     node.start()
-    members(cluster[1], "add", number, node.configuration["peer"]["listen"], "--wait")
-    node.wait_ready()
+    members(cluster[1], "add", number, node.configuration["peer"]["listen"])
+    wait_serving(node)
+    cluster.advance_until(f"node {number} votes", node.is_ready)
     return node
 
 
 def catch_up_by_snapshot(cluster, node):
     """The leader must dial the node to send it a snapshot."""
     desk = Desk(cluster, None, ["Ana"])
-    behind = node.status()["last"]
     node.stop()
-    others = cluster.running()
-    wait_connected(*others)
-
-    def is_compacted():
-        desk.write(new_user(), "Hello", others[0].number)
-        return all(other.status()["base"] > behind + 20 for other in others)
-
-    wait_until("the log is compacted", is_compacted, seconds=60, every=0)
+    wait_connected(cluster)
+    compact_logs(desk, cluster.running()[0].number)
     node.log.write_text("")
     node.start()
-    wait_logged(node, "snapshot installed")
-    wait_connected(*cluster.nodes)
+    node.wait_logged("snapshot installed")
+    wait_connected(cluster)
     desk.close()
 
 
@@ -65,7 +57,7 @@ def start_over(cluster, way, listen, tmp_path):
         shutil.rmtree(node.data)
     configure(node, listen)
     output = roundhouse(*words, "--config", node.path, "--force-new-cluster").stdout
-    cluster.start()
+    start_nodes(cluster)
     return output
 
 
@@ -86,7 +78,7 @@ def test_nodes_join_although_every_known_address_is_dead(new_cluster, tmp_path, 
     start_over(cluster, way, f"0.0.0.0:{free_ports(1)[0]}", tmp_path)
     assert stored(add(cluster, 3, old))[1] == old
     cluster.kill()
-    cluster.start()
+    start_nodes(cluster)
 
 
 def test_a_node_with_a_stale_address_gets_a_snapshot(new_cluster):
@@ -115,8 +107,7 @@ def test_a_lone_node_that_gets_a_peer_section_later(new_cluster):
 
 def test_another_members_address_is_refused_in_every_spelling(new_cluster, hosts):
     cluster = new_cluster(nodes=3, start=False)
-    for node in cluster.nodes:
-        node.environment = hosts.environment
+    hosts.attach(*cluster.nodes)
     cluster.start()
     one, two, three = cluster.nodes
     wait_until("level 3", lambda: all(node.status()["level"] >= 3 for node in cluster.nodes))
@@ -136,7 +127,7 @@ def test_another_members_address_is_refused_in_every_spelling(new_cluster, hosts
     hosts.members(one, "update", 3, f"127.0.0.1:{port}", code=os.EX_TEMPFAIL)
     hosts.members(one, "update", 3, "slow.test:7081")
     assert stored(one) == {1: "later.test:7081", 2: f"alias.test:{port}", 3: "slow.test:7081"}
-    wait_logged(one, '"change":"update node 3 to slow.test:7081"')
+    one.wait_logged('"change":"update node 3 to slow.test:7081"')
     assert not re.search(r"\[\d+, \d+", one.log.read_text())
 
 
@@ -144,13 +135,11 @@ def test_a_joiner_takes_the_right_key_on_reload(new_cluster, tmp_path):
     cluster = new_cluster(nodes=1)
     desk = Desk(cluster, None, ["Ana"])
     one, key = cluster[1], tmp_path / "key"
-    path = make_joiner(cluster.directory, 2, free_ports(3), [one.configuration["peer"]["listen"]])
-    path.write_text(json.dumps({**json.loads(path.read_text()), "clusterKeyFile": str(key)}))
-    two = Node(path, bound=True)
-    cluster.nodes.append(two)
+    two = new_joiner(cluster, 2, one.configuration["peer"]["listen"])
+    configure(two, clusterKeyFile=str(key))
     write_secret(key, "5a" * 32)
     two.start()
-    wait_logged(two, '"joining"')
+    two.wait_logged('"joining"')
     members(one, "add", 2, two.configuration["peer"]["listen"])
     shutil.copy(one.configuration["clusterKeyFile"], key)
     two.signal(signal.SIGHUP)
@@ -158,10 +147,9 @@ def test_a_joiner_takes_the_right_key_on_reload(new_cluster, tmp_path):
     # Checking a webhook's secret needs the right key to be the active one.
     desk.write(new_user(), "Hello", 2)
     two.stop()
-    two.start()
-    two.wait_ready()
+    start_nodes(cluster)
     # With data, the key cannot be swapped.
     write_secret(key, "5a" * 32)
     two.signal(signal.SIGHUP)
-    wait_logged(two, "does not contain the active cluster key")
+    two.wait_logged("does not contain the active cluster key")
     desk.close()

@@ -7,24 +7,31 @@ import signal
 import time
 
 import pytest
+from bulk_writes import write_many
 from desk import Desk, new_update_id, new_user
 from driver import telegram
 from driver.api import request
 from driver.processes import get_status
 from driver.waiting import wait_until
-from storm.shim import Shim, build
+from node_control import freeze, heal, start_nodes
 
 ALL = ("view", "reply", "transfer")
 BROWSER = {"User-Agent": "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0"}
 
 
+@pytest.fixture(scope="module")
+def cluster(module_cluster):
+    """Three nodes that the tests may kill."""
+    return module_cluster(nodes=3)
+
+
 @pytest.fixture
-def desk(new_cluster):
-    """A cluster of its own with one agent."""
-    desk = Desk(new_cluster(nodes=3), None, ["Ana"], permissions=ALL, links=["spring"])
+def desk(cluster):
+    """A project with one agent, on a cluster that is whole again."""
+    heal(cluster)
+    desk = Desk(cluster, None, ["Ana"], permissions=ALL, links=["spring"])
     yield desk
     desk.close()
-    desk.cluster.kill()
 
 
 def post(desk, update, user, node, text="Hello"):
@@ -46,6 +53,14 @@ def until_acknowledged(desk, update, user, nodes, seconds=30):
     raise TimeoutError(f"update {update} was never acknowledged")
 
 
+def timed_out(cluster, call, *arguments):
+    """The result of a request that node 1 holds until it gives up on the quorum."""
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        future = pool.submit(call, *arguments)
+        cluster.advance_until("the request ends", future.done)
+    return future.result()
+
+
 def messages(desk, user):
     """Every message of a user in every session, by the export."""
     return [m for s in desk.exported() if s["user"] == str(user) for m in s["messages"]]
@@ -57,10 +72,11 @@ def test_without_a_quorum_it_says_so_and_goes_on_afterwards(desk):
     for number in (2, 3):
         desk.cluster[number].kill()
     alone = desk.cluster[1]
-    wait_until("not ready", lambda: get_status(alone.operations, "/readyz") == 503)
+    desk.cluster.advance_until("not ready", lambda: get_status(alone.operations, "/readyz") == 503)
     assert get_status(alone.operations, "/healthz") == 200
 
-    answer = desk.post_update(telegram.message_update(update, user, "During"), 1)
+    answer = timed_out(
+        desk.cluster, desk.post_update, telegram.message_update(update, user, "During"), 1)
     assert answer.status == 503 and int(answer.headers["Retry-After"]) >= 1
 
     redirect = request(alone.url, "GET", f"/{desk.links['spring']}", BROWSER)
@@ -70,13 +86,13 @@ def test_without_a_quorum_it_says_so_and_goes_on_afterwards(desk):
     # Consoles are read-only.
     session = desk.session_of(user, now=False)
     assert session["lastMessage"]["text"] == "Before"
-    claim = desk.browser("Ana").attempt(
+    claim = timed_out(
+        desk.cluster, desk.browser("Ana").attempt,
         "POST", f"/api/v1/sessions/{session['id']}/claim", {"version": session["version"]})
     assert claim.status == 503
     assert claim.headers["Content-Type"].startswith("application/problem+json")
 
-    desk.cluster[2].start()
-    desk.cluster[2].wait_ready()
+    start_nodes(desk.cluster, desk.cluster[2])
     wait_until("ready again", lambda: get_status(alone.operations, "/readyz") == 200)
     until_acknowledged(desk, update, user, [1, 2])
     assert len(messages(desk, user)) == 2 and update in messages(desk, user)
@@ -87,47 +103,44 @@ def test_without_a_quorum_it_says_so_and_goes_on_afterwards(desk):
     wait_until("attributed", lambda: desk.session_of(clicker)["source"]["status"] == "click")
 
 
-def until(seconds):
-    """A moment so many seconds from now, as the API writes it."""
-    moment = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=seconds)
-    return moment.strftime("%Y-%m-%dT%H:%M:%SZ")
-
-
 def expiring(desk, seconds):
     """A new link that expires so many seconds from now, known at every node; gives its path."""
-    path = "/" + desk.admin.post(
-        "/api/v1/links", {"name": "soon", "project": desk.id, "expires": until(seconds)})["code"]
+    now = time.time() + desk.cluster.skipped
+    end = datetime.datetime.fromtimestamp(now + seconds, datetime.UTC)
+    path = "/" + desk.admin.post("/api/v1/links", {
+        "name": "soon", "project": desk.id, "expires": end.strftime("%Y-%m-%dT%H:%M:%SZ")})["code"]
     for node in desk.cluster.running():
         wait_until("known", lambda: request(node.url, "GET", path, BROWSER).status != 404)
     return path
 
 
-def test_a_link_expires_by_log_time_whatever_a_nodes_clock_says(desk, tmp_path):
+def test_a_link_expires_by_log_time_whatever_a_nodes_clock_says(desk):
     leader = desk.cluster.wait_leader()
     wrong = next(node for node in desk.cluster.nodes if node is not leader)
-    shim = Shim(build("shim.c", tmp_path), tmp_path / "control")
-    shim.set_clock(86_400)
     wrong.stop()
-    wrong.start(environment=shim.environment)
+    wrong.shim.set_clock(86_400)
+    wrong.start()
     wrong.wait_ready()
     desk.admin = desk.admin.at(leader.url)
     path = expiring(desk, 3600)
     for node in desk.cluster.nodes:
         assert request(node.url, "GET", path, BROWSER).status == 302, node.number
-    shim.set_clock(-86_400)
+    wrong.shim.set_clock(-86_400)
     over = expiring(desk, -5)
     for node in desk.cluster.nodes:
         assert request(node.url, "GET", over, BROWSER).status == 410, node.number
 
 
 def test_a_link_expires_also_at_a_node_that_is_cut_off(desk):
-    path = expiring(desk, 12)
+    path = expiring(desk, 600)
     for number in (2, 3):
         desk.cluster[number].kill()
     alone = desk.cluster[1]
-    wait_until("not ready", lambda: get_status(alone.operations, "/readyz") == 503)
+    desk.cluster.advance_until("not ready", lambda: get_status(alone.operations, "/readyz") == 503)
+    desk.cluster.advance(540, step=540)
     assert request(alone.url, "GET", path, BROWSER).status == 302
-    wait_until("expired", lambda: request(alone.url, "GET", path, BROWSER).status == 410, 30)
+    desk.cluster.advance(60, step=60)
+    assert request(alone.url, "GET", path, BROWSER).status == 410
 
 
 def test_an_update_repeated_across_a_failover_is_one_message(desk):
@@ -164,7 +177,7 @@ def test_every_node_killed_at_once_forgets_nothing(desk):
     for node in desk.cluster.nodes:
         node.signal(signal.SIGKILL)
     desk.cluster.kill()
-    desk.cluster.start()
+    start_nodes(desk.cluster)
     wait_until("readable", lambda: desk.admin.attempt("GET", "/api/v1/me").status == 200)
     assert desk.exported() == before
     digests = {status["digest"] for status in desk.cluster.wait_level()}
@@ -176,8 +189,7 @@ def test_a_node_that_missed_much_catches_up(desk):
     leader = desk.cluster.wait_leader()
     behind = next(node for node in desk.cluster.nodes if node is not leader)
     behind.kill()
-    for _ in range(50):
-        desk.write(new_user(), "Meanwhile", leader.number)
+    write_many(desk, 50, node=leader.number)
     behind.start()
     behind.wait_ready()
     digests = {status["digest"] for status in desk.cluster.wait_level()}
@@ -202,7 +214,7 @@ def test_a_paused_leader_is_replaced_and_comes_back_as_a_follower(desk):
     leader = desk.cluster.wait_leader()
     others = [node for node in desk.cluster.nodes if node is not leader]
     desk.admin = desk.admin.at(others[0].url)
-    leader.signal(signal.SIGSTOP)
+    freeze(leader)
     try:
         user, update = new_user(), new_update_id()
         until_acknowledged(desk, update, user, [node.number for node in others])

@@ -40,7 +40,7 @@ def test_the_bot_api_and_its_proxy(
         url = proxy.url if through_proxy else standin.url
         settings = {"proxy" if through_proxy else "apiURL": url.replace("127.0.0.1", "far.test")}
         cluster = new_cluster(1, start=False, telegram=standin.url, changes={"telegram": settings})
-        cluster[1].environment = hosts.environment
+        hosts.attach(cluster[1])
         with silent_at(int(url.rsplit(":", 1)[1])):
             cluster.start()
             bot = Intake(cluster, standin)

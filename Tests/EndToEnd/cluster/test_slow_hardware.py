@@ -11,7 +11,6 @@ from driver.configuration import make_cluster
 from driver.processes import Cluster
 from driver.waiting import wait_until
 from storm.proxies import Proxies
-from storm.shim import Shim, build
 
 # Generous, because other tests share the processors. The simulation checks the limit of 10 s.
 RECOVERY_SECONDS = 30
@@ -37,19 +36,14 @@ def term(nodes):
 
 
 @pytest.mark.parametrize("seconds, slow_survivors", [(0.16, 2), (1, 2), (1, 1)])
-def test_slow_disks_elect_a_leader(new_cluster, tmp_path, seconds, slow_survivors):
-    cluster = new_cluster(nodes=3, start=False)
-    library = build("shim.c", tmp_path)
-    shims = {node.number: Shim(library, tmp_path / f"{node.number}") for node in cluster.nodes}
-    for node in cluster.nodes:
-        node.environment = shims[node.number].environment
-    cluster.start()
+def test_slow_disks_elect_a_leader(new_cluster, seconds, slow_survivors):
+    cluster = new_cluster(nodes=3, quick_elections=True)
     desk = Desk(cluster, None, ["Ana"])
-    leader = cluster.leader()
+    leader = cluster.wait_leader()
     survivors = [node for node in cluster.nodes if node is not leader]
     before = term(survivors)
     for node in survivors[:slow_survivors]:
-        shims[node.number].slow_syncs(seconds)
+        node.shim.slow_syncs(seconds)
     leader.kill()
     acknowledge(desk, survivors)
     acknowledge(desk, survivors)

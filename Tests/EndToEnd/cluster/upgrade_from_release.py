@@ -4,6 +4,7 @@
 """
 
 import contextlib
+import functools
 import os
 import shutil
 import subprocess
@@ -22,6 +23,12 @@ SETTLE_SECONDS = 5
 DRAIN_SECONDS = 10
 RELEASES = (ROOT / "cluster" / "releases.txt").read_text().splitlines()
 LEVELS = {line.split()[0]: int(line.split()[2]) for line in RELEASES if not line.startswith("#")}
+
+
+@pytest.fixture
+def new_cluster(new_cluster):
+    """With the production election timeout. Release 0.1.0 has no setting for another."""
+    return functools.partial(new_cluster, quick_elections=True)
 
 
 def roundhouse(*words: object) -> None:

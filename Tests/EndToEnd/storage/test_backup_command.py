@@ -13,9 +13,9 @@ from desk import Desk, new_user
 from driver.configuration import write_secret
 from driver.processes import ROOT
 from driver.waiting import free_ports, wait_until
+from node_control import start_nodes
 from setup_folders import roundhouse
-from storm.shim import Shim, build
-from test_scheduled_backups import FAILURES, SUCCESS, metrics, next_backup
+from test_scheduled_backups import FAILURES, SUCCESS, metrics, next_backup, skip_until
 
 sys.path.insert(0, str(ROOT / "Tests" / "EndToEnd" / "manual"))
 from manual_pages import DOCS, code_blocks
@@ -26,11 +26,11 @@ def configure(node, **changes):
     node.path.write_text(json.dumps(node.configuration))
 
 
-def logged(node, message):
-    """Waits for a log message, and returns all lines that have it."""
-    return wait_until(message, lambda: [
-        json.loads(line) for line in node.log.read_text().splitlines()
-        if f'"message":"{message}"' in line])
+def logged(cluster, message):
+    """Skips time until the node logs a message, and returns all lines that have it."""
+    return cluster.advance_until(message, lambda: [
+        json.loads(line) for line in cluster[1].log.read_text().splitlines(keepends=True)
+        if f'"message":"{message}"' in line and line.endswith("\n")])
 
 
 def is_running(pid_file):
@@ -42,26 +42,27 @@ def is_running(pid_file):
 
 
 @pytest.fixture
-def node_with(new_cluster, tmp_path):
+def cluster_with(new_cluster, tmp_path):
     def make(*command, **settings):
         backup = {"directory": str(tmp_path / "backups"), "command": list(map(str, command))}
-        return new_cluster(nodes=1, start=False, changes={"backup": backup | settings})[1]
+        return new_cluster(nodes=1, start=False, changes={"backup": backup | settings})
 
     return make
 
 
-def test_the_command_gets_its_arguments_and_nothing_of_the_node(node_with, tmp_path):
+def test_the_command_gets_its_arguments_and_nothing_of_the_node(cluster_with, tmp_path):
     report = """import json, os, sys
 descriptors = [n for n in range(3, 1024) if os.path.exists(f"/proc/self/fd/{n}")]
 json.dump([sys.argv[2:], dict(os.environ), descriptors, sys.stdin.read()], open(sys.argv[1], "w"))
 print("x" * 1_000_000)"""
     literal = [" $HOME; * ", "", "a,b"]
-    node = node_with(
+    cluster = cluster_with(
         sys.executable, "-c", report, tmp_path / "seen", "--of={file}.sha256", *literal)
+    node = cluster[1]
     node.start({"ROUNDHOUSE_PASSWORD": "secret", "NOTIFY_SOCKET": str(tmp_path / "notify"),
                 "AWS_ACCESS_KEY_ID": "key"},
                prefix=["sh", "-c", 'exec "$@" 7</dev/null', "sh"])
-    next_backup(node)
+    next_backup(cluster)
     arguments, environment, descriptors, text = json.loads((tmp_path / "seen").read_text())
     [checksum] = (tmp_path / "backups").glob("*.sha256")
     assert arguments == [f"--of={checksum}", *literal] and (descriptors, text) == ([], "")
@@ -69,32 +70,31 @@ print("x" * 1_000_000)"""
     assert not [name for name in environment if name.startswith(("ROUNDHOUSE_", "NOTIFY_"))]
 
 
-def test_a_failed_command_is_reported_and_repeated(node_with, tmp_path):
+def test_a_failed_command_is_reported_and_repeated(cluster_with, tmp_path):
     target = tmp_path / "target"
-    node = node_with("cp", "--suffix=secret", "{file}", f"{target}/", keep=1)
-    shim = Shim(build("shim.c", tmp_path), tmp_path / "control")
-    node.environment = shim.environment
+    cluster = cluster_with("cp", "--suffix=secret", "{file}", f"{target}/", keep=1)
+    node = cluster[1]
     for _ in range(2):
         # A restart neither hides the failure nor makes another backup.
         node.start()
-        wait_until("a failure", lambda: metrics(node) == {SUCCESS: 0, FAILURES: 1})
+        skip_until(cluster, "a failure", lambda: metrics(node) == {SUCCESS: 0, FAILURES: 1})
         node.wait_ready()
         node.stop()
-    line = logged(node, "backup command failed")[0]
+    line = logged(cluster, "backup command failed")[0]
     assert line["reason"] == "cp exited with code 1" and str(target) in line["output"]
     assert "secret" not in node.log.read_text()
 
     target.mkdir()
     node.start()
-    first = next_backup(node)
+    first = next_backup(cluster)
     assert [file.name for file in target.iterdir()] == [pathlib.Path(line["file"]).name]
     node.stop()
     node.start()
-    assert next_backup(node) == first
-    shim.set_clock(2 * 86_400)
-    assert next_backup(node, first) > time.time()
+    assert next_backup(cluster) == first
+    node.shim.set_clock(2 * 86_400)
+    assert next_backup(cluster, first) > time.time()
     node.stop()
-    assert len(logged(node, "backup command complete")) == 2
+    assert len(logged(cluster, "backup command complete")) == 2
     assert sorted(file.suffix for file in (tmp_path / "backups").iterdir()) == [
         ".db", ".done", ".sha256"]
 
@@ -102,23 +102,27 @@ def test_a_failed_command_is_reported_and_repeated(node_with, tmp_path):
 @pytest.mark.parametrize(("command", "reason"), [
     (["restic backup"], "restic backup cannot be started: No such file"),
     (["sh", "-c", "kill -PIPE $$"], "sh was killed by signal 13")])
-def test_other_failures_have_their_reason(node_with, command, reason):
-    node = node_with(*command)
+def test_other_failures_have_their_reason(cluster_with, command, reason):
+    cluster = cluster_with(*command)
+    node = cluster[1]
     assert ("backup.command will fail" in roundhouse(
         "config", "check", node.path, PATH=os.environ["PATH"]).stderr) == (len(command) == 1)
-    node.start()
-    assert logged(node, "backup command failed")[0]["reason"].startswith(reason)
+    cluster.start()
+    assert logged(cluster, "backup command failed")[0]["reason"].startswith(reason)
 
 
 @pytest.mark.parametrize("end", ["timeout", "shutdown"])
-def test_a_command_that_hangs_is_stopped_with_its_children(node_with, tmp_path, end):
+def test_a_command_that_hangs_is_stopped_with_its_children(cluster_with, tmp_path, end):
     child = tmp_path / "child"
-    node = node_with("sh", "-c", 'trap "" TERM; sleep 600 & echo $! > "$0"; wait', child,
-                     commandTimeoutSeconds=2 if end == "timeout" else 600)
+    cluster = cluster_with("sh", "-c", 'trap "" TERM; sleep 600 & echo $! > "$0"; wait', child,
+                           commandTimeoutSeconds=600)
+    node = cluster[1]
     node.start()
-    wait_until("the command runs", child.read_text)
+    skip_until(cluster, "the command runs", child.read_text)
     if end == "timeout":
-        assert logged(node, "backup command failed")[0]["reason"] == "sh timed out after 2 s"
+        cluster.advance(600, step=600)
+        [line] = logged(cluster, "backup command failed")
+        assert line["reason"] == "sh timed out after 600 s"
         wait_until("a failure", lambda: metrics(node) == {SUCCESS: 0, FAILURES: 1})
     else:
         node.stop()
@@ -126,8 +130,8 @@ def test_a_command_that_hangs_is_stopped_with_its_children(node_with, tmp_path, 
     wait_until("the child is gone", lambda: not is_running(child))
 
 
-def test_invalid_commands(node_with):
-    node = node_with("true")
+def test_invalid_commands(cluster_with):
+    node = cluster_with("true")[1]
     for command, reason in [("restic backup", "must be an array"), ([], "must list a program"),
                             ([""], "must list a program"), (["a", 1], "must be a string"),
                             (["a", "\0"], "NUL")]:
@@ -174,7 +178,7 @@ def test_the_manuals_encrypted_copy_restores_a_lost_machine(new_cluster, tmp_pat
     configure(node, backup=None)
     output = roundhouse("restore", file, "--config", node.path, "--force-new-cluster").stdout
     assert "not verified" not in output
-    cluster.start()
+    start_nodes(cluster)
     assert message in [each for session in desk.exported() for each in session["messages"]]
     desk.close()
 

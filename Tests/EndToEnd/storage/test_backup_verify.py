@@ -23,8 +23,7 @@ def desk(module_cluster):
     cluster = module_cluster(nodes=1)
     desk = Desk(cluster, None, ["Ana"])
     desk.write(new_user(), "a message to find in the file")
-    applied = cluster[1].status()["applied"]
-    wait_until("state.db is written", lambda: cluster[1].status()["stateWritten"] >= applied)
+    cluster.settle()
     yield desk
     desk.close()
 

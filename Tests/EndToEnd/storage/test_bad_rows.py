@@ -4,26 +4,34 @@ import sqlite3
 import urllib.request
 
 import pytest
+from bulk_writes import SHORT_LOG, compact_logs, write_many
 from desk import Desk, new_user
 from driver.waiting import wait_until
+from node_control import heal, lead, start_nodes, wait_serving
 
 ALL = ("view", "reply", "transfer")
 HISTORY, SESSIONS = "t6", "t5"
-TRAIL = 100
-# So short a log that it does not go back to the beginning any more.
-SHORT = {"limits": {"trailingEntries": TRAIL}}
+SCRUB_DELAY_SECONDS = 2
+
+
+@pytest.fixture(scope="module")
+def shared(module_cluster):
+    """Three nodes with some history. Every test leaves their rows repaired."""
+    desk = Desk(module_cluster(nodes=3), None, ["Ana"], permissions=ALL)
+    write_many(desk, 12, "Keep this")
+    return desk
 
 
 @pytest.fixture
-def desk(new_cluster):
-    """A cluster of its own with some history."""
-    desk = Desk(new_cluster(nodes=3), None, ["Ana"], permissions=ALL)
-    for _ in range(12):
-        desk.write(new_user(), "Keep this")
-    desk.cluster.wait_level()
-    yield desk
-    desk.close()
-    desk.cluster.kill()
+def desk(shared):
+    """The shared desk under the leadership of node 1, with empty logs."""
+    cluster = shared.cluster
+    heal(cluster)
+    lead(cluster, cluster[1])
+    cluster.settle()
+    for node in cluster.nodes:
+        node.log.write_text("")
+    return shared
 
 
 def metric(node, name):
@@ -70,6 +78,13 @@ def is_repaired(desk, node, before):
     return answer.status == 200 and answer.json()["items"] == before
 
 
+def scrub(cluster, node, what, condition):
+    """Skips the rest that precedes the node's scrub, and waits for its result."""
+    wait_serving(node)
+    cluster.advance(SCRUB_DELAY_SECONDS)
+    wait_until(what, condition)
+
+
 def has_scrubbed(node):
     """Whether a walk over all rows has come to its end since the node's start."""
     return (metric(node, "scrub_passes") or 0) > 0
@@ -78,31 +93,29 @@ def has_scrubbed(node):
 @pytest.mark.parametrize("harm, words", [
     (flip_a_byte, "the checksum does not match"), (remove_a_row, "1 rows are missing")])
 def test_the_scrub_finds_it_and_a_peer_repairs_it(desk, harm, words):
-    leader = desk.cluster.wait_leader()
-    node = next(each for each in desk.cluster.nodes if each is not leader)
-    desk.admin = desk.admin.at(leader.url)
+    node = desk.cluster[2]
     before = desk.admin.export_sessions()
     node.stop()
     harm(node)
+    [damaged] = node.data.glob("state*.db")
     node.start()
     node.wait_ready()
     # Nobody asks it for history: the scrub finds it.
-    wait_until("it is found", lambda: words in node.log.read_text(), 20)
+    scrub(desk.cluster, node, "it is found", lambda: words in node.log.read_text())
     wait_until("it says so", lambda: "state.db; restoring from a peer" in node.log.read_text())
     wait_until("it is repaired", lambda: metric(node, "state_repairs") == 1, 30)
     node.wait_ready()
     assert desk.admin.at(node.url).export_sessions() == before
-    assert [path.name for path in node.data.glob("state*.db")] != ["state.db"]
+    assert list(node.data.glob("state*.db")) != [damaged]
     assert metric(node, "state_bad_rows_total") >= 1
     assert len({status["digest"] for status in desk.cluster.wait_level()}) == 1
-    wait_until("a whole walk finds nothing", lambda: has_scrubbed(node), 20)
+    scrub(desk.cluster, node, "a whole walk finds nothing", lambda: has_scrubbed(node))
     assert metric(node, "state_repairing") == 0 and not node.status()["storageNotes"]
     desk.write(new_user(), "After", node.number)
 
 
 def test_what_is_read_bad_is_said_and_repaired_while_the_node_serves(desk):
-    leader = desk.cluster.wait_leader()
-    desk.admin = desk.admin.at(leader.url)
+    leader = desk.cluster[1]
     before = desk.admin.export_sessions()
     leader.stop()
     flip_a_byte(leader)
@@ -120,38 +133,32 @@ def test_the_leader_hands_over_before_its_rows_are_replaced(desk):
     before = desk.admin.export_sessions()
     desk.cluster.stop()
     flip_a_byte(first)
-    for node in desk.cluster.nodes:
-        node.start()
-    for node in desk.cluster.nodes:
-        node.wait_ready()
+    start_nodes(desk.cluster)
     wait_until("it is repaired", lambda: is_repaired(desk, first, before), 40)
     first.wait_logged("snapshot installed")
     assert len({status["digest"] for status in desk.cluster.wait_level()}) == 1
 
 
 def test_a_vanished_row_that_decisions_need_is_found_at_the_start(desk):
-    leader = desk.cluster.wait_leader()
-    node = next(each for each in desk.cluster.nodes if each is not leader)
-    desk.admin = desk.admin.at(leader.url)
+    # No other test replaces the rows of this node.
+    node = desk.cluster[3]
     before = desk.admin.export_sessions()
     node.stop()
     tamper(node, f"DELETE FROM {SESSIONS} WHERE rowid = (SELECT min(rowid) FROM {SESSIONS})")
     node.start()
     node.wait_ready()
-    text = node.log.read_text()
-    assert "1 rows are missing" in text and "moving it to bad-state.db" in text
+    node.wait_logged("moving it to bad-state.db")
+    assert "1 rows are missing" in node.log.read_text()
     wait_until("level", lambda: is_repaired(desk, node, before), 20)
 
 
 def test_rows_of_a_peer_that_go_bad_again_come_from_a_peer_again(desk):
-    leader = desk.cluster.wait_leader()
-    node = next(each for each in desk.cluster.nodes if each is not leader)
-    desk.admin = desk.admin.at(leader.url)
+    node = desk.cluster[2]
     before = desk.admin.export_sessions()
     node.stop()
     flip_a_byte(node)
     node.start()
-    wait_until("it is repaired", lambda: metric(node, "state_repairs") == 1, 40)
+    scrub(desk.cluster, node, "it is repaired", lambda: metric(node, "state_repairs") == 1)
     node.wait_ready()
     node.stop()
     # The log still begins with its first entry, but these rows end where the peer's copy did.
@@ -164,34 +171,27 @@ def test_rows_of_a_peer_that_go_bad_again_come_from_a_peer_again(desk):
 def test_a_node_alone_makes_its_rows_anew_from_a_whole_log(new_cluster):
     desk = Desk(new_cluster(nodes=1), None, ["Ana"], permissions=ALL)
     node = desk.cluster[1]
-    for _ in range(12):
-        desk.write(new_user(), "Keep this")
+    write_many(desk, 12, "Keep this")
     before = desk.admin.export_sessions()
     node.stop()
     remove_a_row(node)
     node.start()
     node.wait_ready()
-    wait_until("it is found", lambda: "1 rows are missing" in node.log.read_text(), 20)
+    scrub(desk.cluster, node, "it is found", lambda: "1 rows are missing" in node.log.read_text())
     wait_until("it is repaired", lambda: is_repaired(desk, node, before), 30)
     assert (node.data / "bad-state.db").exists()
     desk.close()
 
 
 def test_a_node_alone_with_a_cut_log_serves_on_and_says_what_to_do(new_cluster):
-    desk = Desk(new_cluster(nodes=1, changes=SHORT), None, ["Ana"], permissions=ALL)
+    desk = Desk(new_cluster(nodes=1, changes=SHORT_LOG), None, ["Ana"], permissions=ALL)
     node = desk.cluster[1]
-
-    def is_cut():
-        for _ in range(40):
-            desk.write(new_user(), "Meanwhile")
-        return int(node.status()["base"]) > 0
-
-    wait_until("the log is cut", is_cut, 60)
+    compact_logs(desk)
     node.stop()
     flip_a_byte(node)
     node.start()
     node.wait_ready()
-    wait_until("it says so", lambda: node.status()["storageNotes"], 20)
+    scrub(desk.cluster, node, "it says so", lambda: node.status()["storageNotes"])
     [note] = node.status()["storageNotes"]
     assert "cannot be repaired" in note and "restore" in note
     node.wait_logged(note)

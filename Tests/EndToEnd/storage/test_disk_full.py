@@ -60,13 +60,14 @@ def room_for_all(desk):
     """Every test begins and ends with room everywhere, and with nodes that agree."""
     def all_well():
         return all(node.is_ready() and room(node) == "ok" for node in desk.cluster.nodes)
-    wait_until("room everywhere", all_well, 30)
+    desk.cluster.advance_until("room everywhere", all_well)
     yield
-    wait_until("room everywhere again", all_well, 30)
+    desk.cluster.advance_until("room everywhere again", all_well)
     assert len({status["digest"] for status in desk.cluster.wait_level()}) == 1
     # And with a reserve on each disk.
     for node in desk.cluster.nodes:
-        wait_until("a reserve", lambda node=node: metric(node, "disk_reserve_bytes") == 4 * MIB)
+        desk.cluster.advance_until(
+            "a reserve", lambda node=node: metric(node, "disk_reserve_bytes") == 4 * MIB)
         assert (node.data / "reserve").stat().st_size == 4 * MIB
 
 
@@ -124,7 +125,7 @@ def test_a_follower_with_a_full_disk_refuses_and_the_others_go_on(desk, disks):
     desk.write(new_user(), "Before", node.number)
     make_room = disks.fill(node.number)
     try:
-        wait_until("it says so", lambda: room(node) == "full", 10)
+        desk.cluster.advance_until("it says so", lambda: room(node) == "full", within=2)
         status, text = read(node, "/readyz")
         assert status == 503 and str(node.data) in text and "free up space" in text
         assert metric(node, "disk_room") == 2 and metric(node, "disk_free_bytes") < 8 * MIB
@@ -147,13 +148,12 @@ def test_a_follower_with_a_full_disk_refuses_and_the_others_go_on(desk, disks):
     node.wait_logged("disk space recovered")
 
 
-@pytest.mark.alone
 def test_a_leader_with_little_room_lets_another_lead(desk, disks):
     leader = desk.cluster.wait_leader()
     others = [node for node in desk.cluster.nodes if node is not leader]
     make_room = disks.fill(leader.number, leave=8 * MIB)
     try:
-        wait_until("it is low", lambda: room(leader) == "low", 10)
+        desk.cluster.advance_until("it is low", lambda: room(leader) == "low", within=2)
         wait_until("another leads", lambda: desk.cluster.wait_leader() in others, 10)
         leader.wait_logged("transferring leadership")
         # It serves on, and says what an operator should know.
@@ -171,6 +171,7 @@ def test_a_full_disk_of_the_leader_stops_nobody(desk, disks):
     others = [node for node in desk.cluster.nodes if node is not leader]
     make_room = disks.fill(leader.number)
     try:
+        desk.cluster.advance_until("it says so", lambda: room(leader) == "full", within=2)
         wait_until("another leads", lambda: desk.cluster.wait_leader() in others, 10)
         for node in others:
             assert attempt(desk, node)[0].status == 200
@@ -186,7 +187,8 @@ def test_when_a_majority_is_full_nothing_is_accepted_and_everything_readable(des
     room_makers = [disks.fill(node.number) for node in full]
     try:
         for node in full:
-            wait_until("it says so", lambda node=node: room(node) == "full", 10)
+            desk.cluster.advance_until(
+                "it says so", lambda node=node: room(node) == "full", within=2)
         # The one with room leads, and knows that it could not commit.
         wait_until("it leads", lambda: desk.cluster.wait_leader() is spare, 20)
         wait_until("it refuses", lambda: attempt(desk, spare)[0].status == 503, 10)

@@ -1,39 +1,30 @@
 """A disk that does not sync: the node ends or stops leading, and nothing acknowledged is lost."""
 
-import sys
-
 import pytest
 from desk import Desk, new_user
-from driver.processes import ROOT
 from driver.waiting import wait_until
-
-sys.path.insert(0, str(ROOT / "chaos"))
-from storm.shim import Shim, build, compiler  # noqa: E402
+from node_control import heal
 
 STORAGE_FAILED = 74
 STALL_SECONDS = 10
 
 
 @pytest.fixture(scope="module")
-def library(tmp_path_factory):
-    """The shim that makes syncs fail."""
-    assert compiler(), "needs a C compiler, like the chaos run"
-    return build("shim.c", tmp_path_factory.mktemp("shim"))
+def cluster(module_cluster):
+    """Three nodes whose disks the tests may break."""
+    return module_cluster(nodes=3)
 
 
 @pytest.fixture
-def desk(library, new_cluster, tmp_path):
-    """Three nodes, each under a shim of its own."""
-    cluster = new_cluster(nodes=3, start=False)
+def desk(cluster):
+    """A project on healthy disks, with empty logs."""
     for node in cluster.nodes:
-        node.shim = Shim(library, tmp_path / f"control{node.number}")
-        node.start(environment=node.shim.environment)
-    for node in cluster.nodes:
-        node.wait_ready()
+        node.shim.fail_syncs(0)
+        node.log.write_text("")
+    heal(cluster)
     desk = Desk(cluster, None, ["Ana"], permissions=("view", "reply", "transfer"))
     yield desk
     desk.close()
-    cluster.kill()
 
 
 def ended(node):
@@ -72,7 +63,7 @@ def test_a_failed_sync_ends_the_node_and_the_others_go_on(desk, leads):
 
     # A sync that failed is never tried again in the process; a new one reads what is there.
     node.shim.fail_syncs(0)
-    node.start(environment=node.shim.environment)
+    node.start()
     node.wait_ready()
     assert len({status["digest"] for status in cluster.wait_level()}) == 1
     assert desk.session_of(user, node.number)["unread"] == 2

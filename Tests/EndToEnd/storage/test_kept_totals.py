@@ -12,6 +12,7 @@ from desk import Desk, new_user
 from driver.history import start_with_history
 from driver.processes import binary
 from driver.waiting import wait_until
+from node_control import start_nodes
 
 KEPT_TOTALS = "t142"
 NO_LIMITS = {"openLimit": 0, "newPerMinute": 0}
@@ -27,8 +28,9 @@ def kept_rows(node):
         return database.execute(f"SELECT count(*) FROM {KEPT_TOTALS}").fetchone()[0]
 
 
-def moment(**delta):
-    return (datetime.datetime.now(datetime.UTC) + datetime.timedelta(**delta)).isoformat()
+def moment(cluster, **delta):
+    now = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=cluster.skipped)
+    return (now + datetime.timedelta(**delta)).isoformat()
 
 
 def table(api, path):
@@ -71,6 +73,7 @@ def test_two_weeks_read_the_same_after_retention_and_a_restore(new_cluster, tmp_
                        for each in links["periods"]],
         }
 
+    cluster.settle()
     before, clicks = reports(), clicks_on_disk(node)
     assert before["project"][0]["completed"] > 50 and before["links"][0][2]["completed"] > 0
     admin.put(project, {"sessionRetentionSeconds": 2 * 86_400, "clickRetentionDays": 2})
@@ -79,9 +82,10 @@ def test_two_weeks_read_the_same_after_retention_and_a_restore(new_cluster, tmp_
         report = admin.get(f"{project}/links/report", by="source", **span)
         return {group["value"] for group in report["groups"]}
 
-    wait_until("the sessions are deleted",
-               lambda: admin.get(f"{project}/assignments", to=span["to"])["items"] == [], 60)
-    wait_until("the clicks are deleted", lambda: sources() == {"(deleted)"}, 60)
+    cluster.advance_until("the sessions are deleted", lambda: (
+        admin.get(f"{project}/assignments", to=span["to"], limit=1)["items"] == []))
+    cluster.advance_until("the clicks are deleted", lambda: sources() == {"(deleted)"})
+    cluster.settle()
     assert clicks_on_disk(node) < clicks
     assert reports() == before
 
@@ -89,26 +93,27 @@ def test_two_weeks_read_the_same_after_retention_and_a_restore(new_cluster, tmp_
     node.kill()
     shutil.rmtree(node.data)
     roundhouse(node, "restore", tmp_path / "backup.db", "--force-new-cluster")
-    cluster.start()
+    start_nodes(cluster)
     assert reports() == before
 
     assert kept_rows(node) > 0
     admin.post(f"{project}/archive", {"confirm": True})
     assert admin.send("DELETE", f"{project}?confirm=true").status == 204
-    wait_until("the totals go with the project", lambda: kept_rows(node) == 0, 30)
+    cluster.advance_until("the totals go with the project", lambda: kept_rows(node) == 0)
     assert admin.get(f"{project}/numbers", **span)["gaps"] == ["deleted"]
 
 
 def test_deletions_below_level_4_are_flagged(new_cluster):
     desk = Desk(new_cluster(nodes=1, changes={"newestLevel": 3}), None, ["Ana"], links=["ad"])
-    project, start = f"/api/v1/projects/{desk.id}", moment()
+    project, start = f"/api/v1/projects/{desk.id}", moment(desk.cluster)
     session = begin(desk, new_user())
     act(desk.admin, session, "complete")
     assert desk.admin.get(f"{project}/numbers", **{"from": start})["gaps"] == []
     for seconds in (1, 0):
         desk.admin.put(project, {"sessionRetentionSeconds": seconds})
-        wait_until("the session is deleted", lambda: is_gone(desk, session))
-        later = desk.admin.get(f"{project}/numbers", **{"from": moment(), "to": moment(days=1)})
+        desk.cluster.advance_until("the session is deleted", lambda: is_gone(desk, session))
+        later = desk.admin.get(f"{project}/numbers", **{
+            "from": moment(desk.cluster), "to": moment(desk.cluster, days=1)})
         assert later["gaps"] == ["running"]
         assert later["before"]["gaps"] == ["deleted", "beforeCreation"]
         assert desk.admin.get(f"{project}/links/report")["gaps"] == ["deleted"]
@@ -142,8 +147,10 @@ def test_undo_and_reply_targets_before_and_after_retention(new_cluster, standin)
                 for each in [numbers["all"], *(agent["figures"] for agent in numbers["agents"])]]
 
     assert figures() == [(2, 1, 1), (1, 0, 1), (1, 1, 0)]
+    wait_until("the reply is sent", lambda: any(
+        item.get("delivery") == "sent" for item in desk.admin.history(session["id"])))
     desk.admin.put(project, {"sessionRetentionSeconds": 1})
-    wait_until("the session is deleted", lambda: is_gone(desk, session), 30)
+    desk.cluster.advance_until("the session is deleted", lambda: is_gone(desk, session))
     assert figures() == [(2, 1, 1), (1, 0, 1), (1, 1, 0)]
     assert table(desk.admin, f"{project}/numbers?format=csv")[0]["targetShare"] == "1.0"
     days = table(desk.admin, f"{project}/numbers/series?format=csv")

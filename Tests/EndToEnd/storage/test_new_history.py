@@ -10,22 +10,24 @@ from desk import Desk, new_user
 from driver import outcomes
 from driver.api import Api, request
 from driver.bot_api import PROGRAM_PATH, BotApi
-from driver.configuration import make_cluster, write_secret
-from driver.processes import Cluster
 from driver.waiting import free_ports, wait_until
 from hook_receiver import Receiver
-from make_fixture import KEY
+from make_fixture import cluster_over
+from node_control import start_nodes
 from setup_folders import roundhouse
 
 FIXTURES = pathlib.Path(__file__).resolve().parents[2] / "Fixtures"
 
 
-def back_up(cluster, file):
-    """Returns the backup, and keeps a copy of the directory, as a lagging survivor would be."""
-    cluster.stop()
-    roundhouse("backup", "--config", cluster[1].path, "--to", file)
-    shutil.copytree(cluster[1].data, f"{file}.directory")
-    cluster.start()
+def back_up(cluster, file, way="restore"):
+    """Makes a backup, or for `recover` a copy of the directory, as a lagging survivor would be."""
+    if way == "restore":
+        cluster.settle()
+        roundhouse("backup", "--config", cluster[1].path, "--to", file)
+    else:
+        cluster.stop()
+        shutil.copytree(cluster[1].data, file)
+        cluster.start()
     return file
 
 
@@ -34,10 +36,10 @@ def go_back(cluster, file, way="restore"):
     cluster.kill()
     shutil.rmtree(node.data)
     if way == "recover":
-        shutil.copytree(f"{file}.directory", node.data)
+        shutil.copytree(file, node.data)
     words = ["restore", file] if way == "restore" else ["recover"]
     roundhouse(*words, "--config", node.path, "--force-new-cluster")
-    cluster.start()
+    start_nodes(cluster)
 
 
 @pytest.mark.parametrize(("way", "level"), [("restore", None), ("restore", 4), ("recover", None)])
@@ -70,12 +72,12 @@ def test_sessions_events_and_updates_get_unused_ids(new_cluster, standin, tmp_pa
     with contextlib.closing(Receiver()) as receiver:
         desk.admin.post(f"/api/v1/projects/{desk.id}/hooks",
                         {"url": receiver.url, "events": ["session.opened"]})
-        first = back_up(cluster, tmp_path / "first")
+        first = back_up(cluster, tmp_path / "first", way)
         serve_customers()
         for _ in range(2):
             go_back(cluster, first, way)
             serve_customers()
-        second = back_up(cluster, tmp_path / "second")
+        second = back_up(cluster, tmp_path / "second", way)
         serve_customers()
         go_back(cluster, second, way)
         serve_customers()
@@ -108,28 +110,21 @@ def test_a_transaction_keeps_its_event_id(new_cluster, standin, tmp_path):
 
 
 @pytest.mark.parametrize("level", [1, 4])
-def test_a_released_backup_keeps_its_level_and_reaches_a_new_member(tmp_path, level):
-    write_secret(tmp_path / "cluster.key", KEY)
-    write_secret(tmp_path / "admin.password", "password of admin")
-    make_cluster(tmp_path, [tuple(free_ports(3))], name="fixture")
-    shutil.copytree(FIXTURES / f"level-{level}", tmp_path / "node1")
-    cluster = Cluster(tmp_path, bound=True)
-    try:
-        cluster.start()
-        go_back(cluster, back_up(cluster, tmp_path / "backup"))
-        one, two = cluster[1], cluster.join(2, free_ports(3))
-        roundhouse("members", "add", "2", two.configuration["peer"]["listen"], "--wait",
-                   "--config", one.path)
-        two.wait_ready()
-        cluster.wait_level()
-        assert two.status()["level"] == level and two.status()["applied"] > 2**34
-        admin = Api(two.url)
-        admin.sign_in("admin", "password of admin")
-        if level == 4:
-            unfinished = [
-                each for project in admin.get("/api/v1/projects")["items"]
-                for each in admin.get(f"/api/v1/projects/{project['id']}/broadcasts")["items"]
-                if each["state"] not in ("done", "cancelled")]
-            assert {each["problem"] for each in unfinished} == {"backupRestored"}
-    finally:
-        cluster.kill()
+def test_a_released_backup_keeps_its_level_and_reaches_a_new_member(new_cluster, tmp_path, level):
+    cluster = cluster_over(FIXTURES / f"level-{level}", new_cluster)
+    cluster.start()
+    go_back(cluster, back_up(cluster, tmp_path / "backup"))
+    one, two = cluster[1], cluster.join(2, free_ports(3))
+    roundhouse("members", "add", "2", two.configuration["peer"]["listen"], "--wait",
+               "--config", one.path)
+    two.wait_ready()
+    cluster.wait_level()
+    assert two.status()["level"] == level and two.status()["applied"] > 2**34
+    admin = Api(two.url)
+    admin.sign_in("admin", "password of admin")
+    if level == 4:
+        unfinished = [
+            each for project in admin.get("/api/v1/projects")["items"]
+            for each in admin.get(f"/api/v1/projects/{project['id']}/broadcasts")["items"]
+            if each["state"] not in ("done", "cancelled")]
+        assert {each["problem"] for each in unfinished} == {"backupRestored"}

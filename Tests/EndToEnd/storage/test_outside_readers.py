@@ -1,13 +1,15 @@
 """Another process holds a read transaction on the node's databases: writes go on."""
 
 import contextlib
+import http.client
 import os
 import pathlib
 import sqlite3
 
 import pytest
+from bulk_writes import SHORT_LOG, unindexed_text
 from desk import Desk, new_user
-from driver.api import request
+from driver.api import Answer, request
 from driver.waiting import pause, wait_until
 
 DATABASES = ["log.db", "spool.db", "state.db", "search.db", "reports.db", "journal.db"]
@@ -18,7 +20,7 @@ LARGE_WAL = {"log.db": 3 << 20, "spool.db": 9 << 20}
 
 @pytest.fixture
 def desk(new_cluster):
-    cluster = new_cluster(nodes=1, changes={"limits": {"trailingEntries": 100}})
+    cluster = new_cluster(nodes=1, changes=SHORT_LOG)
     desk = Desk(cluster, None, ["Ana"], permissions=("view", "reply"), links=["spring"])
     desk.write(new_user(), "Hello")
     data = cluster[1].data
@@ -59,8 +61,9 @@ def metric(node, name):
     return next(int(line.split()[1]) for line in text.splitlines() if line.startswith(name + " "))
 
 
-def click(desk):
-    assert request(desk.cluster[1].url, "GET", f"/{desk.links['spring']}", BROWSER).status == 302
+def click(desk, connection):
+    connection.request("GET", f"/{desk.links['spring']}", headers=BROWSER)
+    assert Answer(connection.getresponse()).status == 302
 
 
 def counted(desk):
@@ -72,17 +75,19 @@ def counted(desk):
 def test_writes_go_on_and_survive_a_crash(desk, held):
     node, user = desk.cluster[1], new_user()
     clicks = 0
-    with reading(node, held):
+    browser = http.client.HTTPConnection(node.public, timeout=30)
+    with reading(node, held), contextlib.closing(browser):
         for _ in range(250):
-            desk.write(user, "Hello " * 500)
+            desk.write(user, unindexed_text(3000))
         wal = node.data / "spool.db-wal"
         while clicks < 10 or "spool.db" in held and wal.stat().st_size < LARGE_WAL["spool.db"]:
-            click(desk)
+            click(desk, browser)
             clicks += 1
         if "log.db" in held:
             assert (node.data / "log.db-wal").stat().st_size > LARGE_WAL["log.db"]
         wait_until("all clicks are counted", lambda: counted(desk) == clicks)
-        wait_until("the log is compacted", lambda: metric(node, "roundhouse_log_base_index") > 0)
+        desk.cluster.advance_until(
+            "the log is compacted", lambda: metric(node, "roundhouse_log_base_index") > 0)
         wait_until("the writers rest", lambda: is_idle(node))
         node.kill()
         desk.cluster.start()

@@ -76,8 +76,7 @@ def copy_of(tmp_path):
 
 
 def back_up(node, file):
-    applied = node.status()["applied"]
-    wait_until("state.db is written", lambda: node.status()["stateWritten"] >= applied)
+    node.wait_settled(node.status()["applied"])
     roundhouse("backup", "--config", node.path, "--to", file)
     return file
 

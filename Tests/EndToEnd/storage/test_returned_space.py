@@ -2,15 +2,14 @@
 
 import re
 
+from bulk_writes import unindexed_text, write_many
 from desk import Desk, new_user
 from driver.api import request
-from driver.waiting import wait_until
 from markers import back_up
 from setup_folders import roundhouse
 
 MIB = 1 << 20
-# 16 KiB of characters that search does not index.
-LONG_TEXT = "\N{PARTY POPPER}" * 4096
+LONG_TEXT = unindexed_text(16 << 10)
 
 
 def on_disk(path):
@@ -30,13 +29,12 @@ def test_retention_frees_disk_space_on_every_node_and_in_backups(new_cluster):
     kept = new_user()
     desk.write(kept, "This session stays open")
     for _ in range(20):
-        user = new_user()
-        for _ in range(12):
-            desk.write(user, LONG_TEXT)
-        session = desk.session_of(user)
-        desk.admin.post(
-            f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
-    cluster.wait_level()
+        write_many(desk, 12, LONG_TEXT, user=new_user())
+    for session in desk.all_sessions():
+        if session["customer"]["id"] != str(kept):
+            desk.admin.post(
+                f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    cluster.settle()
     desk.admin.put(f"/api/v1/projects/{desk.id}", {"sessionRetentionSeconds": 1})
 
     def is_returned(node):
@@ -45,8 +43,8 @@ def test_retention_frees_disk_space_on_every_node_and_in_backups(new_cluster):
         return path.stat().st_size > 3 * MIB and on_disk(path) < 1.5 * MIB
 
     for node in cluster.nodes:
-        wait_until("the space is returned", lambda n=node: is_returned(n), 60)
-        wait_until("the metrics agree", lambda n=node: (
+        cluster.advance_until("the space is returned", lambda n=node: is_returned(n))
+        cluster.advance_until("the metrics agree", lambda n=node: (
             0 < gauge(n, "used")["state.db"] < 1.5 * MIB
             and gauge(n, "reclaimable")["state.db"] < MIB))
         assert set(gauge(node, "used")) == {"state.db", "search.db", "reports.db", "journal.db"}
@@ -55,8 +53,7 @@ def test_retention_frees_disk_space_on_every_node_and_in_backups(new_cluster):
     roundhouse("backup", "verify", backup)
 
     # New rows fill the holes, also across a crash.
-    for _ in range(10):
-        desk.write(kept, LONG_TEXT)
+    write_many(desk, 10, LONG_TEXT, user=kept)
     cluster[2].kill()
     cluster[2].start()
     cluster[2].wait_ready()

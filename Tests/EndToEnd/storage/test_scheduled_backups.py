@@ -9,10 +9,12 @@ import time
 import urllib.request
 
 import pytest
+from bulk_writes import write_many
+from desk import Desk
 from driver.privileges import NeedsRoot
-from driver.waiting import pause, wait_until
+from driver.waiting import wait_until
+from node_control import start_nodes, wait_serving
 from setup_folders import contents, roundhouse
-from storm.shim import Shim, build
 
 HOUR = 3600
 SUCCESS = "roundhouse_backup_last_success_timestamp_seconds"
@@ -29,10 +31,16 @@ def name_at(seconds, owner="local-node1"):
     return f"backup-{owner}-{time.strftime('%Y%m%dT%H%M%SZ', time.gmtime(seconds))}.db"
 
 
-def next_backup(node, after=0):
+def skip_until(cluster, what, condition):
+    """Skips the time of a single node that was just started, or runs, until the condition holds."""
+    wait_serving(cluster[1])
+    return cluster.advance_until(what, condition)
+
+
+def next_backup(cluster, after=0):
     """Waits for a newer backup, and returns its time."""
-    wait_until("a backup", lambda: metrics(node)[SUCCESS] > after)
-    return metrics(node)[SUCCESS]
+    skip_until(cluster, "a backup", lambda: metrics(cluster[1])[SUCCESS] > after)
+    return metrics(cluster[1])[SUCCESS]
 
 
 @pytest.fixture
@@ -41,27 +49,31 @@ def folder(tmp_path):
 
 
 @pytest.fixture
-def node(new_cluster, folder):
+def cluster(new_cluster, folder):
     backup = {"directory": str(folder), "intervalMinutes": 60, "keep": 2}
-    return new_cluster(nodes=1, start=False, changes={"backup": backup})[1]
+    return new_cluster(nodes=1, start=False, changes={"backup": backup})
 
 
 @pytest.fixture
-def shim(node, tmp_path):
-    shim = Shim(build("shim.c", tmp_path), tmp_path / "control")
-    node.environment = shim.environment
-    return shim
+def node(cluster):
+    return cluster[1]
 
 
-def test_the_schedule_and_the_rotation(node, shim, folder):
+def test_the_schedule_and_the_rotation(cluster, node, folder):
     noon = calendar.timegm((2030, 1, 1, 12, 0, 0))
 
     def set_clock(minutes):
-        shim.set_clock(noon + minutes * 60 - time.time())
+        node.shim.set_clock(noon + minutes * 60 - time.time() - cluster.skipped)
 
     def assert_no_backup_follows(last):
         node.wait_ready()
-        pause(2.2)  # The node looks at the clock once a second.
+        # The node looks at the clock once a second.
+        for _ in range(3):
+            cluster.settle()
+            cluster.advance(1)
+        cluster.settle()
+        begun = max(path.name for path in folder.glob("backup-local-node1-20300101T*"))
+        assert begun.startswith(name_at(last))
         assert metrics(node) == {SUCCESS: last, FAILURES: 0}
 
     folder.mkdir()
@@ -75,17 +87,17 @@ def test_the_schedule_and_the_rotation(node, shim, folder):
 
     set_clock(20)
     node.start()
-    first = next_backup(node)
+    first = next_backup(cluster)
     node.stop()
     node.start()
     assert_no_backup_follows(first)
     # The next one is due on the hour, not an hour after the first or after the restart.
     set_clock(60)
-    second = next_backup(node, first)
+    second = next_backup(cluster, first)
     assert second < first + HOUR
     # Missed backups are not made up for, and a late one is not followed by another at once.
     set_clock(355)
-    third = next_backup(node, second)
+    third = next_backup(cluster, second)
     set_clock(361)
     assert_no_backup_follows(third)
 
@@ -97,7 +109,7 @@ def test_the_schedule_and_the_rotation(node, shim, folder):
     assert json.loads(result.stdout)["checksumFile"] == "matches"
 
 
-def test_a_failure_keeps_the_old_backups_and_the_node(node, folder):
+def test_a_failure_keeps_the_old_backups_and_the_node(cluster, node, folder):
     if os.geteuid() != 0:
         raise NeedsRoot("to mount a small file system")
     folder.mkdir()
@@ -105,18 +117,19 @@ def test_a_failure_keeps_the_old_backups_and_the_node(node, folder):
     names = " ".join(name_at(at) for at in old)
     script = f'mount -t tmpfs -o size=8m none "$0" && (cd "$0" && touch {names}) && exec "$@"'
     node.start(prefix=["unshare", "--mount", "sh", "-c", script, str(folder)])
-    wait_until("a failure", lambda: metrics(node) == {SUCCESS: old[0], FAILURES: 1})
+    skip_until(cluster, "a failure", lambda: metrics(node) == {SUCCESS: old[0], FAILURES: 1})
     wait_until("the reason", lambda: "must leave 16 MiB" in node.log.read_text())
     assert sorted(os.listdir(f"/proc/{node.pid()}/root{folder}")) == sorted(names.split())
     assert node.is_ready()
 
 
-def test_a_shutdown_abandons_the_backup(node, shim, folder):
+def test_a_shutdown_abandons_the_backup(cluster, node, folder):
     node.start()
-    first = next_backup(node)
+    first = next_backup(cluster)
     before = contents(folder)
-    shim.slow_syncs(0.3)
-    shim.set_clock(2 * HOUR)
+    cluster.settle()
+    node.shim.slow_syncs(0.3)
+    node.shim.set_clock(2 * HOUR)
     wait_until("a backup has begun", lambda: list(folder.glob("*.partial")))
     node.stop()
     assert node.child.returncode == 0 and "backup failed" not in node.log.read_text()
@@ -137,21 +150,17 @@ def test_the_settings(new_cluster, node, folder):
     assert metrics(new_cluster(nodes=1)[1]) == {}
 
 
-def test_a_node_that_lost_its_data_displaces_no_backup(node, shim, folder):
-    node.start()
-    node.wait_ready()
-    for _ in range(3):
-        node.stop()
-        node.start()
-        node.wait_ready()
-    first = next_backup(node)
-    shim.set_clock(2 * HOUR)
-    next_backup(node, first + HOUR)
+def test_a_node_that_lost_its_data_displaces_no_backup(cluster, node, folder):
+    start_nodes(cluster)
+    write_many(Desk(cluster, None, ["Ana"]), 100)
+    first = next_backup(cluster)
+    node.shim.set_clock(2 * HOUR)
+    next_backup(cluster, first + HOUR)
     node.stop()
     before = contents(folder)
     shutil.rmtree(node.data)
-    shim.set_clock(4 * HOUR)
+    node.shim.set_clock(4 * HOUR)
     node.start()
-    wait_until("a failure", lambda: metrics(node)[FAILURES] == 1)
+    skip_until(cluster, "a failure", lambda: metrics(node)[FAILURES] == 1)
     node.wait_logged("is ahead of this node's data")
     assert contents(folder) == before

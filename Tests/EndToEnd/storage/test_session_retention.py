@@ -7,6 +7,7 @@ import json
 import sqlite3
 
 import pytest
+from bulk_writes import SHORT_LOG, compact_logs, write_many
 from clicks import clicks_on_disk
 from command import admin_json
 from desk import Desk, new_user
@@ -94,13 +95,14 @@ def full_conversation(desk, user):
 
 
 def test_a_session_is_deleted_everywhere_and_its_customer_starts_again(new_cluster, standin):
-    cluster = new_cluster(nodes=3, telegram=standin.url, changes={"limits": {"trailingEntries": 100}})
+    cluster = new_cluster(nodes=3, telegram=standin.url, changes=SHORT_LOG)
     desk = Desk(cluster, standin, ["Ana"], permissions=ALL, links=["ad"], limits=NO_LIMITS)
     feed = desk.open_console("Ana")
     project, user = f"/api/v1/projects/{desk.id}", new_user()
     start = wait_until("the journal has begun", lambda: journal_covers_now(desk))
     session = full_conversation(desk, user)
     complete(desk, session)
+    cluster.settle()
     for node in cluster.nodes:
         wait_until("the words are indexed", lambda n=node: words_in_search(n) == list(WORDS))
     assert set(rows(cluster[1])) == set(TABLES) - {"tombstone"}
@@ -109,13 +111,14 @@ def test_a_session_is_deleted_everywhere_and_its_customer_starts_again(new_clust
     cluster.wait_leader()
 
     retain(desk, 1)
+    cluster.advance_until("it is deleted", lambda: is_gone(desk, session))
     feed.wait_for("it is gone", lambda e: e["type"] == "gone" and e["session"] == session["id"])
-    assert is_gone(desk, session) and desk.all_sessions() == []
+    assert desk.all_sessions() == []
     assert desk.admin.get(f"{project}/numbers")["all"]["sessions"] == 1
     assert [link["starts"] for link in desk.admin.get("/api/v1/links")["items"]] == [1]
     for node in cluster.running():
-        wait_until("no row is left", lambda n=node: rows(n) == {})
-        wait_until("no word is left", lambda n=node: words_in_search(n) == [])
+        cluster.advance_until("no row is left", lambda n=node: rows(n) == {})
+        cluster.advance_until("no word is left", lambda n=node: words_in_search(n) == [])
         assert clicks_on_disk(node) == 0, "no erasure could find the customer's click any more"
     assert desk.browser("Ana").get("/api/v1/notes")["items"] == []
     replay = desk.admin.post(f"{project}/what-if", {"from": start, "changes": {}})
@@ -127,18 +130,11 @@ def test_a_session_is_deleted_everywhere_and_its_customer_starts_again(new_clust
     wait_until("the new message is found", lambda: found(desk, "zanzibar"))
     complete(desk, again)
     for node in cluster.running():
-        wait_until("it is deleted too", lambda n=node: rows(n) == {})
-        wait_until("its words are removed", lambda n=node: words_in_search(n) == [], 120)
+        cluster.advance_until("it is deleted too", lambda n=node: rows(n) == {})
+        cluster.advance_until("its words are removed", lambda n=node: words_in_search(n) == [], 120)
 
     # One node catches up from a snapshot, and another reloads its rows.
-    last, other = int(cluster[1].status()["last"]), new_user()
-
-    def is_compacted():
-        for _ in range(30):
-            desk.write(other, "Still open")
-        return all(int(node.status()["base"]) > last for node in cluster.running())
-
-    wait_until("the logs are compacted", is_compacted, 60)
+    compact_logs(desk)
     cluster[3].start()
     cluster[3].wait_ready(60)
     cluster[2].stop()
@@ -175,7 +171,7 @@ def test_only_expired_sessions_without_pending_replies_are_deleted(single):
     customer = f"/api/v1/projects/{desk.id}/customers/{blocked}"
     desk.admin.post(f"{customer}/block", {"blocked": True})
     retain(desk, 1)
-    wait_until("the plain session is deleted", lambda: is_gone(desk, plain))
+    single.advance_until("the plain session is deleted", lambda: is_gone(desk, plain))
     assert not any(is_gone(desk, each) for each in (kept, still_open, replied))
     assert desk.admin.get(f"{customer}/summary")["isBarred"]
     wait_until("the open session is still found", lambda: found(desk, "lighthouse"))
@@ -183,7 +179,7 @@ def test_only_expired_sessions_without_pending_replies_are_deleted(single):
     [reply] = [item for item in ana.history(replied["id"]) if item.get("outbox")]
     path = f"/api/v1/sessions/{replied['id']}/messages/{reply['ordinal']}"
     wait_until("the reply is withdrawn", lambda: ana.attempt("DELETE", path).status < 300)
-    wait_until("its session is deleted", lambda: is_gone(desk, replied))
+    single.advance_until("its session is deleted", lambda: is_gone(desk, replied))
     desk.close()
 
 
@@ -192,16 +188,18 @@ def test_a_backlog_of_several_batches_is_deleted(new_cluster):
     cluster = new_cluster(nodes=1, changes={"limits": {"clickSweepSeconds": 5}})
     desk = Desk(cluster, None, ["Ana"], permissions=ALL)
     talkative, node = new_user(), desk.cluster[1]
-    users = [new_user() for _ in range(450)]
+    write_many(desk, 250, "More", user=talkative)
+    write_many(desk, 450, "Hello")
+    sessions = desk.browser("Ana").sessions("all", project=desk.id, limit=100)
+    assert len(sessions) == 451
     with concurrent.futures.ThreadPoolExecutor(8) as pool:
-        list(pool.map(lambda _: desk.write(talkative, "More"), range(250)))
-        list(pool.map(lambda user: complete(desk, begin(desk, user)), [talkative, *users]))
+        list(pool.map(lambda session: complete(desk, session), sessions))
     retain(desk, 1)
     survivor = begin(desk, new_user(), "lighthouse")
-    wait_until("one session is left", lambda: rows(node) == {"session": 1, "history": 1}, 40)
+    cluster.advance_until("one session is left", lambda: rows(node) == {"session": 1, "history": 1})
     assert [each["id"] for each in desk.all_sessions()] == [survivor["id"]]
-    wait_until("the index has only its text and customer",
-               lambda: found(desk, "lighthouse") and count(node, "search", "items") == 2, 40)
+    cluster.advance_until("the index has only its text and customer", lambda: (
+        found(desk, "lighthouse") and count(node, "search", "items") == 2))
 
 
 def test_the_setting_is_audited_exported_and_imported(single, tmp_path):

@@ -7,22 +7,21 @@ import signal
 import threading
 
 import pytest
+from bulk_writes import SHORT_LOG, TRAIL, compact_logs, unindexed_text, write_many
 from desk import Desk, new_update_id, new_user
 from driver import telegram
 from driver.api import request
 from driver.processes import get_status
 from driver.waiting import wait_until
-from storm.shim import Shim, build
+from node_control import elect, freeze
 
 ALL = ("view", "reply", "transfer")
-TRAIL = 100
-SMALL = {"limits": {"trailingEntries": TRAIL}}
 
 
 @pytest.fixture
 def desk(new_cluster):
     """A cluster of its own that keeps a short log."""
-    desk = Desk(new_cluster(nodes=3, changes=SMALL), None, ["Ana"], permissions=ALL)
+    desk = Desk(new_cluster(nodes=3, changes=SHORT_LOG), None, ["Ana"], permissions=ALL)
     yield desk
     desk.close()
     desk.cluster.kill()
@@ -56,18 +55,6 @@ class Traffic:
                 self.refused += 1
 
 
-def write_past_the_trail(desk, node):
-    """Writes until every running node has cut its log beyond where it is now."""
-    start = int(desk.cluster[node].status()["last"])
-
-    def is_cut():
-        for _ in range(40):
-            desk.write(new_user(), "Meanwhile", node)
-        return all(int(each.status()["base"]) > start for each in desk.cluster.running())
-
-    wait_until("the logs are cut", is_cut, 60)
-
-
 def expect_level(desk, node):
     """The node has what the others have; its index."""
     node.wait_ready(60)
@@ -89,7 +76,7 @@ def test_a_node_that_was_away_through_a_compaction_comes_back_by_a_snapshot(desk
     desk.admin = desk.admin.at(leader.url)
     desk.write(new_user(), "Before", away.number)
     away.kill()
-    write_past_the_trail(desk, leader.number)
+    compact_logs(desk, leader.number)
     with Traffic(desk, others) as traffic:
         away.start()
         away.wait_ready(60)
@@ -109,22 +96,25 @@ def test_a_node_that_was_away_through_a_compaction_comes_back_by_a_snapshot(desk
     away.kill()
     away.start()
     expect_level(desk, away)
+    desk.cluster.settle()
     assert away.log.read_text().count("snapshot installed") == 1
     leader.kill()
+    elect(desk.cluster)
     desk.write(new_user(), "After", away.number)
 
 
 @pytest.mark.long
-def test_a_node_that_is_killed_at_any_sync_of_an_installation_comes_level(desk, tmp_path):
-    cluster = desk.cluster
+def test_a_node_that_is_killed_at_any_sync_of_an_installation_comes_level(new_cluster, tmp_path):
+    # Every round begins with an election.
+    cluster = new_cluster(nodes=3, quick_elections=True, changes=SHORT_LOG)
+    desk = Desk(cluster, None, ["Ana"], permissions=ALL)
     leader = cluster.wait_leader()
     away = next(node for node in cluster.nodes if node is not leader)
     away.kill()
-    write_past_the_trail(desk, leader.number)
+    compact_logs(desk, leader.number)
     cluster.kill()
     for node in cluster.nodes:
         shutil.copytree(node.data, tmp_path / str(node.number))
-    shim = Shim(build("shim.c", tmp_path), tmp_path / "control")
     files_at_deaths = set()
 
     def is_installed():
@@ -133,11 +123,11 @@ def test_a_node_that_is_killed_at_any_sync_of_an_installation_comes_level(desk, 
     for sync in itertools.count(1):
         cluster.kill()
         away.log.unlink()
-        shim.kill_at_sync(sync)
+        away.shim.kill_at_sync(sync)
         for node in cluster.nodes:
             shutil.rmtree(node.data)
             shutil.copytree(tmp_path / str(node.number), node.data)
-            node.start(environment=shim.environment if node is away else None)
+            node.start()
         wait_until("it is killed, or has the rows", lambda: not away.pid() or is_installed(), 60)
         if is_installed():
             break
@@ -149,38 +139,34 @@ def test_a_node_that_is_killed_at_any_sync_of_an_installation_comes_level(desk, 
     assert {"incoming.db", "staged"} <= files_at_deaths
 
 
-# A new leader would begin with a copy of its own: so nothing runs beside it that could make one.
-@pytest.mark.alone
 def test_a_transfer_that_breaks_goes_on_where_it_was(new_cluster):
-    limits = {**SMALL["limits"], "snapshotMiBPerSecond": 1}
+    limits = {**SHORT_LOG["limits"], "snapshotMiBPerSecond": 1}
     desk = Desk(new_cluster(nodes=3, changes={"limits": limits}), None, ["Ana"], permissions=ALL)
     leader = desk.cluster.wait_leader()
     away, other = (node for node in desk.cluster.nodes if node is not leader)
     away.kill()
-    for _ in range(600):
-        desk.write(new_user(), "思" * 4000, leader.number)
-    write_past_the_trail(desk, leader.number)
+    # More than the leader sends before it notices the break.
+    write_many(desk, 450, unindexed_text(16_000), leader.number, new_user())
+    compact_logs(desk, leader.number)
     away.start()
     incoming = away.data / "incoming.db"
-    wait_until("some of it has come", lambda: incoming.stat().st_size > 1 << 20, 60)
+    wait_until("some of it has come", lambda: incoming.stat().st_size > 1 << 19)
 
     # It stands still: its machine takes bytes all the same, but nothing comes from it.
     broken = leader.log.read_text().count("failed to send snapshot")
-    away.signal(signal.SIGSTOP)
-    wait_until("the leader gives it up", lambda: leader.log.read_text().count(
-        "failed to send snapshot") > broken, 10)
+    freeze(away)
+    desk.cluster.advance_until("the leader gives it up", lambda: leader.log.read_text().count(
+        "failed to send snapshot") > broken, within=5)
     end = int(leader.status()["last"])
-
-    def is_cut():
-        for _ in range(40):
-            desk.write(new_user(), "Meanwhile", leader.number)
-        return int(other.status()["base"]) > end + TRAIL
-
-    wait_until("a log that nobody needs is cut beyond the copy", is_cut, 60)
+    write_many(desk, 3 * TRAIL, node=leader.number, user=new_user())
+    desk.cluster.advance_until("a log that nobody needs is cut beyond the copy", lambda: (
+        int(other.status()["base"]) > end + TRAIL))
     away.signal(signal.SIGCONT)
-    wait_until("it goes on", lambda: "snapshot installed" in away.log.read_text(), 60)
-    expect_level(desk, away)
     away.wait_logged("resuming snapshot transfer")
+    desk.cluster.advance_until(
+        "the rest is sent", lambda: "snapshot sent" in leader.log.read_text())
+    away.wait_logged("snapshot installed")
+    expect_level(desk, away)
     assert leader.log.read_text().count("state.db copied") == 1
     desk.close()
 
@@ -189,15 +175,15 @@ def test_bad_rows_are_replaced_from_a_peer(desk):
     leader = desk.cluster.wait_leader()
     bad = next(node for node in desk.cluster.nodes if node is not leader)
     desk.admin = desk.admin.at(leader.url)
-    write_past_the_trail(desk, leader.number)
+    compact_logs(desk, leader.number)
     bad.kill()
     for path in bad.data.glob("state.db*"):
         path.unlink()
     (bad.data / "state.db").write_bytes(b"these are not the rows that you are looking for" * 200)
     bad.start()
     expect_level(desk, bad)
-    text = bad.log.read_text()
-    assert "state.db is unusable; moving" in text and "snapshot installed" in text
+    bad.wait_logged("snapshot installed")
+    assert "state.db is unusable; moving" in bad.log.read_text()
     assert (bad.data / "bad-state.db").exists()
     assert desk.admin.at(bad.url).export_sessions() == desk.admin.export_sessions()
 
@@ -205,8 +191,7 @@ def test_bad_rows_are_replaced_from_a_peer(desk):
 def test_bad_rows_of_a_whole_log_are_made_anew_from_it(new_cluster):
     desk = Desk(new_cluster(nodes=1), None, ["Ana"], permissions=ALL)
     node = desk.cluster[1]
-    for _ in range(20):
-        desk.write(new_user(), "Keep this")
+    write_many(desk, 20, "Keep this")
     before = desk.exported()
     node.kill()
     for path in node.data.glob("state.db*"):
@@ -219,9 +204,9 @@ def test_bad_rows_of_a_whole_log_are_made_anew_from_it(new_cluster):
 
 
 def test_a_node_alone_says_what_it_has_lost(new_cluster):
-    desk = Desk(new_cluster(nodes=1, changes=SMALL), None, ["Ana"], permissions=ALL)
+    desk = Desk(new_cluster(nodes=1, changes=SHORT_LOG), None, ["Ana"], permissions=ALL)
     node = desk.cluster[1]
-    write_past_the_trail(desk, 1)
+    compact_logs(desk, 1)
     node.kill()
     for path in node.data.glob("state.db*"):
         path.unlink()
@@ -233,7 +218,7 @@ def test_a_node_alone_says_what_it_has_lost(new_cluster):
 
 def test_while_rows_are_asked_for_the_node_says_so(desk):
     node = desk.cluster[3]
-    write_past_the_trail(desk, 1)
+    compact_logs(desk, 1)
     desk.cluster.kill()
     shutil.copy(node.data / "log.db", node.data.parent / "log-before.db")
     for path in node.data.glob("state.db*"):

@@ -6,6 +6,7 @@ import shutil
 import subprocess
 
 import pytest
+from bulk_writes import compact_logs, unindexed_text, write_many
 from desk import Desk, new_user
 from driver.processes import binary, get_status
 from driver.waiting import wait_until
@@ -13,8 +14,8 @@ from driver.waiting import wait_until
 ALL = ("view", "reply", "transfer")
 MEBIBYTE = 1 << 20
 WRONG_CONFIGURATION = 78
-# The longest text that Telegram passes on.
-LONG = "Where is my parcel? " * 204
+LONG_BYTES = 4096
+LONG = unindexed_text(LONG_BYTES)
 
 
 def with_limits(**limits):
@@ -38,16 +39,27 @@ def log_lines(node, message):
     return [line for line in lines if line["message"] == message]
 
 
-@pytest.mark.parametrize("key,lowest,highest", [
-    ("trailingEntries", 100, 100_000_000),
-    ("trailingMiB", 1, 65_536),
-    ("erasureMinutes", 0, 10_080),
-    ("clickSweepSeconds", 1, 86_400),
-    ("snapshotMiBPerSecond", 1, 10_000),
-])
-def test_a_setting_takes_its_edges_and_nothing_beyond(new_cluster, key, lowest, highest):
-    cluster = new_cluster(nodes=1, start=False)
-    [node] = cluster.nodes
+EDGES = {
+    "trailingEntries": (100, 100_000_000),
+    "trailingMiB": (1, 65_536),
+    "erasureMinutes": (0, 10_080),
+    "clickSweepSeconds": (1, 86_400),
+    "snapshotMiBPerSecond": (1, 10_000),
+}
+
+
+@pytest.mark.parametrize("edge", [min, max])
+def test_the_settings_take_their_edges(new_cluster, edge):
+    limits = {key: edge(values) for key, values in EDGES.items()}
+    cluster = new_cluster(nodes=1, changes=with_limits(**limits))
+    cluster.stop()
+    assert cluster[1].child.returncode == 0
+
+
+@pytest.mark.parametrize("key", EDGES)
+def test_a_setting_takes_nothing_beyond_its_edges(new_cluster, key):
+    [node] = new_cluster(nodes=1, start=False).nodes
+    lowest, highest = EDGES[key]
     for value in (lowest - 1, highest + 1):
         node.configuration["limits"] = {key: value}
         node.path.write_text(json.dumps(node.configuration))
@@ -56,12 +68,6 @@ def test_a_setting_takes_its_edges_and_nothing_beyond(new_cluster, key, lowest, 
             text=True, timeout=20)
         assert refused.returncode == WRONG_CONFIGURATION
         assert f"$.limits.{key}" in refused.stderr and str(highest) in refused.stderr
-    for value in (lowest, highest):
-        node.configuration["limits"] = {key: value}
-        node.path.write_text(json.dumps(node.configuration))
-        node.start()
-        node.wait_ready()
-        node.stop()
 
 
 def test_who_misses_no_more_than_the_shortest_trail_needs_no_snapshot(new_cluster):
@@ -69,19 +75,16 @@ def test_who_misses_no_more_than_the_shortest_trail_needs_no_snapshot(new_cluste
     desk = new_desk(cluster)
     leader = cluster.wait_leader()
     away = next(node for node in cluster.nodes if node is not leader)
-    for _ in range(200):
-        desk.write(new_user(), "Before", leader.number)
-    cluster.wait_level()
-    wait_until("the log is cut", lambda: status(leader, "base") > 0)
+    compact_logs(desk, leader.number)
+    cluster.settle()
     away.kill()
     missed = status(leader, "last")
     # What opening sessions and the passing of time add stays far below the trail.
-    for _ in range(60):
-        desk.write(new_user(), "Meanwhile", leader.number)
+    write_many(desk, 60, node=leader.number)
     assert status(leader, "last") - missed < 100
     away.start()
     away.wait_ready()
-    cluster.wait_level()
+    cluster.settle()
     assert not log_lines(away, "snapshot installed")
     for node in cluster.nodes:
         assert status(node, "last") - status(node, "base") >= 100
@@ -95,9 +98,8 @@ def test_a_node_that_is_behind_is_not_ready_before_it_has_caught_up(new_cluster)
     away = next(node for node in cluster.nodes if node is not leader)
     away.kill()
     # A mebibyte and more to be sent, and more entries than a node that is ready may lack.
-    for _ in range(1500):
-        desk.write(new_user(), "Meanwhile " * 100, leader.number)
-    wait_until("the log is cut", lambda: status(leader, "base") > 1200)
+    write_many(desk, 1300, unindexed_text(1000), leader.number, new_user())
+    cluster.advance_until("the log is cut", lambda: status(leader, "base") > 1100)
     last = status(leader, "applied")
     away.start()
     # Whenever it says that it is ready it has all but a little.
@@ -111,12 +113,11 @@ def test_the_smallest_trail_of_bytes_cuts_before_the_entries_do(new_cluster):
     cluster = new_cluster(nodes=1, changes=with_limits(trailingMiB=1))
     desk = new_desk(cluster)
     node = cluster[1]
-    for _ in range(2 * MEBIBYTE // len(LONG)):
-        desk.write(new_user(), LONG)
-    wait_until("the log is cut", lambda: status(node, "base") > 0)
+    write_many(desk, 2 * MEBIBYTE // LONG_BYTES, LONG, user=new_user())
+    cluster.advance_until("the log is cut", lambda: status(node, "base") > 0)
     kept = status(node, "last") - status(node, "base")
     # A mebibyte stays, give or take a row of the log, far less than 200,000 entries.
-    assert MEBIBYTE // 2 < kept * len(LONG) < 2 * MEBIBYTE
+    assert MEBIBYTE // 2 < kept * LONG_BYTES < 2 * MEBIBYTE
     before = desk.exported()
     node.kill()
     node.start()
@@ -125,10 +126,10 @@ def test_the_smallest_trail_of_bytes_cuts_before_the_entries_do(new_cluster):
     desk.close()
 
 
-@pytest.mark.alone
-@pytest.mark.timeout(240)
-@pytest.mark.parametrize("rate", [1, 10_000])
-def test_a_snapshot_is_sent_no_faster_than_allowed(new_cluster, rate):
+# Only the high rate has an upper bound on the time, which a busy machine could exceed.
+@pytest.mark.parametrize(
+    "rate,mebibytes", [(1, 2), pytest.param(10_000, 4, marks=pytest.mark.alone)])
+def test_a_snapshot_is_sent_no_faster_than_allowed(new_cluster, rate, mebibytes):
     limits = with_limits(trailingEntries=100, snapshotMiBPerSecond=rate)
     cluster = new_cluster(nodes=3, changes=limits)
     desk = new_desk(cluster)
@@ -136,17 +137,16 @@ def test_a_snapshot_is_sent_no_faster_than_allowed(new_cluster, rate):
     desk.admin = desk.admin.at(leader.url)
     away = next(node for node in cluster.nodes if node is not leader)
     away.kill()
-    for _ in range(4 * MEBIBYTE // len(LONG)):
-        desk.write(new_user(), LONG, leader.number)
-    wait_until("the log is cut", lambda: status(leader, "base") > 200)
+    write_many(desk, mebibytes * MEBIBYTE // LONG_BYTES, LONG, leader.number, new_user())
+    cluster.advance_until("the log is cut", lambda: status(leader, "base") > 200)
     away.start()
     away.wait_ready(60)
-    cluster.wait_level()
+    cluster.settle()
     [begun], [ended] = (
         log_lines(away, message) for message in ("receiving snapshot", "snapshot installed"))
     took = (moment(ended) - moment(begun)).total_seconds()
     size = int(begun["bytes"])
-    assert size > 4 * MEBIBYTE
+    assert size > mebibytes * MEBIBYTE
     # In one go: nothing broke off meanwhile.
     assert not log_lines(away, "failed to receive snapshot")
     if rate == 1:
@@ -167,15 +167,15 @@ def test_a_node_without_its_directory_rejoins_from_the_log_or_a_snapshot(new_clu
     cluster = new_cluster(nodes=3, changes=with_limits(trailingEntries=100))
     desk = new_desk(cluster)
     leader = cluster.wait_leader()
-    for _ in range(300 if is_cut else 20):
-        update = desk.write(new_user(), "Keep this", leader.number)
+    update = write_many(desk, 20, "Keep this", leader.number)[-1]
     if is_cut:
-        wait_until("the log is cut", lambda: status(leader, "base") > 0)
+        compact_logs(desk, leader.number)
     new = next(node for node in cluster.nodes if node is not leader)
     new.kill()
     shutil.rmtree(new.data)
     new.start()
     new.wait_ready()
+    cluster.settle()
     assert bool(log_lines(new, "snapshot installed")) == is_cut
     assert len({each["digest"] for each in cluster.wait_level()}) == 1
     assert update in {m for s in desk.admin.at(new.url).export_sessions() for m in s["messages"]}

@@ -2,20 +2,19 @@
 
 import json
 
-from driver.waiting import wait_until
 from intake import Intake
-from storm import shim
+from node_control import lead
 from test_disk_full import disks  # noqa: F401
 
 
 def register_at(bot, node):
-    wait_until("every URL is known", lambda: len(bot.view()["entrances"]) == 3)
+    bot.cluster.advance_until("every URL is known", lambda: len(bot.view()["entrances"]) == 3)
     bot.url = node.url + bot.desk.path
     bot.register()
 
 
 def wait_moved(bot):
-    wait_until("the webhook moves", lambda: bot.info()["url"] not in ("", bot.url), 60, every=0.2)
+    bot.cluster.advance_until("the webhook moves", lambda: bot.info()["url"] not in ("", bot.url))
 
 
 def test_the_webhook_leaves_a_full_disk(disks, new_cluster, standin):  # noqa: F811
@@ -28,7 +27,7 @@ def test_the_webhook_leaves_a_full_disk(disks, new_cluster, standin):  # noqa: F
     full = next(node for node in cluster.nodes if node is not cluster.wait_leader())
     register_at(bot, full)
     disks.fill(full.number)
-    wait_until("the disk is full", lambda: full.status()["disk"] == "full")
+    cluster.advance_until("the disk is full", lambda: full.status()["disk"] == "full")
     bot.write(3)
     wait_moved(bot)
     bot.expect_all()
@@ -39,17 +38,13 @@ def test_the_webhook_leaves_a_full_disk(disks, new_cluster, standin):  # noqa: F
     bot.expect_all()
 
 
-def test_the_webhook_leaves_a_disk_that_hangs(new_cluster, standin, tmp_path):
-    cluster = new_cluster(nodes=3, start=False, telegram=standin.url)
+def test_the_webhook_leaves_a_disk_that_hangs(new_cluster, standin):
+    cluster = new_cluster(nodes=3, telegram=standin.url)
     slow = cluster[2]
-    disk = shim.Shim(shim.build("shim.c", tmp_path), tmp_path / "disk.control")
-    slow.environment = disk.environment
-    cluster.start()
+    lead(cluster, cluster[1])
     bot = Intake(cluster, standin)
-    if cluster.wait_leader() is slow:
-        bot.admin.post("/api/v1/cluster/transfer", {"to": 1})
     register_at(bot, slow)
-    disk.slow_syncs(120)
+    cluster.hang_disk(slow)
     bot.write(3)
     wait_moved(bot)
     bot.expect_all()

@@ -32,6 +32,15 @@ SETTINGS = {"limits": {"diskReserveMiB": 16, "passwordCost": 10}}
 ALL = ("view", "reply", "transfer", "manage")
 
 
+def cluster_over(directory, new_cluster):
+    """An unstarted node, made by the fixture `new_cluster`, with a copy of a level's directory."""
+    cluster = new_cluster(nodes=1, start=False, name="fixture")
+    write_secret(cluster.directory / "cluster.key", KEY)
+    write_secret(cluster.directory / "admin.password", "password of admin")
+    shutil.copytree(directory, cluster[1].data)
+    return cluster
+
+
 def facts_of(admin, project):
     """What a later release must find: whose each session is and what was decided, and settings."""
     sessions = {}
