@@ -10,7 +10,6 @@ from driver import outcomes, telegram
 from driver.api import request
 from driver.waiting import wait_until
 from setup_folders import roundhouse
-from storm.shim import Shim, build
 
 DAY = 86_400
 EVENTS = [{"on": "started", "name": "Start"}, {"on": "reachedPerson", "name": "Chat"},
@@ -62,9 +61,14 @@ class Shop:
         return list(csv.DictReader(response.body.decode().splitlines()))
 
 
+def new_shop(new_desk, cluster=None):
+    limits = {"openLimit": 0, "newPerMinute": 0}
+    return Shop(new_desk("Ana", on=cluster, links=["ad"], limits=limits))
+
+
 @pytest.fixture
 def shop(new_desk):
-    return Shop(new_desk("Ana", links=["ad"], limits={"openLimit": 0, "newPerMinute": 0}))
+    return new_shop(new_desk)
 
 
 def test_click_ids_are_kept_whole_once_the_project_wants_them(shop):
@@ -83,7 +87,8 @@ def test_click_ids_are_kept_whole_once_the_project_wants_them(shop):
     assert long in shop.admin.attempt("GET", f"{shop.path}/customers/{user}").body.decode()
 
 
-def test_a_code_as_the_start_value_counts_and_routes_like_a_click(shop):
+def test_a_code_as_the_start_value_counts_and_routes_like_a_click(new_desk, three_nodes):
+    shop = new_shop(new_desk, three_nodes)
     shop.admin.put(shop.path, {"clickIdParameter": "subid"})
     link = shop.admin.put(shop.link, {"language": "pt", "utm": {"source": "telegram ads"}})
     assert link["startUrl"] == f"https://t.me/{shop.desk.bot}?start={shop.code}"
@@ -108,7 +113,8 @@ def test_a_code_as_the_start_value_counts_and_routes_like_a_click(shop):
     assert shop.admin.get(shop.link, fresh=1)["starts"] == 2
 
 
-def test_the_google_file_has_each_reportable_conversion_once(shop):
+def test_the_google_file_has_each_reportable_conversion_once(new_desk, three_nodes):
+    shop = new_shop(new_desk, three_nodes)
     shop.add_google()
     shop.desk.open_console("Ana")
     start = shop.click("gbraid=unused&gclid=-Cj0_a")
@@ -164,12 +170,10 @@ def test_a_segment_of_buyers_needs_a_known_outcome_type(shop):
     assert [each["telegramId"] for each in listed] == [str(buyer)]
 
 
-def test_click_ids_outlast_click_retention_until_the_window_ends(new_cluster, tmp_path):
-    shim = Shim(build("shim.c", tmp_path), tmp_path / "control")
-    shim.set_clock(-40 * DAY)
+def test_click_ids_outlast_click_retention_until_the_window_ends(new_cluster):
     cluster = new_cluster(nodes=1, start=False, changes={"limits": {"clickSweepSeconds": 1}})
-    cluster[1].start(environment=shim.environment)
-    cluster[1].wait_ready()
+    cluster[1].shim.set_clock(-40 * DAY)
+    cluster.start()
     shop = Shop(Desk(cluster, None, ["Ana"], links=["ad"], project={"clickRetentionDays": 1}))
     shop.add_google()
     # Enough long IDs for a file of several parts.
@@ -178,14 +182,16 @@ def test_click_ids_outlast_click_retention_until_the_window_ends(new_cluster, tm
     shop.clicks(71)
 
     def skip_to(days):
-        shim.set_clock(days * DAY)
+        cluster[1].shim.set_clock(days * DAY)
         roundhouse("clock", "sync", "--config", cluster[1].path)
         shop.admin.sign_in("admin", cluster.admin_password)
 
     skip_to(-20)
-    wait_until("the visitors are gone", lambda: not any(c["address"] for c in shop.clicks(70)))
+    cluster.advance_until(
+        "the visitors are gone", lambda: not any(c["address"] for c in shop.clicks(70)), 20)
     shop.sell(users[0])
     assert len(shop.conversions()) == 71
     skip_to(0)
-    wait_until("the IDs are gone", lambda: not any("clickIds" in c for c in shop.clicks(70)))
+    cluster.advance_until(
+        "the IDs are gone", lambda: not any("clickIds" in c for c in shop.clicks(70)), 20)
     assert shop.conversions() == []

@@ -1,6 +1,5 @@
 """What is in a node's spool gets into the log: the largest clicks, and those around a bad row."""
 
-import concurrent.futures
 import contextlib
 import sqlite3
 
@@ -8,6 +7,8 @@ import pytest
 from desk import Desk
 from driver.api import request
 from driver.waiting import wait_until
+from keep_alive import Connection
+from restarts import restart
 
 BROWSER = {"User-Agent": "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0"}
 KEPT_BYTES = 1024
@@ -17,16 +18,17 @@ CLICKS = 600
 @pytest.fixture
 def desk(new_cluster):
     """A cluster of its own with a link."""
-    desk = Desk(new_cluster(nodes=3), None, ["Ana"], permissions=("view", "reply"), links=["spring"])
+    # Two nodes are enough to lose the quorum.
+    cluster = new_cluster(nodes=2)
+    desk = Desk(cluster, None, ["Ana"], permissions=("view", "reply"), links=["spring"])
     yield desk
     desk.close()
     desk.cluster.kill()
 
 
-def click(desk, node=1, headers=BROWSER, query=""):
+def click(desk):
     """The status of a click."""
-    url = desk.cluster[node].url
-    return request(url, "GET", f"/{desk.links['spring']}{query}", headers).status
+    return request(desk.cluster[1].url, "GET", f"/{desk.links['spring']}", BROWSER).status
 
 
 def counted(desk):
@@ -38,8 +40,7 @@ def counted(desk):
 
 def without_others(desk):
     """Leaves node 1 alone, so that its clicks stay in its spool."""
-    for number in (2, 3):
-        desk.cluster[number].kill()
+    desk.cluster[2].kill()
 
 
 def metric(node, name):
@@ -55,14 +56,17 @@ def test_the_largest_clicks_get_into_the_log(desk):
     # More than a megabyte of text, many clicks in a turn: what one entry could not hold.
     headers = {**BROWSER, "Referer": "r" * 2 * KEPT_BYTES, "Accept-Language": "l" * 2 * KEPT_BYTES,
                "User-Agent": BROWSER["User-Agent"] + "u" * 2 * KEPT_BYTES}
-    query = "?q=" + "q" * 2 * KEPT_BYTES
-    with concurrent.futures.ThreadPoolExecutor(32) as pool:
-        statuses = list(pool.map(
-            lambda _: click(desk, headers=headers, query=query), range(CLICKS)))
+    target = f"/{desk.links['spring']}?q=" + "q" * 2 * KEPT_BYTES
+    clients, statuses = [Connection(desk.cluster[1].url) for _ in range(40)], []
+    while len(statuses) < CLICKS:
+        for client in clients:
+            client.send("GET", target, headers)
+        statuses += [client.receive().status for client in clients]
+    for client in clients:
+        client.close()
     assert statuses == [302] * CLICKS
     assert desk.cluster[1].status()["spooledClicks"] == CLICKS
-    for number in (2, 3):
-        desk.cluster[number].start()
+    restart(desk.cluster, 2)
     wait_until("the spool is empty", lambda: desk.cluster[1].status()["spooledClicks"] == 0, 60)
     wait_until("all counted, each once", lambda: counted(desk) == 1 + CLICKS)
 
@@ -82,8 +86,7 @@ def test_a_bad_row_costs_its_clicks_and_nothing_else(desk):
         spool.execute("UPDATE clicks SET crc = crc + 1 WHERE position = ?", rows[1])
         spool.execute("UPDATE clicks SET body = x'00' WHERE position = ?", rows[4])
         spool.commit()
-    for each in desk.cluster.nodes:
-        each.start()
+    restart(desk.cluster, 1, 2)
     wait_until("the spool is empty", lambda: node.is_ready()
                and node.status()["spooledClicks"] == 0, 60)
     wait_until("the good ones are counted", lambda: counted(desk) == 1 + 3)

@@ -14,10 +14,7 @@ from desk import Desk, new_user
 from driver import outcomes
 from driver.api import request
 from driver.waiting import wait_until
-from facebook_business.adobjects.serverside.action_source import ActionSource
-from facebook_business.adobjects.serverside.custom_data import CustomData
-from facebook_business.adobjects.serverside.event import Event
-from facebook_business.adobjects.serverside.user_data import UserData
+from restarts import wait_for_leader
 
 USER_AGENT = "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0"
 KEY, TOKEN = "k3ySECRET", "EAAB" + "t0kenSECRET" * 20
@@ -119,6 +116,12 @@ def test_a_click_is_followed_from_the_start_to_the_sale(shop, platform):
 
 
 def test_metas_package_builds_the_same_event(shop, platform):
+    # Imported here, because every worker that collects this file would pay for it.
+    from facebook_business.adobjects.serverside.action_source import ActionSource
+    from facebook_business.adobjects.serverside.custom_data import CustomData
+    from facebook_business.adobjects.serverside.event import Event
+    from facebook_business.adobjects.serverside.user_data import UserData
+
     destination = shop.add(shop.meta(testEventCode="TEST1"))
     shop.admin.put(f"{shop.project}/customer-schema", {
         "fields": [{"key": key, "label": key, "type": "text"} for key in ("email", "phone")]})
@@ -216,6 +219,7 @@ def test_the_event_id_outlasts_a_retry_and_the_leader(new_cluster, standin, plat
     platform.wait(shop.prefix, 2)
     leader.kill()
     is_killed.set()
+    wait_for_leader(cluster)
     assert len({call.target for call in platform.wait(shop.prefix, 3, seconds=30)}) == 1
     assert [(each["attempt"], each["outcome"]) for each in shop.history(destination, 2)] == [
         (1, "failed"), (2, "delivered")]
@@ -239,6 +243,7 @@ def test_secrets_are_only_sent_to_their_platforms(shop, platform, node):
     assert [each["act"] for each in audit[:5]] == [
         "removedDestination", *["changedDestination"] * 2, *["createdDestination"] * 2]
     assert "SECRET" not in json.dumps([shown, audit, admin_json(node, "export")])
+    node.settle()
     for file in [node[1].log, *node[1].data.glob("*.db*")]:
         assert b"SECRET" not in file.read_bytes(), file
 

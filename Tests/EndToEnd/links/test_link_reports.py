@@ -1,25 +1,24 @@
 """Link reports come from reports.db: series, erasure and a lost file."""
 
+import time
 from datetime import UTC, datetime, timedelta
 
 import pytest
 from clicks import BROWSER
 from desk import Desk, new_user
 from driver.api import request
-from driver.standin import StandIn
-from driver.waiting import free_ports, wait_until
+
+NOW = datetime(2026, 3, 4, 12, 30, tzinfo=UTC)
 
 
 @pytest.fixture
-def desk(new_cluster, tmp_path):
-    """One node with two links."""
-    [port] = free_ports(1)
-    with StandIn(port, tmp_path / "standin.log") as standin:
-        cluster = new_cluster(nodes=1, telegram=standin.url, changes={
-            "limits": {"trailingEntries": 100, "erasureMinutes": 0}})
-        made = Desk(cluster, standin, ["Ana"], links=["ad", "mail"])
-        yield made
-        made.close()
+def desk(new_cluster):
+    """One node with two links, whose clock starts at `NOW`."""
+    cluster = new_cluster(nodes=1, start=False, changes={
+        "limits": {"trailingEntries": 100, "erasureMinutes": 0}})
+    cluster[1].shim.set_clock(NOW.timestamp() - time.time())
+    cluster.start()
+    return Desk(cluster, None, ["Ana"], links=["ad", "mail"])
 
 
 def click(desk, name, query="", headers=None):
@@ -41,15 +40,15 @@ def all_links(desk, **query):
 
 
 def counted(desk, total):
-    wait_until("the clicks are counted", lambda: all_links(desk)["clicks"]["total"] == total)
+    desk.cluster.settle()
+    assert all_links(desk)["clicks"]["total"] == total
 
 
 def test_series_and_sources_for_one_link_and_for_all(desk):
     for name, source in (("ad", "a"), ("ad", "b"), ("mail", "a")):
         click(desk, name, f"?utm_source={source}")
     counted(desk, 3)
-    start = datetime.now(UTC).replace(minute=15, second=0, microsecond=0)
-    start -= timedelta(hours=3)
+    start = NOW.replace(minute=15) - timedelta(hours=3)
     span = {"from": f"{start:%FT%TZ}", "to": f"{start + timedelta(hours=6):%FT%TZ}"}
     asked = {**span, "interval": "hour", "zone": "Asia/Kathmandu", "by": "source"}
     both = all_links(desk, **asked)
@@ -120,7 +119,8 @@ def test_erasure_removes_the_visitor_from_reports_and_from_the_file(desk):
     assert all(trace in stored() for trace in traces)
     project = f"/api/v1/projects/{desk.id}"
     erasure = desk.admin.attempt("DELETE", f"{project}/customers/{user}").json()["id"]
-    wait_until("erased", lambda: desk.admin.get(f"{project}/erasures/{erasure}")["done"], 60)
+    desk.cluster.advance_until(
+        "erased", lambda: desk.admin.get(f"{project}/erasures/{erasure}")["done"])
     assert not any(trace in stored() for trace in traces)
     assert [values(by) for by in ("referrer", "network", "source")] == [[""], [""], ["kept"]]
     assert all_links(desk)["funnel"]["starts"] == 1

@@ -19,6 +19,12 @@ def desk(shared_desk):
     return shared_desk("Ana", permissions=("view", "reply"), links=["spring"])
 
 
+@pytest.fixture(scope="module")
+def replicated(shared_desk, three_nodes):
+    """The same on three nodes."""
+    return shared_desk("Ana", on=three_nodes, permissions=("view", "reply"), links=["spring"])
+
+
 def click(desk, node=1, method="GET", headers=BROWSER, name="spring", query=""):
     """The answer to a click."""
     return request(
@@ -45,7 +51,8 @@ def link_counts(desk, name):
 
 
 @pytest.mark.parametrize("node", [1, 2, 3])
-def test_any_node_redirects_to_the_bot_with_a_token(desk, node):
+def test_any_node_redirects_to_the_bot_with_a_token(replicated, node):
+    desk = replicated
     answer = click(desk, node, query="?utm_source=mail&utm_campaign=may")
     assert answer.status == 302
     assert answer.headers["Cache-Control"] == "no-store"
@@ -53,11 +60,12 @@ def test_any_node_redirects_to_the_bot_with_a_token(desk, node):
     assert re.fullmatch(r"[A-Za-z0-9_-]{1,64}", token_of(answer))
 
 
-def test_every_click_has_a_token_of_its_own(desk):
-    assert len({token_of(click(desk, n % 3 + 1)) for n in range(12)}) == 12
+def test_every_click_has_a_token_of_its_own(replicated):
+    assert len({token_of(click(replicated, n % 3 + 1)) for n in range(12)}) == 12
 
 
-def test_a_token_that_comes_back_at_another_node_is_attributed(desk):
+def test_a_token_that_comes_back_at_another_node_is_attributed(replicated):
+    desk = replicated
     user, name = new_user(), desk.add_link()
     at_two = wait_until("known at node 2", lambda: found(desk, 2, name))
     desk.write(user, f"/start {token_of(at_two)}", node=3)
@@ -111,7 +119,8 @@ def test_a_token_with_a_changed_character_is_no_token(desk):
     assert desk.session_of(user)["source"] is None
 
 
-def test_people_count_and_machines_do_not(desk):
+def test_people_count_and_machines_do_not(replicated):
+    desk = replicated
     name = desk.add_link()
     assert click(desk, name=name).status == 302
     head = click(desk, method="HEAD", name=name)
@@ -129,7 +138,8 @@ def test_people_count_and_machines_do_not(desk):
     assert link_counts(desk, name) == (1, 1 + len(machines), 0)
 
 
-def test_unknown_disabled_and_expired_links_say_so(desk):
+def test_unknown_disabled_and_expired_links_say_so(replicated):
+    desk = replicated
     assert request(desk.cluster[1].url, "GET", "/no-such-link", BROWSER).status == 404
     name = desk.add_link()
     items = desk.admin.get("/api/v1/links")["items"]
@@ -302,7 +312,8 @@ def clicks_of(desk, link, count):
             desk.admin.get(f"/api/v1/links/{link['id']}/clicks")["items"]))
 
 
-def test_a_click_records_what_it_tells(desk):
+def test_a_click_records_what_it_tells(replicated):
+    desk = replicated
     link = made(desk, utm={"source": "print", "campaign": "may"})
     headers = {**BROWSER, "Referer": "https://news.example/a", "Accept-Language": "de-AT,de;q=0.9"}
     wait_until("known at node 2", lambda: click(

@@ -13,7 +13,6 @@ from clicks import BROWSER
 from desk import Desk, new_user
 from driver.api import request
 from driver.processes import binary
-from driver.waiting import wait_until
 
 TYPES = [{"key": key, "name": key.title(), "kind": key} for key in ("lead", "sale", "refund")]
 NO_LIMITS = {"openLimit": 0, "newPerMinute": 0}
@@ -126,16 +125,18 @@ def shop(node):
     made.serve([("ad", FORMULA)], ("sale", "9999999999999.99", "USD"), ("sale", "250", "XTR"))
     made.serve([("poster", "")], ("refund", "5", "USD"), ("sale", None, None))
     made.serve([], ("sale", "0.000000001", "TON"))
-    wait_until("the clicks are stored", lambda: made.report()["clicks"]["total"] == 4)
+    node.settle()
+    assert made.report()["clicks"]["total"] == 4
     yield made
     desk.close()
 
 
 def test_figures_survive_corrections_erasure_and_retention(shop):
-    admin = shop.desk.admin
+    admin, cluster = shop.desk.admin, shop.desk.cluster
     shop.compare()
     user, made = shop.serve([("mail", "letter")], ("sale", "70", "EUR"))
-    wait_until("the click is stored", lambda: shop.report()["clicks"]["total"] == 5)
+    cluster.settle()
+    assert shop.report()["clicks"]["total"] == 5
     path = f"/api/v1/sessions/{made['sessionId']}/outcomes/{made['id']}"
     admin.send("PATCH", path, {"voided": True})
     entry = shop.entries.pop()
@@ -145,7 +146,7 @@ def test_figures_survive_corrections_erasure_and_retention(shop):
     shop.compare()
 
     erasure = admin.send("DELETE", f"{shop.path}/customers/{user}").json()["id"]
-    wait_until("erased", lambda: admin.get(f"{shop.path}/erasures/{erasure}")["done"], 60)
+    cluster.advance_until("erased", lambda: admin.get(f"{shop.path}/erasures/{erasure}")["done"])
     shop.compare()
 
     for session in shop.desk.all_sessions():
@@ -153,7 +154,7 @@ def test_figures_survive_corrections_erasure_and_retention(shop):
             admin.post(f"/api/v1/sessions/{session['id']}/complete",
                        {"version": session["version"]})
     admin.put(shop.path, {"sessionRetentionSeconds": 1})
-    wait_until("the sessions are deleted", lambda: shop.desk.exported() == [], 60)
+    cluster.advance_until("the sessions are deleted", lambda: shop.desk.exported() == [])
     shop.compare(is_deleted=True)
     admin.put(f"{shop.path}/outcome-types", {"types": []})
     shop.compare(is_deleted=True)

@@ -1,13 +1,13 @@
 """Links as chats, advertising networks and crawlers really request them."""
 
+import contextlib
 import urllib.parse
 
-import crawleruseragents
 import pytest
 from clicks import BROWSER
 from desk import Desk
 from driver.api import request
-from driver.waiting import wait_until
+from keep_alive import Connection
 
 STORED_BYTES = 1024
 WEBKIT = "AppleWebKit/537.36 (KHTML, like Gecko)"
@@ -73,16 +73,16 @@ def get(desk, target, headers=BROWSER):
 
 
 def clicks(desk, link, count):
-    """The stored clicks of a link, once there are `count`."""
-    def read():
-        items, query = [], {}
-        while True:
-            page = desk.admin.get(f"/api/v1/links/{link}/clicks", limit=200, **query)
-            items += page["items"]
-            if not page["next"]:
-                return items if len(items) == count else None
-            query = {"cursor": page["next"]}
-    return wait_until("the clicks are stored", read, 30)
+    """The stored clicks of a link, of which there must be `count`."""
+    desk.cluster.settle()
+    items, query = [], {}
+    while True:
+        page = desk.admin.get(f"/api/v1/links/{link}/clicks", limit=200, **query)
+        items += page["items"]
+        if not page["next"]:
+            assert len(items) == count
+            return items
+        query = {"cursor": page["next"]}
 
 
 def test_an_altered_code_redirects_and_counts_for_its_link(desk):
@@ -142,8 +142,9 @@ def test_long_parameters_erase_neither_the_campaign_nor_a_rule(desk, padding):
 
 def counted_as_people(desk, code, agents):
     link = create(desk, code)
-    for number, agent in enumerate(agents):
-        assert get(desk, f"/{code}?n={number}", {"User-Agent": agent.encode()}).status == 302
+    with contextlib.closing(Connection(desk.cluster[1].url)) as client:
+        for number, agent in enumerate(agents):
+            assert client.request("GET", f"/{code}?n={number}", {"User-Agent": agent}).status == 302
     return [agents[int(click["query"].removeprefix("n="))]
             for click in clicks(desk, link, len(agents)) if click["kind"] == "human"]
 
@@ -153,6 +154,9 @@ def test_browsers_in_apps_are_people_and_libraries_are_not(desk):
 
 
 def test_nearly_all_known_crawlers_are_recognised(desk):
+    # Imported here, because every worker that collects this file would pay for it.
+    import crawleruseragents
+
     agents = sorted({agent for crawler in crawleruseragents.CRAWLER_USER_AGENTS_DATA
                      for agent in crawler["instances"]})
     missed = counted_as_people(desk, "crawled", agents)
