@@ -1,29 +1,27 @@
 """The shim in a process of its own: what it is told, that process meets."""
 
+import contextlib
 import os
 import subprocess
 import sys
 import time
 
 import pytest
-from storm.shim import Shim, build
-
-
-@pytest.fixture(scope="module")
-def library(tmp_path_factory):
-    return build("shim.c", tmp_path_factory.mktemp("shim"))
+from clusters import shim_library
+from storm.shim import Shim
 
 
 @pytest.fixture
-def shim(library, tmp_path):
-    return Shim(library, tmp_path / "control")
+def shim(tmp_path):
+    return Shim(shim_library(), tmp_path / "control")
 
 
-def run(shim, program, tmp_path):
+def run(shim, program, tmp_path, **variables):
     """What a Python program prints under the shim."""
     return subprocess.run(
-        [sys.executable, "-c", f"import os, time\n{program}"], cwd=tmp_path, check=True,
-        env=dict(os.environ, **shim.environment), capture_output=True, text=True).stdout.split()
+        [sys.executable, "-I", "-S", "-c", f"import os, time\n{program}"], cwd=tmp_path, check=True,
+        env={**os.environ, **shim.environment, **variables}, capture_output=True,
+        text=True).stdout.split()
 
 
 SYNC = """
@@ -59,12 +57,123 @@ def test_slow_syncs_take_longer(shim, tmp_path):
     assert all(float(took) >= 0.15 for took in run(shim, SYNC, tmp_path)[1::2])
 
 
+CLOCKS = """
+import ctypes
+libc = ctypes.CDLL(None)
+libc.time.restype = ctypes.c_long
+day = (ctypes.c_long * 2)()
+libc.gettimeofday(day, None)
+print(time.monotonic(), time.time(), day[0] + day[1] / 1e6, libc.time(None))
+"""
+
+
+def expect_offsets(shim, tmp_path, wall, monotonic, **variables):
+    """Checks by how much each clock of a process is ahead of the test's."""
+    before = time.monotonic(), time.time()
+    uptime, *walls, whole = map(float, run(shim, CLOCKS, tmp_path, **variables))
+    after = time.monotonic(), time.time()
+    assert before[0] <= uptime - monotonic <= after[0]
+    assert all(before[1] <= each - wall <= after[1] for each in walls)
+    assert int(before[1] + wall) <= whole <= after[1] + wall
+
+
+def wall_seconds(offset):
+    """The variable for a further offset: the test run itself may have one."""
+    return {"STORM_WALL_SECONDS": str(int(os.environ.get("STORM_WALL_SECONDS", "0")) + offset)}
+
+
 @pytest.mark.parametrize("offset", [86_400, -86_400, 0.75, -0.75])
 def test_the_wall_clock_alone_jumps(shim, tmp_path, offset):
     shim.set_clock(offset)
-    before = time.time(), time.monotonic()
-    wall, monotonic = map(float, run(
-        shim, "print(time.time(), time.monotonic())", tmp_path))
-    after = time.time(), time.monotonic()
-    assert before[0] - 0.01 <= wall - offset <= after[0] + 0.01
-    assert before[1] <= monotonic <= after[1]
+    expect_offsets(shim, tmp_path, wall=offset, monotonic=0)
+
+
+def test_skips_add_up_on_both_clocks(shim, tmp_path):
+    shim.skip(3600)
+    shim.skip(100.75)
+    expect_offsets(shim, tmp_path, wall=3700.75, monotonic=3700.75)
+
+
+def test_hurrying_adds_up_on_the_monotonic_clock_alone(shim, tmp_path):
+    shim.hurry(3600)
+    shim.hurry(100.75)
+    expect_offsets(shim, tmp_path, wall=0, monotonic=3700.75)
+
+
+@pytest.mark.parametrize("offset", [86_400, -86_400])
+def test_the_variable_moves_the_wall_clock_without_a_control_file(shim, tmp_path, offset):
+    del shim.environment["STORM_CONTROL"]
+    expect_offsets(shim, tmp_path, wall=offset, monotonic=0, **wall_seconds(offset))
+
+
+def test_all_offsets_add_up(shim, tmp_path):
+    shim.set_clock(-100)
+    shim.skip(1000)
+    shim.hurry(10_000)
+    expect_offsets(shim, tmp_path, wall=100_900, monotonic=11_000, **wall_seconds(100_000))
+
+
+# Waits on a condition that nobody signals, or on a semaphore, as a careful C program does.
+TIMED_WAIT = """
+import ctypes, errno, sys, time
+kind, clock, seconds = sys.argv[1], int(sys.argv[2]), float(sys.argv[3])
+libc = ctypes.CDLL(None, use_errno=True)
+attributes, condition, mutex, semaphore = ((ctypes.c_long * 16)() for _ in range(4))
+libc.pthread_condattr_setclock(attributes, clock)
+libc.pthread_cond_init(condition, attributes)
+libc.pthread_mutex_lock(mutex)
+libc.sem_init(semaphore, 0, 0)
+end = time.clock_gettime_ns(clock) + int(seconds * 1e9)
+deadline = (ctypes.c_long * 2)(*divmod(end, 10**9))
+print("waiting", flush=True)
+if kind == "semaphore":
+    libc.sem_timedwait(semaphore, deadline)
+    result = ctypes.get_errno()
+else:
+    while (result := libc.pthread_cond_timedwait(condition, mutex, deadline)) == 0:
+        pass
+print(errno.errorcode[result], "due" if time.clock_gettime_ns(clock) >= end else "early")
+"""
+CLOCK_IDS = {"monotonic": time.CLOCK_MONOTONIC, "wall": time.CLOCK_REALTIME}
+TIMED_OUT = "ETIMEDOUT due\n"
+
+
+@contextlib.contextmanager
+def timed_wait(shim, kind, clock, seconds):
+    """A process that has taken its deadline and is about to wait."""
+    with subprocess.Popen(
+            [sys.executable, "-I", "-S", "-c", TIMED_WAIT, kind, str(CLOCK_IDS[clock]),
+             str(seconds)],
+            env={**os.environ, **shim.environment}, stdout=subprocess.PIPE, bufsize=0) as process:
+        try:
+            assert process.stdout.readline() == b"waiting\n"
+            yield process
+        finally:
+            process.kill()
+
+
+def outcome(process):
+    return process.communicate(timeout=20)[0].decode()
+
+
+@pytest.mark.parametrize(("clock", "move"), [
+    ("monotonic", Shim.skip), ("monotonic", Shim.hurry), ("wall", Shim.skip),
+    ("wall", Shim.set_clock)])
+def test_a_timed_wait_ends_when_its_time_is_skipped(shim, clock, move):
+    with timed_wait(shim, "condition", clock, 3600) as process:
+        move(shim, 3000)
+        # The wait looks at the clock every 50 ms.
+        with pytest.raises(subprocess.TimeoutExpired):
+            process.wait(0.15)
+        move(shim, 3600)
+        assert outcome(process) == TIMED_OUT
+
+
+@pytest.mark.parametrize("offset", [86_400, -86_400])
+@pytest.mark.parametrize(("kind", "clock"), [
+    ("condition", "monotonic"), ("condition", "wall"), ("semaphore", "wall")])
+def test_earlier_offsets_do_not_change_the_length_of_a_timed_wait(shim, kind, clock, offset):
+    shim.skip(3600)
+    shim.set_clock(offset)
+    with timed_wait(shim, kind, clock, 0.08) as process:
+        assert outcome(process) == TIMED_OUT
