@@ -29,9 +29,21 @@ def pytest_configure(config):
     os.environ["SSL_CERT_FILE"] = os.devnull
 
 
+@pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(items):
-    """Starts the longest tests first, so that no worker is left alone with them at the end."""
-    items.sort(key=lambda item: item.path.name != "test_every_page.py")
+    """Puts the longest tests first in the workers' shares, so that none of them runs last.
+
+    With `--dist worksteal`, each worker starts with an equal run of consecutive tests.
+    """
+    workers = int(os.environ.get("PYTEST_XDIST_WORKER_COUNT", "1"))
+    longest = [item for item in items if item.path.name == "test_every_page.py"]
+    others = iter([item for item in items if item.path.name != "test_every_page.py"])
+    ordered = []
+    for worker in range(workers):
+        share = (len(items) - len(ordered)) // (workers - worker)
+        own = longest[worker::workers]
+        ordered += [*own, *itertools.islice(others, max(0, share - len(own)))]
+    items[:] = [*ordered, *others]
 
 
 @pytest.fixture(scope="session")

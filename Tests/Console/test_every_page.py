@@ -38,6 +38,16 @@ ALLOW_NOTIFICATIONS = "Object.defineProperty(Notification, 'permission', { value
 # The page itself and its scrolling area must fit the window. Tables scroll in their own boxes.
 OVERFLOW = """() => [document.documentElement, ...document.querySelectorAll('.content')]
     .some((node) => node.scrollWidth > node.clientWidth + 1)"""
+# Within two frames, the page has handled a new address and the responses that have arrived.
+IS_DRAWN = """async () => {
+    const { t } = await import('/assets/lib/i18n.js');
+    await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
+    return Boolean(document.querySelector('main h1'))
+        && !document.querySelector('[aria-busy="true"]')
+        && !document.querySelector('main').innerText.includes(t('common.loading'));
+}"""
+WIDE, NARROW = 1440, 390
+each_window = pytest.mark.parametrize(("width", "locale"), [(WIDE, "en-GB"), (NARROW, "zh-CN")])
 
 
 @pytest.fixture
@@ -98,58 +108,95 @@ def start_shift(office, seeded, page, feeds):
     return own, session_saying(office, "Do you ship to Amman?")
 
 
-def addresses(seeded, own, waiting):
-    project, link = seeded.project, seeded.links[0]["id"]
-    [broadcast] = seeded.admin.get(f"/api/v1/projects/{project}/broadcasts")["items"]
-    return [
-        "mine", f"mine/{own}", f"waiting/{waiting}", "completed", "all", "alerted",
-        *(f"admin/{part}" for part in PARTS),
+class Tour:
+    """A browser at the demo's sign-in page. `faults` has what `check` and `visit` have found."""
+
+    def __init__(self, office, seeded, width, locale):
+        self.office, self.seeded, self.width = office, seeded, width
+        self.faults, self.feeds = [], contextlib.ExitStack()
+        self._schemes = ["light", "dark"]
+        self._pending, self._sent = set(), 0
+        self.page = page = office.blank_page(width=width, locale=locale)
+        if width == WIDE:
+            # Headless Chromium always denies notifications, and the narrow run covers that warning.
+            page.add_init_script(ALLOW_NOTIFICATIONS)
+        page.on("request", self._note_request)
+        for event in ("requestfinished", "requestfailed"):
+            page.on(event, lambda request: self._pending.discard(request))
+        page.goto(office.url)
+
+    def _note_request(self, request):
+        self._pending.add(request)
+        self._sent += 1
+
+    def _is_loaded(self):
+        before = self._sent, bool(self._pending)
+        return self.page.evaluate(IS_DRAWN) and before == (self._sent, False)
+
+    def sign_in(self):
+        """Returns a session of the agent, and a waiting one."""
+        return start_shift(self.office, self.seeded, self.page, self.feeds)
+
+    def visit(self, *addresses):
+        for address in addresses:
+            self.page.goto(f"{self.office.url}/#/{address}")
+            self.check(address)
+
+    def check(self, name):
+        page = self.page
+        wait_until(f"{name} has loaded", self._is_loaded, 30)
+        if page.locator(".trouble").count() or page.evaluate(OVERFLOW):
+            self.faults.append(f"{name} shows an error or is too wide")
+        for scheme, rules in zip(self._schemes, (None, COLOUR_RULES), strict=True):
+            page.emulate_media(color_scheme=scheme)
+            self.faults.extend(f"{name}, {scheme}: {found}" for found in violations(page, rules))
+            if folder := os.environ.get("SCREENSHOTS"):
+                page.screenshot(path=f"{folder}/{self.width}-{scheme}-{name.replace('/', '-')}.png")
+        # The next page starts in the scheme that this one ends in.
+        self._schemes.reverse()
+
+
+@pytest.fixture
+def new_tour(new_cluster, standin, chromium, width, locale):
+    """Starts the demo on a number of nodes, and returns a `Tour` of it."""
+    with contextlib.ExitStack() as cleanup:
+        def make(nodes=1):
+            cluster = new_cluster(nodes)
+            standin.post("/standin/bots", {"token": TOKEN, "username": history.BOT})
+            seeded = history.start_with_history(cluster)
+            office = Office(cluster, standin, chromium, 0, project=seeded.project)
+            cleanup.callback(office.close)
+            tour = Tour(office, seeded, width, locale)
+            cleanup.enter_context(tour.feeds)
+            return tour
+
+        yield make
+
+
+@each_window
+def test_the_inbox_and_every_admin_page_load_fit_and_are_accessible(new_tour, width):
+    tour = new_tour(3 if width == WIDE else 1)
+    expect(tour.page.locator("#login")).to_be_visible()
+    tour.check("sign-in")
+    own, waiting = tour.sign_in()
+    tour.visit("mine", f"mine/{own}", f"waiting/{waiting}", "completed", "all", "alerted",
+               *(f"admin/{part}" for part in PARTS), "admin/links/compare", "admin/menus/report")
+    assert tour.faults == [], "\n".join(tour.faults)
+
+
+@each_window
+def test_the_pages_of_a_project_broadcast_and_link_load_fit_and_are_accessible(new_tour):
+    tour = new_tour()
+    tour.sign_in()
+    project, link = tour.seeded.project, tour.seeded.links[0]["id"]
+    [broadcast] = tour.seeded.admin.get(f"/api/v1/projects/{project}/broadcasts")["items"]
+    tour.visit(
         *(f"admin/projects/{project}/{tab}" for tab in PROJECT_TABS),
         *(f"admin/setup/{project}/{step}" for step in ("connect", "team", "mode", "test")),
-        "admin/links/compare", "admin/menus/report",
         "admin/broadcasts/new", f"admin/broadcasts/{broadcast['id']}",
         *(f"admin/links/{link}/{tab}"
-          for tab in ("report", "settings", "qr", "telegram", "clicks"))]
-
-
-@pytest.mark.parametrize(("width", "locale"), [(1440, "en-GB"), (390, "zh-CN")])
-def test_every_page_loads_fits_and_is_accessible(new_cluster, standin, chromium, width, locale):
-    cluster = new_cluster(3 if width > 1000 else 1)
-    standin.post("/standin/bots", {"token": TOKEN, "username": history.BOT})
-    seeded = history.start_with_history(cluster)
-    office = Office(cluster, standin, chromium, 0, project=seeded.project)
-    page = office.page(width=width, locale=locale)
-    if width > 1000:
-        # Headless Chromium always denies notifications, and the narrow run covers that warning.
-        page.add_init_script(ALLOW_NOTIFICATIONS)
-        page.reload()
-    requests = set()
-    page.on("request", lambda sent: requests.add(sent))
-    for event in ("requestfinished", "requestfailed"):
-        page.on(event, lambda sent: requests.discard(sent))
-    faults = []
-
-    def check(name):
-        page.wait_for_timeout(100)
-        while requests or page.locator('[aria-busy="true"]').count():
-            page.wait_for_timeout(100)
-        if page.locator(".trouble").count() or page.evaluate(OVERFLOW):
-            faults.append(f"{name} shows an error or is too wide")
-        for scheme, rules in (("light", None), ("dark", COLOUR_RULES)):
-            page.emulate_media(color_scheme=scheme)
-            faults.extend(f"{name}, {scheme}: {found}" for found in violations(page, rules))
-            if folder := os.environ.get("SCREENSHOTS"):
-                page.screenshot(path=f"{folder}/{width}-{scheme}-{name.replace('/', '-')}.png")
-
-    expect(page.locator("#login")).to_be_visible()
-    check("sign-in")
-    with contextlib.ExitStack() as feeds:
-        for address in addresses(seeded, *start_shift(office, seeded, page, feeds)):
-            page.goto(f"{office.url}/#/{address}")
-            expect(page.locator("main h1").first).to_be_attached()
-            check(address)
-    page.goto(f"{office.url}/#/admin/projects/{seeded.project}/hours")
-    page.locator("main").get_by_role("checkbox").check()
-    check("hours-grid")
-    office.close()
-    assert faults == [], "\n".join(faults)
+          for tab in ("report", "settings", "qr", "telegram", "clicks")))
+    tour.page.goto(f"{tour.office.url}/#/admin/projects/{project}/hours")
+    tour.page.locator("main").get_by_role("checkbox").check()
+    tour.check("hours-grid")
+    assert tour.faults == [], "\n".join(tour.faults)
