@@ -34,6 +34,7 @@ def test_a_private_note_is_its_authors_alone_wherever_the_session_goes(new_desk,
     desk = new_desk("Ana", "Wei", on=three_nodes)
     _, session = begin(desk)
     session = claim(desk, session)
+    desk.wait_known()
     wei = desk.open_console("Wei", node=2)
     path = f"/api/v1/sessions/{session['id']}"
     desk.browser("Ana", 3).post(f"{path}/notes", {"text": "drinks tea at five"})
@@ -61,6 +62,7 @@ def test_an_authors_other_page_is_told_the_words_of_a_note_and_a_managers_is_not
         new_desk, three_nodes):
     desk = new_desk("Ana", "Mia", permissions=("view", "reply", "manage"), on=three_nodes)
     _, session = begin(desk)
+    desk.wait_known()
     feeds = {name: desk.open_console(name, node=2) for name in ("Ana", "Mia")}
     desk.browser("Ana", 1).post(
         f"/api/v1/sessions/{session['id']}/notes", {"text": "drinks tea at five"})
