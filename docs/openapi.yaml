@@ -11407,6 +11407,15 @@ components:
         isRehearsal:
           type: boolean
           description: True if the node belongs to a rehearsal, which contacts no outside service. Otherwise absent.
+        indexed:
+          type: object
+          description: The log index through which each of the node's derived files is complete.
+          required: [search, reports, journal]
+          properties:
+            search: {type: integer}
+            reports: {type: integer}
+            journal: {type: integer}
+        queuedLogLines: {type: integer, description: The number of log lines that the node has not written yet.}
 
     ExportedSession:
       type: object

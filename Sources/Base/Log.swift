@@ -94,6 +94,8 @@ public final class Log: Sendable {
     public func error(_ message: String, _ fields: KeyValuePairs<String, LogValue> = [:]) {
         write(.error, message, fields)
     }
+    /// The number of lines that are not written yet.
+    package var queuedLines: Int { queued.load(ordering: .relaxed) }
     /// Waits until everything said so far is written: for the last words of a process.
     public func flush() { queue.sync {} }
 

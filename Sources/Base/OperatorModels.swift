@@ -23,6 +23,18 @@ package struct StatusView: Codable {
             self.skewMilliseconds = skewMilliseconds
         }
     }
+    /// The log index through which each derived file is complete.
+    package struct Indexed: Codable {
+        package var search: UInt64
+        package var reports: UInt64
+        package var journal: UInt64
+
+        package init(search: UInt64, reports: UInt64, journal: UInt64) {
+            self.search = search
+            self.reports = reports
+            self.journal = journal
+        }
+    }
     /// Who takes part, by the newest entry in this node's log that says so.
     package struct Membership: Codable {
         package var node: UInt64
@@ -94,6 +106,9 @@ package struct StatusView: Codable {
     package var clockNotes: [String]?
     /// True if the node belongs to a rehearsal, and otherwise nil.
     package var isRehearsal: Bool?
+    /// The following are nil from releases before 0.4.0.
+    package var indexed: Indexed?
+    package var queuedLogLines: Int?
 
     package init(
         cluster: String, node: UInt64, version: String, role: String, leader: UInt64? = nil,

@@ -126,6 +126,8 @@ package struct NodeHandle {
     package var storageNotes: [String] { node.storageNotes }
     /// The body of `/status`.
     package var statusView: StatusView { node.statusView }
+    /// See `Node.hurryStores`.
+    package func hurryStores() { node.hurryStores() }
     /// Every member's health and the recent elections.
     package var clusterOverview: ClusterOverview { node.clusterWatch.overview }
     /// The body of `/metrics`.

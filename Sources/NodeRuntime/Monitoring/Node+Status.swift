@@ -76,10 +76,22 @@ extension Node {
             }, logTimeSkewMilliseconds: report.logSkewMilliseconds,
             clockNotes: ClockFinding.all(in: report).map { "\($0.text) \($0.fix)" })
         view.isRehearsal = host.isRehearsal ? true : nil
+        view.indexed = StatusView.Indexed(
+            search: stores.indexer.indexedThrough, reports: stores.reportIndexer.indexedThrough,
+            journal: stores.keeper.copiedIndex)
+        view.queuedLogLines = log.queuedLines
         if !view.membership.isEmpty {
             view.nextNode = status.configuration.highestUsed.rawValue + 1
         }
         return view
+    }
+
+    /// Makes the threads that write state.db and the derived files catch up without a pause.
+    func hurryStores() {
+        stores.state.flush(through: appliedIndex) { _ in }
+        stores.indexer.hurry()
+        stores.reportIndexer.hurry()
+        stores.keeper.hurry()
     }
 
     private func membership(_ status: Replica.Status) -> [StatusView.Membership] {

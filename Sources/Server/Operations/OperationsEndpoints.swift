@@ -34,6 +34,7 @@ extension APIServer {
                     status: 200, contentType: "application/json",
                     body: JSON.encode(services.stalls.report)))
         case "/status":
+            if exchange.request.queryItem("hurry") == "1" { node.hurryStores() }
             exchange.respond(
                 HTTPResponse(
                     status: 200, contentType: "application/json",

@@ -1,3 +1,15 @@
+import Synchronization
+
+/// Carries the log index that a derived file includes from its thread to others.
+final class IndexProgress: Sendable {
+    private let stored = Atomic<UInt64>(0)
+
+    var index: UInt64 {
+        get { stored.load(ordering: .relaxed) }
+        set { stored.store(newValue, ordering: .relaxed) }
+    }
+}
+
 /// What a `Follower` does when something was applied.
 protocol Following: Sendable {
     /// Takes some of what was applied up to an index. Gives the index up to which everything is

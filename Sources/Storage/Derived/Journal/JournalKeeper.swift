@@ -80,7 +80,10 @@ public final class JournalKeeper: Sendable {
     public func applied(_ index: UInt64) { follower.applied(index) }
 
     /// The log is needed only after this index; 0 before the first step.
-    public var copiedIndex: UInt64 { clock.copied.load(ordering: .relaxed) }
+    public var copiedIndex: UInt64 { clock.copied.index }
+
+    /// Catches up now, without finishing the thread's pause.
+    public func hurry() { follower.hurry() }
 
     /// Drops what is too old at a log time, also if no entry arrives.
     public func expire(at time: LogTime, applied index: UInt64) {
@@ -95,7 +98,7 @@ public final class JournalKeeper: Sendable {
 /// Carries the time of `JournalKeeper.expire` to the keeper's thread, and its progress back.
 final class JournalClock: Sendable {
     let time = Mutex<LogTime?>(nil)
-    let copied = Atomic<UInt64>(0)
+    let copied = IndexProgress()
 }
 
 /// What the keeper's thread does.
@@ -131,7 +134,7 @@ struct JournalWork: Following {
         through applied: UInt64, isShort: Bool = false
     ) throws(StorageError) -> UInt64? {
         let isCopied = try isDone(through: applied, isShort: isShort)
-        clock.copied.store(try store.progress().index, ordering: .relaxed)
+        clock.copied.index = try store.progress().index
         return try !tidy(isShort: isShort) && isCopied ? applied : nil
     }
 

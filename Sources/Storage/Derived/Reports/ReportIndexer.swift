@@ -23,6 +23,7 @@ public final class ReportIndexer: Sendable {
     private let reader: StateReader
     private let waiters = ReportWaiters()
     private let pause = ReportPause()
+    private let progress = IndexProgress()
     private let follower: Follower
 
     /// Starts the thread. `applied` is the applied index of state.db, and every later transaction
@@ -39,7 +40,7 @@ public final class ReportIndexer: Sendable {
             yieldParts: search.yieldParts, deferral: search.deferral)
         let work = ReportWork(
             store: store, reader: reader, changes: changes, waiters: waiters, pause: pause,
-            batchRows: limits.batchRows)
+            progress: progress, batchRows: limits.batchRows)
         follower = Follower(name: "reports", work, pace, onFailure: onFailure)
     }
 
@@ -55,6 +56,12 @@ public final class ReportIndexer: Sendable {
         defer { follower.hurry() }
         return waiters.add(index, completion)
     }
+
+    /// The log index through which reports.db is complete; 0 before the first pass.
+    public var indexedThrough: UInt64 { progress.index }
+
+    /// Catches up now, without finishing the thread's pause.
+    public func hurry() { follower.hurry() }
 
     /// Skips the rows that state.db has lost for good. The next start looks for them again.
     public func tolerateDamage() {
@@ -128,6 +135,7 @@ private struct ReportWork: Following {
     let changes: ChangedRows
     let waiters: ReportWaiters
     let pause: ReportPause
+    let progress: IndexProgress
     let batchRows: Int
 
     var isAwaited: Bool { !waiters.isEmpty }
@@ -138,6 +146,7 @@ private struct ReportWork: Following {
         do throws(StorageError) {
             let reached = try store.step(changes, reader, rows: batchRows)
             guard let reached else { return nil }
+            progress.index = reached
             waiters.release(through: reached)
             let wanted = pause.emptyAfter.load(ordering: .relaxed)
             if reached >= wanted {

@@ -27,6 +27,7 @@ public final class SearchIndexer: Sendable {
     private let follower: Follower
     private let erasures: ReportedErasures
     private let reader: StateReader
+    private let progress: IndexProgress
 
     /// Starts the thread. `onFailure` is told on it when a file can't be read or written; it goes
     /// on by itself.
@@ -41,6 +42,7 @@ public final class SearchIndexer: Sendable {
             store: store, reader: reader, batchRows: limits.batchRows,
             sweep: SearchSweep(maxRest: limits.sweepRest))
         erasures = work.sweep.erasures
+        progress = work.progress
         self.reader = reader
         follower = Follower(name: "search", work, pace, onFailure: onFailure)
     }
@@ -50,6 +52,12 @@ public final class SearchIndexer: Sendable {
 
     /// A search or an erasure needs the index, so the thread must not stop for a burst.
     public func resume() { follower.resume() }
+
+    /// The log index through which search.db is complete; 0 before the first pass.
+    public var indexedThrough: UInt64 { progress.index }
+
+    /// Catches up now, without finishing the thread's pause.
+    public func hurry() { follower.hurry() }
 
     /// Skips the rows that state.db has lost for good. The next start reads all rows again.
     public func tolerateDamage() {
@@ -71,6 +79,7 @@ struct SearchWork: Following {
     /// History rows read at once.
     let batchRows: Int
     var sweep = SearchSweep()
+    let progress = IndexProgress()
 
     func close() {
         store.close()
@@ -80,6 +89,7 @@ struct SearchWork: Following {
     /// Reads some rows of state.db, which tells itself how much it has.
     mutating func step(through _: UInt64, isShort _: Bool) throws(StorageError) -> UInt64? {
         let taken = try step()
+        if let taken { progress.index = taken }
         switch try sweep.step(store, reader, rows: batchRows) {
         case .idle: return taken
         // An index below the applied one makes the thread look again after its rest.
