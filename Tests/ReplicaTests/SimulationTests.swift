@@ -171,8 +171,7 @@ import Testing
 
     @Test func `A conversion is queued once, keeps its ID and is counted once`() throws {
         let runs = try (0..<3).map { try Run.run(seed: $0, faults: .conversion(seed: $0)) }
-        let kinds = Set(runs.flatMap(\.conversions))
-        #expect(kinds.isSuperset(of: [.started, .reachedPerson, .outcome]))
+        #expect(Set(runs.flatMap(\.conversions)) == Set(Conversion.Kind.allCases))
     }
 
     @Test func `An absent agent's devices are notified, and end only for a reason`() throws {

@@ -12,7 +12,12 @@ extension Workload {
             name: "tracker", kind: .postback,
             events: triggers.map { ConversionRule($0, name: "lead") })
         guard let id = state.conversionDestinations(of: project).first?.id else {
-            return try submit(.conversions(.create(project, by: nil, settings, sealedSecret: [7])))
+            let create = ConversionCommand.create(project, by: nil, settings, sealedSecret: [7])
+            // A manager tests a new destination at once.
+            return try submit(.conversions(create)) { [self] answer in
+                guard case .applied(_, .done(let id)) = answer else { return }
+                try? submit(.conversions(.test(ConversionDestinationID(id), by: nil)))
+            }
         }
         switch cluster.chance.number(0...199) {
         case 0..<120:

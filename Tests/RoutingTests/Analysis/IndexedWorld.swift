@@ -85,10 +85,10 @@ final class IndexedWorld {
         changes = ChangedRows(after: index, limit: changeLimit)
     }
 
-    /// The number of steps until a round is complete.
+    /// The number of steps until a round is complete, if no step runs out of time.
     func stepsOfRound() throws -> Int {
         var steps = 1
-        while try store.step(changes, reader, rows: 1_000) == nil { steps += 1 }
+        while try store.step(changes, reader, rows: 1_000, nanoseconds: .max) == nil { steps += 1 }
         return steps
     }
 

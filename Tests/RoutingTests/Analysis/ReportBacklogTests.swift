@@ -23,8 +23,8 @@ struct ReportBacklogTests {
         try advance()
         try files.stopAndStart()
         try files.stopAndStart()
-        // A comparison takes a step per table. The backlog takes one, or more on a busy machine.
-        #expect(try files.stepsOfRound() < ReportChange.tables.count)
+        // A comparison takes a step per table, and the backlog one in all.
+        #expect(try files.stepsOfRound() == 1)
         // The comparison after a crash finds nothing that was skipped.
         let rows = try files.sources()
         files.restart()

@@ -24,7 +24,7 @@ struct ReportFile: DerivedConnection {
     /// Checksums compared in one step.
     private static let comparedRows = 20_000
     /// A step takes no further row after this time, because queries wait for the lock.
-    private static let stepNanoseconds: Int64 = 100_000_000
+    static let stepNanoseconds: Int64 = 100_000_000
     /// Nor does it with this many buffered changes, which it still has to write.
     private static let maxBuffered = 4_000
 
@@ -88,7 +88,7 @@ struct ReportFile: DerivedConnection {
     /// Does a bounded amount of work, and returns `index` if that completed a round. Close the
     /// connection after an error.
     mutating func step(
-        _ changes: ChangedRows, _ reader: StateReader, rows: Int
+        _ changes: ChangedRows, _ reader: StateReader, rows: Int, nanoseconds: Int64
     ) throws(StorageError) -> UInt64? {
         var round: Round
         if let begun = self.round { round = begun } else { round = try begin(changes, reader) }
@@ -98,7 +98,9 @@ struct ReportFile: DerivedConnection {
             isSourceDamaged = (try? reader.verifySums(of: tables)) == nil
         }
         if round.keys.isEmpty { try compare(&round, reader) }
-        if !round.keys.isEmpty { try read(&round.keys, reader, rows: rows) }
+        if !round.keys.isEmpty {
+            try read(&round.keys, reader, rows: rows, nanoseconds: nanoseconds)
+        }
         guard round.keys.isEmpty, round.tables.isEmpty else {
             self.round = round
             return nil
@@ -170,9 +172,9 @@ struct ReportFile: DerivedConnection {
 
     /// Passes some of the rows to the aggregates, in one transaction.
     private mutating func read(
-        _ keys: inout ArraySlice<RowKey>, _ reader: StateReader, rows: Int
+        _ keys: inout ArraySlice<RowKey>, _ reader: StateReader, rows: Int, nanoseconds: Int64
     ) throws(StorageError) {
-        let deadline = monotonicNanoseconds() + Self.stepNanoseconds
+        let start = monotonicNanoseconds()
         try database.execute("BEGIN IMMEDIATE")
         defer { database.rollBack() }
         try reader.inOneTransaction { () throws(StorageError) in
@@ -180,7 +182,7 @@ struct ReportFile: DerivedConnection {
                 guard let key = keys.popFirst() else { break }
                 try read(key, reader)
                 let isFull = aggregates.contains { $0.buffered > Self.maxBuffered }
-                if isFull || monotonicNanoseconds() > deadline { break }
+                if isFull || monotonicNanoseconds() - start > nanoseconds { break }
             }
         }
         for place in aggregates.indices { try aggregates[place].flush() }

@@ -37,13 +37,15 @@ public final class ReportStore: Sendable {
     /// Reads some changed rows. Returns the log index that the file has reached, or nil if there
     /// is more to read.
     func step(
-        _ changes: ChangedRows, _ reader: StateReader, rows: Int
+        _ changes: ChangedRows, _ reader: StateReader, rows: Int,
+        nanoseconds: Int64 = ReportFile.stepNanoseconds
     ) throws(StorageError) -> UInt64? {
         var result = Result<UInt64?, StorageError>.success(nil)
         do throws(StorageError) {
             try file.write { [path = file.path] (file) throws(StorageError) in
                 do throws(StorageError) {
-                    result = .success(try file.step(changes, reader, rows: rows))
+                    result = .success(
+                        try file.step(changes, reader, rows: rows, nanoseconds: nanoseconds))
                 } catch {
                     // An error in state.db is no reason to delete this file.
                     guard error.file != path else { throw error }
