@@ -5,30 +5,26 @@ operation except signing in and out must then be equal, for an agent, a manager 
 tokens. VISIBILITY_SEEDS=20 tries more seeds.
 """
 
-import concurrent.futures
 import contextlib
 import datetime
-import http.client
 import itertools
 import json
 import os
-import pathlib
 import random
 import re
 import signal
 import urllib.parse
 
 import pytest
-import yaml
+from api_description import operation_names
 from driver import telegram
-from driver.api import Api
 from driver.consoles import Consoles
 from driver.seeding import SECRET
 from driver.waiting import wait_until
 from driver.websocket import LiveFeed
-from twin_worlds import BROWSER, HIDDEN_WORDS, UNUSED_ID, WORDS, World
+from keep_alive import Connection
+from twin_worlds import BROWSER, FIRST_ID, HIDDEN_WORDS, UNUSED_ID, WORDS, World
 
-DESCRIPTION = pathlib.Path(__file__).resolve().parents[3] / "docs" / "openapi.yaml"
 SEEDS = range(int(os.environ.get("VISIBILITY_SEEDS", "1")))
 # These replace or end the caller's sign-in. The live feed has its own tests below.
 NOT_COMPARED = {
@@ -40,8 +36,8 @@ VOLATILE = {
     "medianWaitSeconds", "p95WaitSeconds", "longestWaitSeconds", "unassignedSeconds", "fingerprint",
     "finishedAt", "finishedIndex", "erasedThrough", "done",
 }
-# These change when a reply fails, which can be at any time after the request that sent it.
-FOLLOW_DELIVERY = ("unread", "unansweredSince", "undelivered")
+LEASE_RENEWAL_SECONDS = 10
+WEBHOOK_HEADERS = {"Content-Type": "application/json", telegram.SECRET_HEADER: SECRET}
 
 
 @contextlib.contextmanager
@@ -61,11 +57,17 @@ def world(new_cluster, standin):
         yield made
 
 
+@contextlib.contextmanager
+def connections(world, count):
+    with contextlib.ExitStack() as stack:
+        yield [stack.enter_context(contextlib.closing(Connection(world.url))) for _ in range(count)]
+
+
 def normalized(value, key=""):
     """An answer without its times, log indexes, generated ids and ports."""
     if isinstance(value, dict):
         return {k: normalized(v, k) for k, v in value.items() if k not in VOLATILE}
-    if isinstance(value, list):
+    if isinstance(value, list | tuple):
         return [normalized(each, key) for each in value]
     if isinstance(value, str) and key != "next":
         value = re.sub(r"\d{4}-\d\d-\d\dT[\d:.]+Z|\d+ (seconds?|minutes?)|/start \S+", "*", value)
@@ -125,47 +127,58 @@ def variants(world, method, path, start):
 
 def operations():
     """Every operation of the API: reads first, deletions last."""
-    paths = yaml.safe_load(DESCRIPTION.read_text())["paths"]
-    return [
-        (method.upper(), path.removeprefix("/api/v1"))
-        for method in ("get", "put", "post", "patch", "delete") for path, item in paths.items()
-        if method in item and path.removeprefix("/api/v1") not in NOT_COMPARED]
+    order = ("GET", "PUT", "POST", "PATCH", "DELETE")
+    found = [name.replace("/api/v1", "").split() for name in operation_names()]
+    return sorted((each for each in found if each[1] not in NOT_COMPARED),
+                  key=lambda each: order.index(each[0]))
 
 
-def pages(api, headers, method, target, variant):
-    """The normalized answer to a request, and to those for its further pages."""
-    found, query = [], variant if method == "GET" else {}
+def pages(client, headers, method, target, variant):
+    """The answer to a request, and to those for its further pages."""
+    found, query, sent = [], variant, b""
+    if method != "GET":
+        query, sent = {}, json.dumps(variant).encode()
+        headers = {**headers, "Content-Type": "application/json"}
     if target.endswith("/files"):
         query = {"kind": "document", "name": "a"}
     while True:
-        answer = api.attempt(
-            method, f"/api/v1{target}?{urllib.parse.urlencode(query)}",
-            None if method == "GET" else variant, headers)
-        body = answer.json() if "json" in answer.headers.get("Content-Type", "") else None
-        if method != "GET" and isinstance(body, dict):
-            body = {key: value for key, value in body.items() if key not in FOLLOW_DELIVERY}
-        found.append((answer.status, "ETag" in answer.headers, normalized(body)))
+        answer = client.request(
+            method, f"/api/v1{target}?{urllib.parse.urlencode(query)}", headers, sent)
+        body = json.loads(answer.body) if "json" in answer.headers.get("content-type", "") else None
+        found.append((answer.status, "etag" in answer.headers, body))
         if not isinstance(body, dict) or not body.get("next"):
             return found
         query = {**query, "cursor": body["next"]}
 
 
+def wait_outbox_empty(monitor):
+    """A reply fails after its request has returned, and that changes its session."""
+    wait_until("the outbox is empty", lambda: set(re.findall(
+        rb"\nroundhouse_project_outbox_messages\{.*\} (\d+)",
+        monitor.request("GET", "/metrics").body)) == {b"0"})
+
+
 def answers(world, name, start):
     """What an agent's sign-in and API token are told, by request."""
-    callers = {
-        "sign-in": (world.browsers[name], {}), "token": (Api(world.url), world.token_for(name))}
+    common = {"Origin": world.url, "Accept": "application/json"}
+    callers = {"sign-in": {**common, "Cookie": world.browsers[name].cookie},
+               "token": {**common, **world.token_for(name)}}
     told = {}
-    for (method, path), caller in itertools.product(operations(), callers):
-        if path.endswith("/what-if"):
-            # Earlier operations have claimed and transferred sessions.
-            wait_journal(world, start, max(api.index for api, _ in callers.values()))
-        ids = targets(world, path.split("/")[1], name) if "{id}" in path else [("", "")]
-        for (label, each), (number, variant) in itertools.product(
-                ids, enumerate(variants(world, method, path, start))):
-            target = path.replace("{id}", each).replace("{user}", str(telegram.FIRST_USER + 50))
-            target = re.sub(r"{\w+}", "0" if "{ordinal}" in path else UNUSED_ID, target)
-            told[method, path, label, number, caller] = pages(
-                *callers[caller], method, target, variant)
+    with (connections(world, 1) as [client],
+          contextlib.closing(Connection(f"http://{world.cluster[1].operations}")) as monitor):
+        for (method, path), caller in itertools.product(operations(), callers):
+            if path.endswith("/what-if"):
+                # The journal must have the claims and transfers of earlier operations.
+                world.cluster.settle()
+            ids = targets(world, path.split("/")[1], name) if "{id}" in path else [("", "")]
+            for (label, each), (number, variant) in itertools.product(
+                    ids, enumerate(variants(world, method, path, start))):
+                target = path.replace("{id}", each).replace("{user}", str(telegram.FIRST_USER + 50))
+                target = re.sub(r"{\w+}", "0" if "{ordinal}" in path else UNUSED_ID, target)
+                found = pages(client, callers[caller], method, target, variant)
+                told[method, path, label, number, caller] = found
+                if method != "GET" and found[0][0] < 300:
+                    wait_outbox_empty(monitor)
     return told
 
 
@@ -173,19 +186,12 @@ def journal_start(world):
     """A moment from which the routing journal has everything."""
     def covered():
         # Log time may be a little behind this clock.
-        moment = datetime.datetime.now(datetime.UTC) - datetime.timedelta(milliseconds=200)
+        moment = world.now() - datetime.timedelta(milliseconds=200)
         start = moment.isoformat(timespec="milliseconds").replace("+00:00", "Z")
         body = {"from": start, "changes": {"openLimit": 1}}
         path = f"/api/v1/projects/{world.home['projects']}/what-if"
         return world.admin.attempt("POST", path, body).status == 200 and body["from"]
     return wait_until("the journal has begun", covered, 30)
-
-
-def wait_journal(world, start, index):
-    """Waits until what-if has read the log up to an index."""
-    path = f"/api/v1/projects/{world.home['projects']}/what-if"
-    wait_until("the journal has read the log", lambda: int(
-        world.admin.post(path, {"from": start})["journal"]["index"]) >= index, 30)
 
 
 @pytest.mark.parametrize("seed", SEEDS)
@@ -194,20 +200,22 @@ def test_clusters_that_differ_in_hidden_data_give_the_same_answers(
         new_cluster, standin, name, seed):
     told = []
     for hidden_from in (None, name):
-        with online(World(new_cluster, standin)) as world:
-            start = journal_start(world)
-            world.fill(seed, hidden_from)
+        with online(World(new_cluster, standin, FIRST_ID)) as world:
             # The console's permission to notify reaches the log with its next lease renewal.
+            world.cluster.advance(LEASE_RENEWAL_SECONDS)
             checkup = f"/api/v1/projects/{world.home['projects']}/checkup"
             wait_until("Wei may be notified", lambda w=world, path=checkup: (
-                "does not allow notifications" not in str(w.admin.get(path))), 30, every=0.5)
+                "does not allow notifications" not in str(w.admin.get(path))))
+            start = journal_start(world)
+            world.fill(seed, hidden_from)
             told.append(answers(world, name, start))
     without, with_hidden = told
     assert {status for each in without.values() for status, _, _ in each} >= {200, 201, 403, 404}
-    different = [key for key in without if without[key] != with_hidden[key]]
+    different = [key for key in without if without[key] != with_hidden[key]
+                 and normalized(without[key]) != normalized(with_hidden[key])]
     assert not different, "\n".join([
         *sorted({f"{method} {path}" for method, path, *_ in different}), str(different[0]),
-        json.dumps(without[different[0]]), json.dumps(with_hidden[different[0]])])
+        *(json.dumps(normalized(each[different[0]])) for each in told)])
 
 
 def test_no_cursor_confirms_a_guess_about_another_project(world):
@@ -215,7 +223,7 @@ def test_no_cursor_confirms_a_guess_about_another_project(world):
     world.write(world.other, 2, "4111222233334444 again")
     world.open_session(world.home, 3, world.click(world.home))
     world.write(world.home, 3, "guesses: 41110 41111 41112", 2)
-    world.wait_settled()
+    world.cluster.settle()
     for guess in ("41110", "41111", "41112"):
         page = world.browsers["Ana"].get("/api/v1/search", text=guess, limit=1)
         assert (len(page["items"]), page["next"]) == (1, None), guess
@@ -225,10 +233,15 @@ def test_pages_are_full_behind_thousands_of_hidden_sessions_and_texts(world):
     world.add_visible_session(random.Random(0), 2, "a note")
     world.write(world.home, 3, world.click(world.home))
     world.write(world.home, 3, "needle", 2)
-    with concurrent.futures.ThreadPoolExecutor(16) as pool:
-        list(pool.map(lambda n: world.write(
-            world.home, 100 + n % 2100, "needle", n, update_id=1000 + n), range(1, 4201)))
-    world.wait_settled()
+    # One page of search results examines 2,000 sessions and 4,000 hits.
+    with connections(world, 100) as clients:
+        for first in range(1, 4201, len(clients)):
+            for number, client in enumerate(clients, first):
+                user = telegram.FIRST_USER + 100 + number % 2100
+                client.send("POST", f"/telegram/{world.home['projects']}", WEBHOOK_HEADERS,
+                            telegram.message_update(1000 + number, user, "needle", number))
+            assert {client.receive().status for client in clients} == {200}
+    world.cluster.settle()
     ana = world.browsers["Ana"]
     for path, query, count in [
             ("sessions", {"list": "all"}, 2), ("sessions", {"list": "completed"}, 1),
@@ -244,12 +257,10 @@ def test_pages_are_full_behind_thousands_of_hidden_sessions_and_texts(world):
 
 @pytest.mark.long
 def test_a_page_of_clicks_is_full_behind_many_clicks_of_another_project(world):
-    address = urllib.parse.urlsplit(world.url)
-    with contextlib.closing(http.client.HTTPConnection(address.hostname, address.port)) as client:
+    with connections(world, 1) as [client]:
         world.click(world.home)
         for _ in range(20_100):
-            client.request("GET", "/other", headers=BROWSER)
-            client.getresponse().read()
+            client.request("GET", "/other", BROWSER)
     path = f"/api/v1/links/{world.other['links']}"
     wait_until("counted", lambda: world.admin.get(path)["humanClicks"] == 20_100, 60)
     page = world.browsers["Mia"].get(f"/api/v1/links/{world.home['links']}/clicks")
@@ -304,20 +315,15 @@ def test_a_console_hears_nothing_of_hidden_sessions(world):
 def test_a_console_hears_nothing_of_another_projects_flood(world):
     feed = LiveFeed(world.browsers["Ana"])
     feed.wait_for("the greeting", lambda event: event["type"] == "hello")
-    node, address = world.cluster[1], urllib.parse.urlsplit(world.url)
-    clients = [http.client.HTTPConnection(address.hostname, address.port) for _ in range(450)]
-    for client in clients:
-        client.request("GET", "/healthz")
-        client.getresponse().read()
-    # The node is paused, so that it finds all webhooks at once.
-    node.signal(signal.SIGSTOP)
-    for user, client in enumerate(clients, 100):
-        client.request(
-            "POST", f"/telegram/{world.other['projects']}",
-            telegram.message_update(user, user, "Hi"),
-            {"Content-Type": "application/json", telegram.SECRET_HEADER: SECRET})
-    node.signal(signal.SIGCONT)
-    for client in clients:
-        assert client.getresponse().status == 200
-        client.close()
+    node = world.cluster[1]
+    with connections(world, 450) as clients:
+        for client in clients:
+            client.request("GET", "/healthz")
+        # The node is paused, so that it finds all webhooks at once.
+        node.signal(signal.SIGSTOP)
+        for user, client in enumerate(clients, 100):
+            client.send("POST", f"/telegram/{world.other['projects']}", WEBHOOK_HEADERS,
+                        telegram.message_update(user, user, "Hi"))
+        node.signal(signal.SIGCONT)
+        assert {client.receive().status for client in clients} == {200}
     assert_nothing_was_heard(world, feed)

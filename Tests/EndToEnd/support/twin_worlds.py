@@ -1,12 +1,13 @@
 """Single-node clusters built from a seed, with or without data that a caller may not see."""
 
+import datetime
 import random
+import time
 import urllib.parse
 
 from driver import telegram
 from driver.api import Api, request
 from driver.seeding import ALL_PERMISSIONS, SECRET, administrator
-from driver.waiting import wait_until
 
 BROWSER = {"User-Agent": "Mozilla/5.0 (X11; Linux x86_64; rv:128.0) Gecko/20100101 Firefox/128.0"}
 WORDS = ("refund", "parcel", "card", "4111", "退款")
@@ -16,6 +17,8 @@ HIDDEN_WORDS = ("4111222233334444", "zebra")
 UNUSED_ID = "900000"
 # Every id is at least this, and every count of visible things is less.
 FIRST_ID = 100
+# Every world begins at this time, so that all its data falls into the same hour and day.
+BEGINNING = datetime.datetime(2026, 3, 4, 12, 5, tzinfo=datetime.UTC)
 
 
 class World:
@@ -25,13 +28,16 @@ class World:
     of Ana alone, who is away, so its customers wait until she claims them.
     """
 
-    def __init__(self, new_cluster, standin):
+    def __init__(self, new_cluster, standin, first_id=0):
         self.cluster = new_cluster(
-            nodes=1, telegram=standin.url, changes={"hooks": {"allowPrivate": True}})
+            nodes=1, start=False, telegram=standin.url, changes={"hooks": {"allowPrivate": True}})
+        self.clock_offset = BEGINNING.timestamp() - time.time()
+        self.cluster[1].shim.set_clock(self.clock_offset)
+        self.cluster.start()
         self.url = self.cluster[1].url
         self.hook_url = f"{standin.url}/unused"
         self.admin = administrator(self.url, self.cluster.admin_password)
-        while self.admin.index < FIRST_ID:
+        while self.admin.index < first_id:
             self.admin.put("/api/v1/me/presence", {"away": True})
         self.updates = 0
         self.ids, self.browsers = {}, {}
@@ -44,6 +50,11 @@ class World:
         }, pool_of="Ana")
         self.other = None
         self.sessions, self.hidden_sessions = [], []
+
+    def now(self):
+        """The time on the node's clock."""
+        seconds = time.time() + self.clock_offset + self.cluster.skipped
+        return datetime.datetime.fromtimestamp(seconds, datetime.UTC)
 
     def add_agent(self, name):
         """An account without limits, signed in."""
@@ -85,12 +96,11 @@ class World:
         location = request(self.url, "GET", f"/{project['code']}", BROWSER).headers["Location"]
         return "/start " + urllib.parse.parse_qs(urllib.parse.urlsplit(location).query)["start"][0]
 
-    def write(self, project, user, text, message_id=1, update_id=None):
+    def write(self, project, user, text, message_id=1):
         """A customer writes."""
         self.updates += 1
         body = telegram.message_update(
-            update_id or self.updates, telegram.FIRST_USER + user, text, message_id,
-            name=f"Customer {user}")
+            self.updates, telegram.FIRST_USER + user, text, message_id, name=f"Customer {user}")
         headers = {"Content-Type": "application/json", telegram.SECRET_HEADER: SECRET}
         answer = request(self.url, "POST", f"/telegram/{project['projects']}", headers, body)
         assert answer.status == 200, answer.body
@@ -140,14 +150,4 @@ class World:
                 project = self.home if is_home else self.other
                 self.add_hidden_session(hidden, project, 50 + 3 * user + place)
             self.add_visible_session(visible, user, "zebra card" if hidden_from else "nothing")
-        self.wait_settled()
-
-    def wait_settled(self):
-        """Waits until the clicks are in the log, and search has read all of it."""
-        path = f"/api/v1/links/{self.home['links']}"
-        wait_until(
-            "the clicks are counted",
-            lambda: self.admin.get(path)["humanClicks"] >= len(self.sessions), 60)
-        index = self.admin.index
-        wait_until("search has read the log", lambda: int(
-            self.admin.get("/api/v1/search", text="a")["searchIndex"]) >= index, 60)
+        self.cluster.settle()
