@@ -9,6 +9,7 @@ import subprocess
 import pytest
 from driver.processes import binary
 from driver.waiting import wait_until
+from restarts import restart
 from test_peer_tls import expire, says
 
 KEY_TYPES = {
@@ -74,7 +75,7 @@ def test_peers_keep_their_pair(new_cluster, tmp_path):
     assert "reload failed" in logged and "does not match" in logged
     # The other node needs a new handshake to become ready.
     cluster[2].kill()
-    cluster.start()
+    restart(cluster, 2)
     node.stop()
     assert_start_is_refused(node, key)
 

@@ -16,14 +16,16 @@ from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.translation import FakeTranslator
 from driver.waiting import wait_until
 from markers import assert_removed, in_backups, new_marker, on_disk, user_bytes
+from restarts import restart, wait_for_leader
 from setup_folders import roundhouse
-from storm.shim import Shim, build
 
 # The shortest times that the settings allow. The trail keeps its default length.
 AT_ONCE = {"limits": {"erasureMinutes": 0, "clickSweepSeconds": 1}}
 NO_LIMITS = {"openLimit": 0, "newPerMinute": 0}
 RULES = [{"text": "casino", "match": "word", "direction": "both", "action": "block"}]
 DAY = 86_400
+# A node sends one message per second to a chat. No call to the Bot API times out this soon.
+PACING_SECONDS = 5
 
 
 class Customer:
@@ -69,6 +71,9 @@ class Customer:
         answer = self.desk.browser("Ana").attempt("POST", path, body)
         assert answer.status == status if status else answer.status < 300, answer.body
 
+    def wait_sent(self, what, condition):
+        return self.desk.cluster.advance_until(what, condition, within=PACING_SECONDS)
+
     def sent_reply(self):
         """Waits until the newest reply is sent, and returns its path."""
         session = self.session()["id"]
@@ -78,7 +83,8 @@ class Customer:
                        if item.get("delivery")]
             return replies[-1] if replies[-1]["delivery"] == "sent" else None
 
-        return f"/api/v1/sessions/{session}/messages/{wait_until('it is sent', newest)['ordinal']}"
+        reply = self.wait_sent("the reply is sent", newest)
+        return f"/api/v1/sessions/{session}/messages/{reply['ordinal']}"
 
     def complete(self):
         session = self.session()
@@ -112,7 +118,6 @@ def refused_bot_message(customer, marker):
 def bot_message(customer, marker):
     desk = customer.desk
     desk.admin.put(customer.project, {"botProgram": {"enabled": True}})
-    desk.standin.configure(desk.bot, rate_limited=False)
     BotApi(desk.cluster[1].url + PROGRAM_PATH, desk.token).call(
         "sendMessage", chat_id=customer.user, text=marker,
         reply_markup={"inline_keyboard": [[{"text": marker, "callback_data": marker}]]})
@@ -160,11 +165,12 @@ def rating_comment(customer, marker):
     """Completes the session, and reopens it after the comment."""
     desk = customer.desk
     desk.admin.put(customer.project, {"ratings": {"enabled": True, "delaySeconds": 0}})
-    desk.standin.configure(desk.bot, rate_limited=False)
     customer.agent("reply", text="Solved")
     customer.complete()
+    customer.wait_sent(
+        "the question is sent", lambda: "1 ★" in str(desk.standin.chat(desk.bot, customer.user)))
     customer.presses(desk.standin.button(desk.bot, customer.user, "1 ★")["data"])
-    prompt = wait_until(
+    prompt = customer.wait_sent(
         "the prompt is sent", lambda: desk.standin.screen(desk.bot, customer.user)["force_reply"])
     customer.sends(text=marker, reply_to_message={"message_id": prompt})
     assert customer.session()["state"] == "completed"
@@ -286,14 +292,17 @@ def make_desk(cluster, standin=None, **project):
     desk = Desk(cluster, standin, ["Ana", "Wei"], project={"messagesPerMinute": 0, **project},
                 permissions=("view", "reply", "transfer"), limits=NO_LIMITS, links=["ad"])
     desk.admin.put(f"/api/v1/projects/{desk.id}/moderation", {"rules": RULES})
+    if standin:
+        # The fake Telegram server's flood limits do not know of skipped time.
+        standin.configure(desk.bot, rate_limited=False)
     desk.wait_known()
     return desk
 
 
 def assert_stored(cluster, markers):
     """Proves that the search can see each marker."""
-    for name, marker in markers.items():
-        wait_until(f"the {name} is stored", lambda m={name: marker}: on_disk(cluster, m))
+    cluster.settle()
+    assert {line.rpartition(" in ")[0] for line in on_disk(cluster, markers)} == set(markers)
 
 
 def erase(customer):
@@ -302,6 +311,12 @@ def erase(customer):
 
 def expire(customer):
     customer.desk.admin.put(customer.project, {"sessionRetentionSeconds": 1})
+
+
+def wait_unknown(customer):
+    desk = customer.desk
+    desk.cluster.advance_until(
+        "the customer is unknown", lambda: desk.admin.attempt("GET", customer.path).status == 404)
 
 
 def expire_in_deleted_project(customer):
@@ -335,13 +350,11 @@ def test_every_kind_of_customer_data_leaves_every_file(new_cluster, standin, rem
     # One node misses the removal, and another crashes in the middle of it.
     cluster.wait_level()
     cluster[3].kill()
-    cluster.wait_leader()
+    wait_for_leader(cluster)
     remove(customer)
-    wait_until("the customer is unknown",
-               lambda: desk.admin.attempt("GET", customer.path).status == 404)
+    wait_unknown(customer)
     cluster[2].kill()
-    for number in (2, 3):
-        cluster[number].start()
+    restart(cluster, 2, 3)
     assert_removed(cluster, markers)
     assert len(in_backups(cluster, kept)) == 3
 
@@ -354,7 +367,7 @@ def test_discarded_updates_are_never_stored(new_cluster, standin):
         customer, markers[name] = Customer(desk), new_marker()
         customer = send(customer, markers[name]) or customer
         markers[f"{name}: user ID"] = user_bytes(customer.user)
-    cluster.wait_level()
+    cluster.settle()
     assert on_disk(cluster, markers) == set()
     desk.close()
 
@@ -390,22 +403,20 @@ def test_only_data_without_a_session_shortens_the_log(new_cluster):
     node.start(environment={"ROUNDHOUSE_LIMITS_ERASURE_MINUTES": "60"})
     node.wait_ready()
     expire(gone)
-    wait_until("the session is deleted", lambda: desk.admin.attempt("GET", gone.path).status == 404)
+    wait_unknown(gone)
     desk.admin.put(gone.project, {"sessionRetentionSeconds": 0})
     assert node.status()["base"] == 0, "followers have an hour to catch up"
     node.stop()
-    node.start()
+    cluster.start()
     assert_removed(cluster, {"message": marker})
     assert first < node.status()["base"] < last
 
 
-def test_old_clicks_and_the_journals_user_ids_leave_every_file(new_cluster, tmp_path):
-    shim = Shim(build("shim.c", tmp_path), tmp_path / "control")
-    shim.set_clock(-12 * DAY)
+def test_old_clicks_and_the_journals_user_ids_leave_every_file(new_cluster):
     cluster = new_cluster(nodes=1, start=False, changes=AT_ONCE)
     [node] = cluster.nodes
-    node.start(environment=shim.environment)
-    node.wait_ready()
+    node.shim.set_clock(-12 * DAY)
+    cluster.start()
     customer = Customer(make_desk(cluster, clickRetentionDays=1))
     markers = {name: new_marker() for name in ("browser", "campaign", "referrer")}
     for _ in range(40):
@@ -414,17 +425,15 @@ def test_old_clicks_and_the_journals_user_ids_leave_every_file(new_cluster, tmp_
                         **{"User-Agent": markers["browser"]})
     customer.sends(text="Hello")
     user = {"user ID": user_bytes(customer.user)}
-    wait_until("the journal has the ID",
-               lambda: any("journal" in line for line in on_disk(cluster, user)))
-    wait_until("the reports have the clicks",
-               lambda: any("reports" in line for line in on_disk(cluster, markers)))
+    cluster.settle()
+    assert any("journal" in line for line in on_disk(cluster, user))
+    assert any("reports" in line for line in on_disk(cluster, markers))
     customer.complete()
     expire(customer)
-    wait_until("the session is deleted",
-               lambda: customer.desk.admin.attempt("GET", customer.path).status == 404)
-    shim.set_clock(-10 * DAY)
+    wait_unknown(customer)
+    node.shim.set_clock(-10 * DAY)
     roundhouse("clock", "sync", "--config", node.path)
     assert_removed(cluster, markers)
-    shim.set_clock(0)
+    node.shim.set_clock(0)
     roundhouse("clock", "sync", "--config", node.path)
     assert_removed(cluster, user)

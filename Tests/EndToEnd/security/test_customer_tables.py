@@ -102,14 +102,14 @@ class Scenario:
         return kinds
 
     def assert_nothing_remains(self, find):
-        """Waits until `find(table, rows)` is empty for every table."""
+        """Skips time until `find(table, rows)` is empty for every table."""
         def remains():
             return {table: found for table, rows in self.rows().items()
                     if (found := find(table, rows))}
 
         # The assertion below says more than the timeout.
         with contextlib.suppress(TimeoutError):
-            wait_until("nothing remains", lambda: not remains(), 30, 0.3)
+            self.desk.cluster.advance_until("nothing remains", lambda: not remains(), 30)
         assert remains() == {}
 
 

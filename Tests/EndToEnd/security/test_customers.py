@@ -7,9 +7,9 @@ from driver.waiting import wait_until
 
 
 @pytest.fixture
-def desk(new_desk):
+def desk(new_desk, three_nodes):
     """Ana answers what customers write."""
-    made = new_desk("Ana", permissions=("view", "reply"), links=("poster",))
+    made = new_desk("Ana", on=three_nodes, permissions=("view", "reply"), links=("poster",))
     made.open_console("Ana")
     return made
 

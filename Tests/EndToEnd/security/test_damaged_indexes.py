@@ -115,7 +115,7 @@ def test_a_single_node_replaces_lost_history_items_when_told_to(alone):
         assert len(after) == len(items)
         [changed] = [item for item in after if item not in items]
         assert changed["kind"] == "remarked" and not changed.get("text")
-    wait_scrubbed(node)
+    wait_scrubbed(alone.desk.cluster, node)
     assert metric(node, "state_unrepairable") == 0
     back_up(node)
 
@@ -132,8 +132,8 @@ def test_a_gap_in_a_history_is_repaired_instead_of_served(new_cluster, standin):
     for node, path, damage in (
             (first, f"/api/v1/sessions/{session}/history", (newest, int(session))),
             (second, customer.path, (LOSE, int(session), "Line 1"))):
-        stored(node, SESSIONS, session)
-        wait_scrubbed(node)
+        stored(cluster, node, SESSIONS, session)
+        wait_scrubbed(cluster, node)
         execute(node, *damage)
         api = desk.admin.at(node.url)
         assert api.attempt("GET", path).json()["code"] == "repairing"

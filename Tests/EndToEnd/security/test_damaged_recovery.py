@@ -44,7 +44,7 @@ def recover(node, code=0):
 def assert_intact(desk, node, session):
     assert texts(desk.admin, session) == ["Line 1"]
     assert desk.admin.get(f"/api/v1/sessions/{session}")["tags"] == ["vip"]
-    wait_scrubbed(node)
+    wait_scrubbed(desk.cluster, node)
     back_up(node)
 
 
@@ -54,7 +54,7 @@ def test_recover_rebuilds_damaged_rows_from_a_complete_log(new_cluster, standin,
     [node] = cluster.nodes
     desk = tagged_desk(cluster, standin)
     session = converse(Customer(desk), "Line 1")["id"]
-    stored(node, SESSIONS, session)
+    stored(cluster, node, SESSIONS, session)
     cluster.stop()
     execute(node, f"DELETE FROM {table}")
     assert "rebuilds the file" in recover(node)
@@ -68,7 +68,7 @@ def test_recover_keeps_damage_that_a_backup_then_repairs(new_cluster, standin):
     [node] = cluster.nodes
     desk = tagged_desk(cluster, standin)
     missing, corrupt, sound = [converse(Customer(desk), "Line 1")["id"] for _ in range(3)]
-    wait_evicted(cluster.nodes, 3)
+    wait_evicted(cluster, 3)
     compact(desk, node)
     cluster.stop()
     backup = back_up(node)
@@ -102,16 +102,16 @@ def test_a_session_is_copied_from_a_backup_made_before_its_eviction(new_cluster,
     session = converse(customer, "Line 1")["id"]
     cluster.stop()
     backup = back_up(node)
-    node.environment = {"ROUNDHOUSE_LIMITS_EVICTION_SECONDS": "1"}
+    node.environment["ROUNDHOUSE_LIMITS_EVICTION_SECONDS"] = "1"
     cluster.start()
-    rows = [stored(node, table, session) for table in (SESSIONS, TAGS)]
+    rows = [stored(cluster, node, table, session) for table in (SESSIONS, TAGS)]
     compact(desk, node)
     cluster.stop()
     assert copy_session(node, too_old, session) == 0
     for table in (SESSIONS, TAGS):
         delete(node, table, session)
     assert copy_session(node, backup, session) == 2
-    assert [stored(node, table, session) for table in (SESSIONS, TAGS)] == rows
+    assert [stored(cluster, node, table, session) for table in (SESSIONS, TAGS)] == rows
     cluster.start()
     assert_intact(desk, node, session)
     customer.sends(text="Line 2")

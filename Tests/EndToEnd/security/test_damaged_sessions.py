@@ -30,13 +30,13 @@ def execute(node, sql, *values):
         return database.execute(sql, values).fetchall()
 
 
-def stored(node, table, session, other_than=None):
+def stored(cluster, node, table, session, other_than=None):
     """A session's checksum and value in a table, once they are written."""
     def rows():
         found = execute(node, f"SELECT crc, value FROM {table} WHERE major = ?", int(session))
         return found if found != [other_than] else None
 
-    return wait_until("the row is written", rows)[0]
+    return cluster.advance_until("the row is written", rows, within=20)[0]
 
 
 def put(node, table, session, row):
@@ -47,9 +47,9 @@ def delete(node, table, session):
     execute(node, f"DELETE FROM {table} WHERE major = ?", int(session))
 
 
-def wait_scrubbed(node):
+def wait_scrubbed(cluster, node):
     """The next pass is a day away, so only a read can find what is damaged from here on."""
-    wait_until("the scrub has passed", lambda: metric(node, "scrub_passes"), 30)
+    cluster.advance_until("the scrub has passed", lambda: metric(node, "scrub_passes"), within=30)
 
 
 def texts(api, session):
@@ -65,25 +65,23 @@ def wait_repaired(node):
 
 def compact(desk, node):
     filler = new_user()
-
-    def is_compacted():
-        for _ in range(40):
+    # Compaction begins a quarter above the trail.
+    while int(node.status()["last"]) <= 1.25 * SHORT_LOG["limits"]["trailingEntries"]:
+        for _ in range(10):
             desk.write(filler, "Meanwhile")
-        return int(node.status()["base"]) > 0
-
-    wait_until("the log is compacted", is_compacted, 60)
+    desk.cluster.advance_until("the log is compacted", lambda: int(node.status()["base"]) > 0)
 
 
 def outdate(desk, node):
     """A customer whose evicted session has an older row on one node."""
     customer = Customer(desk)
     session = converse(customer, "Line 1")["id"]
-    old = stored(node, SESSIONS, session)
+    old = stored(desk.cluster, node, SESSIONS, session)
     customer.sends(text="Line 2")
     customer.complete()
-    stored(node, SESSIONS, session, other_than=old)
-    wait_evicted(desk.cluster.nodes, 1)
-    wait_scrubbed(node)
+    stored(desk.cluster, node, SESSIONS, session, other_than=old)
+    wait_evicted(desk.cluster, 1)
+    wait_scrubbed(desk.cluster, node)
     put(node, SESSIONS, session, old)
     return customer, session
 
@@ -122,8 +120,8 @@ def test_lost_tags_of_level_4_are_recognised_by_the_table_sums(new_cluster, stan
     customer = Customer(desk)
     session = converse(customer, "Line 1")["id"]
     desk.admin.post(f"{customer.project}/polling", {})
-    stored(node, TAGS, session)
-    wait_scrubbed(node)
+    stored(cluster, node, TAGS, session)
+    wait_scrubbed(cluster, node)
     delete(node, TAGS, session)
     standin.customer_writes(desk.bot, customer.user, "Line 2")
     wait_until("it arrives", lambda: len(texts(desk.admin, session)) == 2, 30)
@@ -137,9 +135,9 @@ def test_the_table_sums_are_compared_again_right_after_another_restoration(new_c
     desk = tagged_desk(cluster, standin)
     first, second = Customer(desk), Customer(desk)
     _, session = [converse(customer, "Line 1")["id"] for customer in (first, second)]
-    wait_evicted(cluster.nodes, 2)
-    stored(node, TAGS, session)
-    wait_scrubbed(node)
+    wait_evicted(cluster, 2)
+    stored(cluster, node, TAGS, session)
+    wait_scrubbed(cluster, node)
     first.sends(text="Line 2")
     delete(node, TAGS, session)
     body = telegram.message_update(new_update_id(), second.user, "Line 2")
@@ -157,8 +155,8 @@ def test_a_leader_that_misses_a_row_hands_over_and_polled_updates_arrive(
     session = converse(customer, "Line 1")["id"]
     desk.admin.post(f"{customer.project}/polling", {})
     leader = cluster.wait_leader()
-    stored(leader, table, session)
-    wait_scrubbed(leader)
+    stored(cluster, leader, table, session)
+    wait_scrubbed(cluster, leader)
     delete(leader, table, session)
     for number in (2, 3):
         standin.customer_writes(desk.bot, customer.user, f"Line {number}")
@@ -177,13 +175,14 @@ def test_a_damaged_copy_is_not_sent_as_a_snapshot(new_cluster, standin):
     # A node asks its peers in the order of their IDs.
     unaware, _, asking = cluster.nodes
     for node in (unaware, asking):
-        stored(node, SESSIONS, session)
-        wait_scrubbed(node)
+        stored(cluster, node, SESSIONS, session)
+        wait_scrubbed(cluster, node)
         delete(node, SESSIONS, session)
     assert desk.admin.at(asking.url).attempt("GET", f"/api/v1/sessions/{session}").status == 503
     for node in (asking, unaware):
         wait_repaired(node)
         assert texts(desk.admin.at(node.url), session) == ["Line 1"]
+    cluster.settle()
     assert "failed to verify the peer's snapshot" not in asking.log.read_text()
     desk.close()
 
@@ -194,8 +193,8 @@ def test_an_erasure_does_not_rely_on_a_leader_that_misses_a_click(new_cluster, s
     customer = Customer(desk)
     session = converse(customer, "Line 1")["id"]
     leader = cluster.wait_leader()
-    stored(leader, SESSIONS, session)
-    wait_scrubbed(leader)
+    stored(cluster, leader, SESSIONS, session)
+    wait_scrubbed(cluster, leader)
     [(click,)] = execute(leader, f"SELECT value FROM {CLICKS}")
     assert b"Firefox" in click
     execute(leader, f"DELETE FROM {CLICKS}")
@@ -217,17 +216,16 @@ class Alone:
         self.customer, self.other = Customer(desk), Customer(desk)
         self.earlier, self.session = [converse(self.customer, "Line 1")["id"] for _ in range(2)]
         self.others = converse(self.other, "Line 1")["id"]
-        wait_evicted(cluster.nodes, 3)
+        wait_evicted(cluster, 3)
         compact(desk, self.node)
-        self.row = stored(self.node, SESSIONS, self.session)
-        wait_scrubbed(self.node)
+        self.row = stored(cluster, self.node, SESSIONS, self.session)
+        wait_scrubbed(cluster, self.node)
         put(self.node, SESSIONS, self.session, (self.row[0] ^ 1, self.row[1]))
 
     def restart(self, meanwhile=lambda: None, **environment):
         self.node.stop()
         meanwhile()
-        self.node.environment = environment
-        self.node.start()
+        self.node.start(environment)
         self.node.wait_ready()
 
     def status_of(self, session):
@@ -270,11 +268,11 @@ def test_a_single_node_rebuilds_a_lost_session_when_told_to(alone):
     wait_until("it arrives", lambda: texts(desk.admin, alone.session) == ["Line 1", "Line 2"], 30)
     assert alone.customer.session()["previous"] == alone.earlier
     alone.restart()
-    wait_scrubbed(node)
+    wait_scrubbed(desk.cluster, node)
     back_up(node)
     erase(alone.customer)
-    wait_until("both sessions are erased", lambda: not any(
-        texts(desk.admin, session) for session in (alone.earlier, alone.session)), 30)
+    desk.cluster.advance_until("both sessions are erased", lambda: not any(
+        texts(desk.admin, session) for session in (alone.earlier, alone.session)), within=30)
 
 
 def test_a_single_node_erases_and_expires_others_despite_damaged_rows(alone):
@@ -282,9 +280,10 @@ def test_a_single_node_erases_and_expires_others_despite_damaged_rows(alone):
     execute(node, f"UPDATE {HISTORY} SET crc = crc + 1 WHERE major = ? AND minor = 0",
             int(alone.others))
     erase(alone.other)
-    node.wait_logged("customer erased")
+    desk.cluster.advance_until(
+        "the customer is erased", lambda: "customer erased" in node.log.read_text(), within=20)
     assert desk.admin.history(alone.others) and not texts(desk.admin, alone.others)
     expire(alone.customer)
-    wait_until("the others expire", lambda: all(
-        alone.status_of(session) == 404 for session in (alone.earlier, alone.others)), 30)
+    desk.cluster.advance_until("the others expire", lambda: all(
+        alone.status_of(session) == 404 for session in (alone.earlier, alone.others)), within=30)
     assert alone.status_of(alone.session) == 500

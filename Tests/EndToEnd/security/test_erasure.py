@@ -4,6 +4,7 @@ import pytest
 from desk import Desk, new_user
 from driver.api import request
 from driver.waiting import wait_until
+from restarts import restart
 
 # A short log that is cut behind an erasure at once.
 AT_ONCE = {"limits": {"trailingEntries": 100, "erasureMinutes": 0}}
@@ -52,11 +53,11 @@ def erase(desk, user):
 
 
 def wait_done(desk, path):
-    """Waits until every node says that nothing is left; gives the erasure."""
+    """Skips time until every node says that nothing is left; gives the erasure."""
     def done():
         erasure = desk.admin.get(path, fresh=1)
         return erasure if erasure["done"] else None
-    return wait_until("it is erased on every node", done, 90)
+    return desk.cluster.advance_until("it is erased on every node", done)
 
 
 def everything(desk, node, session):
@@ -99,8 +100,8 @@ def test_nothing_that_was_said_is_found_at_any_node_or_in_any_file(desk):
     desk.write(other, "another customer's word")
     ana = desk.browser("Ana")
     before = ana.history(session)
-    wait_until(
-        "it is found", lambda: ana.get("/api/v1/search", text="hexenwort")["items"])
+    desk.cluster.settle()
+    assert ana.get("/api/v1/search", text="hexenwort")["items"]
     erasure = wait_done(desk, erase(desk, user))
     assert erasure["sessions"] == 1 and int(erasure["customer"]) < 0
     assert sorted(each["node"] for each in erasure["nodes"]) == ["1", "2", "3"]
@@ -188,14 +189,11 @@ def test_a_click_that_comes_after_its_customer_was_erased_has_no_visitor_in_any_
     assert answer.status == 302
     token = answer.headers["Location"].partition("start=")[2]
     cluster[3].kill()
-    for number in (1, 2):
-        cluster[number].start()
-    for number in (1, 2):
-        cluster[number].wait_ready()
+    restart(cluster, 1, 2)
     user = new_user()
     desk.write(user, f"/start {token}")
     path = erase(desk, user)
-    wait_until("the rows are done", lambda: desk.admin.get(path)["finishedAt"], 60)
+    cluster.advance_until("the rows are done", lambda: desk.admin.get(path)["finishedAt"])
     cluster[3].start()
 
     def is_counted():

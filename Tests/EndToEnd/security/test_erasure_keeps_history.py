@@ -48,7 +48,8 @@ def test_search_and_what_if_keep_everything_but_the_customer(new_cluster, standi
     for user in others:
         desk.write(user, "Where is my parcel?")
     complete(erased)
-    wait_until("the messages are indexed", lambda: found() == len(others))
+    cluster.settle()
+    assert found() == len(others)
 
     erasures = [
         desk.admin.attempt("DELETE", f"{project}/customers/{user}").json()["id"]
@@ -59,7 +60,7 @@ def test_search_and_what_if_keep_everything_but_the_customer(new_cluster, standi
         assert found() == len(others)
         return all(desk.admin.get(f"{project}/erasures/{each}")["done"] for each in erasures)
 
-    wait_until("the erasures are confirmed", is_done, 60)
+    cluster.advance_until("the erasures are confirmed", is_done)
     assert not in_journal(erased)
     assert in_journal(others[0])
     traces = {"word": b"xenwort", "ID": str(erased).encode()}

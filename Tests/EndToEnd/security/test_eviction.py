@@ -8,6 +8,7 @@ from driver.api import request
 from driver.waiting import wait_until
 from driver.websocket import LiveFeed
 from markers import assert_removed, back_up, new_marker, user_bytes
+from restarts import restart
 from test_customer_data import AT_ONCE, Customer, erase, expire, make_desk
 
 EAGER = {"limits": {**AT_ONCE["limits"], "evictionSeconds": 1, "commandSeconds": 3}}
@@ -21,8 +22,9 @@ def evicted(node):
     return int(line.split()[1])
 
 
-def wait_evicted(nodes, count):
-    wait_until(f"{count} sessions are evicted", lambda: all(evicted(n) == count for n in nodes), 30)
+def wait_evicted(cluster, count):
+    cluster.advance_until(f"{count} sessions are evicted", lambda: all(
+        evicted(node) == count for node in cluster.nodes), within=30)
 
 
 def converse(customer, text, tag="vip"):
@@ -72,19 +74,19 @@ def test_reads_give_the_same_answers_after_eviction_and_a_restart(new_cluster, s
         assert {path for path, answer in found.items() if answer.status != 200} == set()
         return {path: without_indexes(answer.json()) for path, answer in found.items()}
 
-    wait_until("all is indexed", lambda: len(answers()["search?text=parcel"]["items"]) == 3)
-    wait_until("all is counted", lambda: len(answers()[assignments]["items"]) == 4)
     desk.close()
+    cluster.settle()
     before = answers()
+    assert [len(before[path]["items"]) for path in ("search?text=parcel", assignments)] == [3, 4]
     table = desk.admin.attempt("GET", f"{assignments}?format=csv").body
     assert str(customer.user).encode() in table
     assert evicted(node) == 0
-    node.environment = {"ROUNDHOUSE_LIMITS_EVICTION_SECONDS": "1"}
+    node.environment["ROUNDHOUSE_LIMITS_EVICTION_SECONDS"] = "1"
     for _ in range(2):
         node.stop()
         node.start()
         node.wait_ready()
-        wait_evicted([node], 4)
+        wait_evicted(cluster, 4)
         assert answers() == before
         assert desk.admin.attempt("GET", f"{assignments}?format=csv").body == table
 
@@ -96,7 +98,7 @@ def test_a_console_that_missed_the_completion_of_an_evicted_session_reloads(new_
     customer.sends(text="Hello")
     seen = desk.admin.get("/api/v1/sessions?list=all")["index"]
     customer.complete()
-    wait_evicted(cluster.nodes, 1)
+    wait_evicted(cluster, 1)
     with contextlib.closing(LiveFeed(desk.browser("Ana"), after=seen)) as feed:
         feed.wait_for("the console reloads", lambda event: event["type"] == "refresh")
     desk.close()
@@ -110,12 +112,10 @@ def test_customers_and_agents_go_on_with_evicted_sessions_after_a_failover(new_c
     token = sharing.clicks()
     sharing.sends(text=token)
     sharing.complete()
-    wait_evicted(cluster.nodes, 4)
+    wait_evicted(cluster, 4)
     leader = cluster.wait_leader()
     leader.kill()
-    leader.start()
-    leader.wait_ready()
-    cluster.wait_leader()
+    restart(cluster, leader.number)
 
     back.sends(text="One more thing", node=2)
     wait_until("it is reopened", lambda: back.session()["state"] != "completed")
@@ -137,7 +137,7 @@ def test_polled_messages_of_a_returning_customer_keep_their_order(new_cluster, s
     desk = tagged_desk(cluster, standin)
     customer = Customer(desk)
     session = converse(customer, "Hello")["id"]
-    wait_evicted(cluster.nodes, 1)
+    wait_evicted(cluster, 1)
     desk.admin.post(f"{customer.project}/polling", {})
     cluster[1].stop()
     texts = [f"Line {number}" for number in range(20)]
@@ -163,14 +163,14 @@ def test_evicted_sessions_leave_every_file(new_cluster, standin, remove):
     markers = {"first message": new_marker(), "last message": new_marker()}
     for marker in markers.values():
         converse(customer, marker)
-    wait_evicted(cluster.nodes, 2)
+    wait_evicted(cluster, 2)
     desk.close()
     if remove is erase:
         markers["user ID"] = user_bytes(customer.user)
     remove(customer)
     assert_removed(cluster, markers)
     # Erased sessions are evicted again, without their tags and under a pseudonym.
-    wait_evicted(cluster.nodes, 2 if remove is erase else 0)
+    wait_evicted(cluster, 2 if remove is erase else 0)
     with contextlib.closing(sqlite3.connect(back_up(cluster[1]))) as database:
         rows = {table: database.execute(f"SELECT * FROM t{table}").fetchall() for table in TABLES}
     assert not any(customer.user in row for table in rows.values() for row in table)

@@ -19,7 +19,7 @@ from desk import Desk, new_user
 from driver.api import Api, request
 from driver.authenticator import Authenticator
 from driver.configuration import write_secret
-from driver.processes import ROOT, Node, binary
+from driver.processes import ROOT, binary
 from driver.translation import FakeTranslator
 from driver.waiting import free_ports, wait_until
 from hook_receiver import Receiver
@@ -104,10 +104,10 @@ def make_desk(new_cluster, standin):
         cluster = new_cluster(
             nodes=nodes, start=False, telegram=standin.url,
             changes={"hooks": {"allowPrivate": True}})
-        for place, node in enumerate(cluster.nodes):
+        for node in cluster.nodes:
             own = shutil.copy(key_file(node), node.path.with_suffix(".key"))
-            node.path.write_text(json.dumps({**node.configuration, "clusterKeyFile": str(own)}))
-            cluster.nodes[place] = Node(node.path, bound=True)
+            node.configuration["clusterKeyFile"] = str(own)
+            node.path.write_text(json.dumps(node.configuration))
         cluster.start()
         cluster.wait_level()
         return Desk(cluster, standin, ["Ana"], permissions=("view", "reply"), links=["spring"])

@@ -84,6 +84,7 @@ def test_the_welcome_link_is_printed_until_one_visitor_uses_it(new_cluster):
     cluster[3].start()
     cluster[3].wait_ready()
     assert signs_in(cluster[3], "chief", f"password {winner}")
+    cluster.settle()
     assert len(printed(cluster[3])) == 2
 
 
@@ -91,7 +92,7 @@ def test_without_bootstrap_the_link_creates_the_administrator(new_cluster):
     cluster = new_cluster(nodes=1, start=False)
     configure(cluster[1], None)
     cluster.start()
-    [token] = wait_until("the link", lambda: printed(cluster[1]), 20)
+    [token] = cluster.advance_until("the link", lambda: printed(cluster[1]), within=20)
     assert redeem(cluster[1], token).json()["agent"]["name"] == "admin"
     assert redeem(cluster[1], token, "another password").status == 410
     assert signs_in(cluster[1], "admin", PASSWORD)
@@ -106,10 +107,12 @@ def test_a_follower_creates_the_administrator_of_its_bootstrap_setting(new_clust
     cluster.start()
     assert cluster.leader() is leader
     assert signs_in(leader, "admin", cluster.admin_password)
+    cluster.settle()
     assert printed(cluster[3]) == []
 
 
-def test_an_invitation_works_once_and_a_new_one_replaces_it(cluster):
+def test_an_invitation_works_once_and_a_new_one_replaces_it(three_nodes):
+    cluster = three_nodes
     admin = administrator(cluster[1].url, cluster.admin_password)
     admin.seen = Seen()
     agent = new_agent(admin, "invited")
@@ -132,6 +135,7 @@ def test_an_invitation_works_once_and_a_new_one_replaces_it(cluster):
     assert signs_in(cluster[3], "invited", PASSWORD)
     assert admin.get(agent, fresh=1)["hasChosenPassword"]
 
+    cluster.settle()
     records = json.dumps(admin.get("/api/v1/audit"))
     records += "".join(node.log.read_text() for node in cluster.nodes)
     assert first not in records and second not in records and "#/welcome/" not in records

@@ -15,6 +15,7 @@ from desk import Desk, new_user
 from driver.configuration import make_certificates
 from driver.processes import ROOT, Cluster
 from driver.waiting import wait_until
+from restarts import wait_for_leader
 
 CERTS = ROOT / "cluster" / "certs"
 
@@ -120,6 +121,7 @@ def test_a_cluster_over_tls_serves_and_fails_over(guarded, standin):
     desk = Desk(guarded, standin, ["Ana"], permissions=("view", "reply"))
     leader = guarded.wait_leader()
     others = [node for node in guarded.nodes if node.number != leader.number]
+    guarded.settle()
     for node in guarded.nodes:
         connected = [line for line in log_lines(node) if line["message"] == "peer connected"]
         assert connected and all(line["encrypted"] for line in connected)
@@ -127,7 +129,7 @@ def test_a_cluster_over_tls_serves_and_fails_over(guarded, standin):
         assert metric(node, "roundhouse_peer_authority_days_left") > 3600
     desk.write(new_user(), "Sealed", node=others[0].number)
     leader.kill()
-    wait_until("a new leader", lambda: guarded.leader() is not None)
+    wait_for_leader(guarded)
     desk.write(new_user(), "Sealed again", node=others[1].number)
     leader.start()
     leader.wait_ready()
@@ -153,8 +155,10 @@ def test_a_renewed_certificate_serves_without_a_restart(guarded):
     assert 1 not in node.status()["reachablePeers"]
     loads = node.log.read_text().count("loaded peer certificate")
     make_certificates(guarded.directory, "local", [3], "--renew")
-    # No signal: the node notices by itself.
-    wait_until("noticed", lambda: node.log.read_text().count("loaded peer certificate") > loads)
+    # No signal: the node notices by itself, within ten seconds.
+    guarded.advance(10)
+    wait_until(
+        "noticed", lambda: node.log.read_text().count("loaded peer certificate") > loads, 5)
     wait_until("connected", lambda: 1 in node.status()["reachablePeers"])
     assert node.pid() == pid
     assert metric(node, "roundhouse_peer_certificate_days_left") > 800
@@ -209,9 +213,8 @@ def test_strangers_are_refused_by_name_and_the_others_go_on(guarded, tmp_path):
     guarded.wait_level()
 
 
-def test_nobody_without_a_certificate_gets_in(guarded):
-    guarded.wait_leader()
-    one = guarded[1]
+def test_nobody_without_a_certificate_gets_in(new_cluster):
+    one = new_cluster(tls=True)[1]
     done = subprocess.run(
         ["openssl", "s_client", "-connect", one.configuration["peer"]["listen"]],
         stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=30,

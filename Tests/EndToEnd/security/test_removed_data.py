@@ -7,6 +7,7 @@ from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.waiting import wait_until
 from hook_receiver import Receiver
 from markers import assert_removed, in_backups, new_marker, on_disk
+from restarts import wait_for_leader
 from test_customer_data import AT_ONCE, Customer, assert_stored, erase, make_desk
 from test_eviction import EAGER, wait_evicted
 
@@ -28,7 +29,7 @@ def test_the_values_of_a_removed_field_leave_every_file(new_cluster):
                              {"fields": {"passport": value, "city": city}})
         if name in ("evicted", "restored"):
             customer.complete()
-    wait_evicted(cluster.nodes, 3)
+    wait_evicted(cluster, 3)
     customers["restored"].sends(text="Again")
     assert_stored(cluster, markers)
 
@@ -56,15 +57,15 @@ def test_a_removed_tag_leaves_the_events_that_wait(new_cluster):
                         {"url": receiver.url, "events": ["customer.updated"]})
         desk.admin.patch(f"{customer.path}/profile", {"tags": ["vip", tag]})
         desk.admin.put(schema, {"tags": [{"name": "vip"}]})
-        wait_until("the event is sent without the tag", lambda: any(
+        # Less than the call's timeout is skipped.
+        cluster.advance_until("the event is sent without the tag", lambda: any(
             json.loads(call.body)["data"]["tags"]["current"] == ["vip"]
-            for call in receiver.calls), 30)
+            for call in receiver.calls), within=9)
 
 
 def program_of(desk):
     desk.admin.put(f"/api/v1/projects/{desk.id}", {"botProgram": {"enabled": True}})
     desk.wait_known()
-    desk.standin.configure(desk.bot, rate_limited=False)
     return BotApi(desk.cluster[1].url + PROGRAM_PATH, desk.token)
 
 
@@ -126,14 +127,13 @@ def test_a_snapshot_that_was_sent_leaves_the_senders_disk(new_cluster):
     cluster.wait_level()
     missed = int(cluster[3].status()["last"])
     cluster[3].kill()
-    cluster.wait_leader()
-
-    def is_cut():
-        for _ in range(40):
+    leader = wait_for_leader(cluster)
+    # Compaction begins a quarter above the trail.
+    while int(leader.status()["last"]) <= missed + 140:
+        for _ in range(10):
             Customer(desk).sends(text="Meanwhile")
-        return all(int(node.status()["base"]) > missed + 10 for node in cluster.running())
-
-    wait_until("the logs are cut", is_cut, 60)
+    cluster.advance_until("the logs are compacted", lambda: all(
+        int(node.status()["base"]) > missed + 10 for node in cluster.running()))
     cluster[3].start()
     cluster[3].wait_ready(60)
     cluster.wait_level()

@@ -33,8 +33,10 @@ def start(new_cluster, certificates, tmp_path, certificate, trust):
         ca_file=ca if trust == "configuration" else None)
     if trust == "system":
         # Where OpenSSL looks for the system's trust store.
-        cluster[1].environment = {"SSL_CERT_FILE": str(ca)}
+        cluster[1].environment["SSL_CERT_FILE"] = str(ca)
     cluster.start()
+    # A new leader sends nothing for a second.
+    cluster.advance(1)
     return standin, cluster
 
 
@@ -85,7 +87,7 @@ def test_nothing_goes_to_a_host_that_is_not_verified(
 
 def test_the_public_listener_speaks_https(new_cluster, certificates, trusting):
     pair = (certificates / "good.pem", certificates / "good.key")
-    cluster = new_cluster(nodes=3, certificate=pair)
+    cluster = new_cluster(certificate=pair)
     desk = Desk(cluster, None, ["Ana"], permissions=ALL, tls=trusting, links=["spring"])
     cookie = desk.browsers["Ana"].cookie
     assert cookie.startswith("__Host-roundhouse=")
@@ -99,13 +101,8 @@ def test_the_public_listener_speaks_https(new_cluster, certificates, trusting):
 
 
 def test_behind_a_proxy_that_ends_tls_browsers_stay_with_it(new_cluster):
-    cluster = new_cluster(nodes=1)
+    cluster = new_cluster(nodes=1, changes={"public": {"url": "https://desk.example"}})
     node = cluster[1]
-    node.stop()
-    node.configuration["public"]["url"] = "https://desk.example"
-    node.path.write_text(json.dumps(node.configuration))
-    node.start()
-    node.wait_ready()
     answer = request(f"http://{node.public}", "POST", "/api/v1/sign-in", {
         "Content-Type": "application/json", "Origin": "https://desk.example",
     }, json.dumps({"login": "admin", "password": cluster.admin_password}).encode())

@@ -17,7 +17,6 @@ from driver.authenticator import Authenticator, code_at, current_step
 from driver.processes import binary, get_json
 from driver.waiting import wait_until
 from driver.websocket import Closed, HandshakeError, LiveFeed
-from storm.shim import Shim, build
 
 API = "/api/v1"
 OWN = f"{API}/me/two-factor"
@@ -322,7 +321,7 @@ def test_changes_are_audited_and_no_secret_is_stored_or_shown(team):
     hashes = [hashlib.sha256(code).digest() for code in bare]
     secrets = [app.secret.encode(), base64.b32decode(app.secret), *bare, *map(str.encode, codes)]
     node = team.cluster[1]
-    node.wait_applied(team.seen.index)
+    team.cluster.settle()
     data = node.path.parent / json.loads(node.path.read_text())["dataDirectory"]
     files = {file: file.read_bytes() for file in [node.log, *data.rglob("*")] if file.is_file()}
     assert any(hashes[0] in content for content in files.values())
@@ -378,19 +377,15 @@ def operate(node, *words):
 
 
 def test_later_changes_need_a_code_and_an_operator_helps_after_a_lost_key(new_cluster, tmp_path):
-    cluster = new_cluster(nodes=1, start=False, changes=LIMITS)
-    node, clock = cluster[1], Shim(build("shim.c", tmp_path), tmp_path / "clock")
-    clock.set_clock(0)
-    node.environment = clock.environment
-    cluster.start()
-    team = Team(cluster)
+    cluster = new_cluster(nodes=1, changes=LIMITS)
+    node, team = cluster[1], Team(cluster)
     ana, app = team.enrolled(isAdmin=True)
     ana.put(f"{API}/two-factor", {"required": True})
     guess = wrong_code(app)
     assert [sign_in(team.browser(), ana.login, guess) for _ in range(6)][-1] == "too_many_codes"
 
     node.stop()
-    clock.set_clock(600)
+    node.shim.set_clock(600)
     cluster.start()
     assert result(team.admin, "GET", f"{API}/me") == "enrolment_required"
     assert result(

@@ -5,10 +5,10 @@ import itertools
 import pathlib
 import secrets
 import string
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
+from clusters import LocalCluster
 from driver.processes import Cluster, Node
-from driver.waiting import wait_until
 from setup_folders import roundhouse
 
 _backups = itertools.count()
@@ -28,23 +28,35 @@ def user_bytes(user: int) -> bytes:
     return written + bytes([rest])
 
 
-def search(paths: Iterable[pathlib.Path], markers: Mapping[str, str | bytes]) -> set[str]:
-    """A line "NAME in FILE" for each marker that a file contains."""
+def _matches(
+        paths: Iterable[pathlib.Path], markers: Mapping[str, str | bytes]) -> Iterator[str]:
     # The search index omits the prefix that a word shares with the one before it.
     needles = {name: marker if isinstance(marker, bytes) else marker[5:].encode()
                for name, marker in markers.items()}
-    found = set()
     for path in paths:
-        with contextlib.suppress(FileNotFoundError, IsADirectoryError):
+        try:
             content = path.read_bytes()
-            found |= {f"{name} in {path.parent.name}/{path.name}"
-                      for name, needle in needles.items() if needle in content}
-    return found
+        except (FileNotFoundError, IsADirectoryError):
+            continue
+        # The disk reserve is megabytes of zeros.
+        if content == bytes(len(content)):
+            continue
+        yield from (f"{name} in {path.parent.name}/{path.name}"
+                    for name, needle in needles.items() if needle in content)
+
+
+def search(paths: Iterable[pathlib.Path], markers: Mapping[str, str | bytes]) -> set[str]:
+    """A line "NAME in FILE" for each marker that a file contains."""
+    return set(_matches(paths, markers))
+
+
+def _files(cluster: Cluster) -> Iterator[pathlib.Path]:
+    return (path for node in cluster.nodes for path in node.data.rglob("*"))
 
 
 def on_disk(cluster: Cluster, markers: Mapping[str, str | bytes]) -> set[str]:
     """Searches every file in every node's data directory."""
-    return search((path for node in cluster.nodes for path in node.data.rglob("*")), markers)
+    return search(_files(cluster), markers)
 
 
 def back_up(node: Node) -> pathlib.Path:
@@ -59,10 +71,11 @@ def in_backups(cluster: Cluster, markers: Mapping[str, str | bytes]) -> set[str]
     return search(map(back_up, cluster.nodes), markers)
 
 
-def assert_removed(cluster: Cluster, markers: Mapping[str, str | bytes]) -> None:
-    """Waits until no node's files have a marker, and then checks new backups."""
+def assert_removed(cluster: LocalCluster, markers: Mapping[str, str | bytes]) -> None:
+    """Skips time until no node's files have a marker, and then checks new backups."""
     # The assertion below says more than the timeout.
     with contextlib.suppress(TimeoutError):
-        wait_until("no marker remains", lambda: not on_disk(cluster, markers), 60, 0.5)
+        cluster.advance_until(
+            "no marker remains", lambda: not any(_matches(_files(cluster), markers)))
     found = on_disk(cluster, markers) | in_backups(cluster, markers)
     assert not found, f"{len(found)} markers remain: {sorted(found)[:30]}"
