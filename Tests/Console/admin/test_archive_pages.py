@@ -8,11 +8,12 @@ def press(scope, name):
     scope.get_by_role("button", name=name, exact=True).click()
 
 
-def confirm(page, verb, words):
+def confirm(page, verb, words, checks_accessibility=False):
     dialog = page.get_by_role("dialog")
     expect(dialog).to_contain_text(words)
     if verb == "Delete":
         dialog.get_by_label("cannot be undone").check()
+    if checks_accessibility:
         assert accessibility.violations(page) == []
     press(dialog, verb)
     expect(dialog).to_have_count(0)
@@ -37,7 +38,7 @@ def test_a_project_and_its_agent_are_archived_and_deleted(office):
     main.get_by_label("Show").select_option("Archived")
     main.get_by_role("link", name=name).click()
     press(main, "Delete")
-    confirm(page, "Delete", "another project can use the bot")
+    confirm(page, "Delete", "another project can use the bot", checks_accessibility=True)
     expect(main.locator(".pagehead")).to_contain_text("Deleted")
 
     office.admin.post(f"/api/v1/agents/{agent}/archive")

@@ -4,6 +4,7 @@ import csv
 import pathlib
 
 import accessibility
+from inbox.presence import stay_online
 from playwright.sync_api import expect
 
 
@@ -12,7 +13,7 @@ def test_the_board_follows_the_team_and_reassigns(office):
     office.add_agent("Ana", openLimit=1)
     office.add_agent("Wei")
     office.add_agent("Mia", permissions=("manage",))
-    office.desk_of("Ana")
+    stay_online(office, "Ana")
     page = office.desk_of("Mia", at="#/admin/board")
     ana, wei = (page.locator(".boardteam > li", has_text=name) for name in ("Ana", "Wei"))
     expect(ana.locator(".pill")).to_have_text(["Online", "Next"])
@@ -66,7 +67,7 @@ def test_assignment_records_are_paged_filtered_explained_and_exported(office):
     office.add_agent("Ana", openLimit=0, newPerMinute=0)
     office.add_agent("Wei")
     office.add_agent("Mia", permissions=("manage",))
-    office.desk_of("Ana")
+    stay_online(office, "Ana")
     users = [office.customer_writes(f"Customer {number}", "Hello") for number in range(100)]
     session = office.session_of(users[0])
     office.api_of("Mia").post(f"/api/v1/sessions/{session['id']}/transfer", {

@@ -2,7 +2,30 @@
 
 import re
 
+from driver.waiting import wait_until
 from playwright.sync_api import expect
+
+
+def hold_replies(office):
+    """Ana writes replies that wait, because the Bot API is unavailable."""
+    ana = office.api_of("Ana")
+    faults = f"/standin/bots/{office.bots[office.project]}/faults"
+    office.standin.post(faults, {"effect": "fail", "code": 502, "count": 1000})
+    session = office.session_of(office.customer_writes("Marta", "Hello"))
+    if session["state"] == "unassigned":
+        ana.post(f"/api/v1/sessions/{session['id']}/claim", {"version": session["version"]})
+    for number in range(10):
+        ana.post(f"/api/v1/sessions/{session['id']}/reply", {"text": f"Reply {number}"})
+    path = f"/api/v1/projects/{office.project}/checkup"
+    wait_until("the checkup finds the replies", lambda: (
+        office.admin.get(path).get("deliveries") or {}).get("verdict") == "problem")
+
+
+def expect_held_replies(page, finding, fix):
+    row = page.locator("[data-check=deliveries]")
+    expect(row).to_have_attribute("data-verdict", "problem")
+    expect(row).to_contain_text(finding)
+    expect(row.locator(".fix").first).to_contain_text(fix)
 
 
 def test_findings_lead_to_their_fix_and_a_failed_checkup_can_be_run_again(office):
@@ -31,6 +54,11 @@ def test_findings_lead_to_their_fix_and_a_failed_checkup_can_be_run_again(office
     expect(roster).to_have_attribute("data-verdict", "ok")
     expect(roster.locator(".fix")).to_have_count(0)
 
+    hold_replies(office)
+    region.get_by_role("button", name="Run again").click()
+    expect_held_replies(
+        page, "cannot be sent because the Bot API is unavailable", "Ask an operator")
+
 
 def test_the_checkup_is_in_chinese_with_its_values(office):
     office.add_agent("Ana")
@@ -45,23 +73,6 @@ def test_the_checkup_is_in_chinese_with_its_values(office):
     expect(page.get_by_role("region", name="健康检查")).not_to_contain_text(
         re.compile(r"[a-z]+ [a-z]+ [a-z]+"))
 
-
-def test_the_checkup_reports_replies_that_wait_for_the_bot_api(office):
-    office.add_agent("Ana")
-    ana = office.api_of("Ana")
-    faults = f"/standin/bots/{office.bots[office.project]}/faults"
-    office.standin.post(faults, {"effect": "fail", "code": 502, "count": 1000})
-    session = office.session_of(office.customer_writes("Marta", "Hello"))
-    if session["state"] == "unassigned":
-        ana.post(f"/api/v1/sessions/{session['id']}/claim", {"version": session["version"]})
-    for number in range(10):
-        ana.post(f"/api/v1/sessions/{session['id']}/reply", {"text": f"Reply {number}"})
-    for locale, finding, fix in [
-        ("en-US", "cannot be sent because the Bot API is unavailable", "Ask an operator"),
-        ("zh-CN", "条消息无法发送", "请运维人员"),
-    ]:
-        page = office.desk_of_admin(at=f"#/admin/projects/{office.project}/checkup", locale=locale)
-        row = page.locator("[data-check=deliveries]")
-        expect(row).to_have_attribute("data-verdict", "problem")
-        expect(row).to_contain_text(finding)
-        expect(row.locator(".fix").first).to_contain_text(fix)
+    hold_replies(office)
+    page.get_by_role("button", name="重新检查").click()
+    expect_held_replies(page, "条消息无法发送", "请运维人员")

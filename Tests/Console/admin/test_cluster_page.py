@@ -5,8 +5,7 @@ from playwright.sync_api import expect
 
 
 def test_a_follower_shows_every_node_transfers_leadership_and_notices_failures(new_office):
-    # A stall on a busy machine must not cause an election.
-    office = new_office(3, limits={"electionTimeoutMilliseconds": 2000})
+    office = new_office(3)
     office.admin.post("/api/v1/cluster/transfer", {"to": 2})
     page = office.desk_of_admin(at="#/admin/cluster")
     one, two, three = (page.locator(".clusternode", has_text=f"Node {n}") for n in (1, 2, 3))

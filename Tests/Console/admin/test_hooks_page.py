@@ -5,6 +5,10 @@ from accessibility import violations
 from driver.waiting import wait_until
 from EndToEnd.support.hook_receiver import Receiver
 from playwright.sync_api import expect
+from reopening import reopen
+
+# The pause between two reads of the list and of the history, in milliseconds.
+REFRESH = 3000
 
 
 @pytest.fixture
@@ -48,7 +52,7 @@ def test_a_webhook_is_created_tested_changed_and_deleted(new_office, receiver):
     secret = take_secret(page)
     assert secret.startswith("rhs_")
     page.unroute("**/hooks")
-    page.reload()
+    reopen(page)
     card, dialog = page.locator(".ps-hook"), page.get_by_role("dialog")
     expect(card).to_contain_text("Link clicked")
     expect(card).not_to_contain_text("Session completed")
@@ -84,7 +88,7 @@ def test_a_webhook_is_created_tested_changed_and_deleted(new_office, receiver):
     click(card, "New secret")
     click(dialog, "Replace secret")
     assert take_secret(page) != secret
-    page.reload()
+    reopen(page)
     click(card, "Delete")
     click(dialog, "Delete")
     expect(page.get_by_text("No webhooks yet")).to_be_visible()
@@ -95,17 +99,21 @@ def test_the_history_follows_the_attempts(new_office, receiver):
     hook = office.admin.post(f"/api/v1/projects/{office.project}/hooks", {
         "url": receiver.url, "events": ["link.clicked"]})
     page = open_tab(office)
+    page.clock.install()
     click(page, "Delivery history")
     dialog = page.get_by_role("dialog", name="Delivery history")
     expect(dialog).to_contain_text("No attempts yet")
-    receiver.answers = [204, 503, 500, 500]
+    receiver.answers = [204, 503, *[500] * 100]
     for _ in range(2):
         delivery = office.admin.post(f"/api/v1/hooks/{hook['id']}/ping", {})["delivery"]
+    attempts = f"/api/v1/hooks/{hook['id']}/attempts"
+    wait_until("the retry has failed", lambda: len(office.admin.get(attempts)["items"]) >= 3)
+    page.clock.fast_forward(REFRESH)
     rows = dialog.get_by_role("listitem")
-    expect(rows.last).to_contain_text("DeliveredTest event", timeout=10_000)
+    expect(rows.last).to_contain_text("DeliveredTest event")
     failed = rows.filter(has_text="HTTP 503")
-    expect(failed).to_contain_text(f"ID {delivery}", timeout=10_000)
-    expect(rows.first).to_contain_text("HTTP 500", timeout=15_000)
+    expect(failed).to_contain_text(f"ID {delivery}")
+    expect(rows.first).to_contain_text("HTTP 500")
     expect(rows.first).to_contain_text("Retry scheduled for")
     expect(failed).not_to_contain_text("Retry scheduled for")
     assert violations(page) == []
@@ -117,7 +125,8 @@ def test_the_history_follows_the_attempts(new_office, receiver):
     click(page, "Delivery history")
     expect(failed).to_be_visible()
     office.admin.send("DELETE", f"/api/v1/hooks/{hook['id']}")
-    expect(dialog).to_contain_text("This webhook was deleted", timeout=10_000)
+    page.clock.fast_forward(REFRESH)
+    expect(dialog).to_contain_text("This webhook was deleted")
     expect(rows).to_have_count(0)
 
 

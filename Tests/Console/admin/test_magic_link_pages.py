@@ -8,6 +8,7 @@ from chart_steps import chart, chart_csv, downloaded, tile
 from driver.api import request
 from driver.waiting import wait_until
 from playwright.sync_api import expect
+from reopening import reopen
 
 BROWSER = "Mozilla/5.0 (X11; Linux x86_64; rv:145.0) Gecko/20100101 Firefox/145.0"
 
@@ -36,7 +37,8 @@ def save(page):
     with page.expect_response(lambda response: response.request.method == "PUT") as saved:
         page.get_by_role("button", name="Save", exact=True).click()
     assert saved.value.ok
-    page.reload()
+    page.locator(".notice.good").get_by_role("button", name="Dismiss").click()
+    reopen(page)
 
 
 def test_a_link_is_created_disabled_and_printed(office, link):
@@ -98,7 +100,7 @@ def test_settings_and_rules_are_saved(office, link):
 
     # A rule keeps a pool that the form cannot list.
     page.route(f"**{pools}", lambda route: route.fulfill(json={"items": []}))
-    page.reload()
+    reopen(page)
     expect(rule.get_by_role("option", name=f"Unavailable pool ({pool})")).to_have_count(1)
     page.unroute(f"**{pools}")
     save(page)
@@ -131,6 +133,7 @@ def test_reports_and_the_click_list_show_real_clicks(office, link):
         office.customer_writes("Tom Okafor", f"/start {token}")
     ana = office.api_of("Ana")
     ana.post(f"/api/v1/sessions/{ana.sessions('mine')[0]['id']}/reply", {"text": "Hello"})
+    office.cluster.settle()
 
     page.get_by_label("Unique within (hours)").fill("48")
     with page.expect_request(re.compile("uniqueHours=48")):

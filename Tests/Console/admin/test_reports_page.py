@@ -8,6 +8,7 @@ from chart_steps import chart, chart_csv, downloaded, tile
 from driver.history import start_with_history
 from office import Office
 from playwright.sync_api import expect
+from reopening import reopen
 
 NUMBERS = re.compile(r"/numbers\?")
 
@@ -84,6 +85,7 @@ def test_charts_tables_and_files_agree_with_the_api(new_cluster, standin, chromi
 def test_a_new_project_long_ranges_and_failures(office):
     office.add_agent("Ana")
     office.customer_writes("Marta Kowalska", "Hello")
+    office.cluster.settle()
     page = office.desk_of_admin(at="#/admin/numbers?range=today")
     expect(tile(page, "Waiting now").first).to_have_text("1")
     expect(page.get_by_label("Group by")).to_have_value("hour")
@@ -134,10 +136,11 @@ def test_incomplete_periods_are_not_compared_and_targets_appear(office):
 
         page.unroute(NUMBERS)
         page.route(NUMBERS, respond)
-        page.reload()
+        reopen(page)
 
     office.add_agent("Ana")
     office.customer_writes("Marta Kowalska", "Hello")
+    office.cluster.settle()
     page = office.desk_of_admin(at="#/admin/numbers")
     change = tile(page, "New sessions").last
     expect(change).to_contain_text("Not compared: too little history")

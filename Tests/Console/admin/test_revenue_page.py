@@ -5,6 +5,7 @@ from chart_steps import chart, chart_csv, tile
 from driver.api import request
 from driver.waiting import wait_until
 from playwright.sync_api import expect
+from reopening import reopen
 
 BROWSER = {"User-Agent": "Mozilla/5.0 (X11; Linux x86_64; rv:145.0) Gecko/20100101 Firefox/145.0"}
 TYPES = [{"key": "refund", "name": "Refund", "kind": "refund"},
@@ -44,7 +45,8 @@ def test_the_report_shows_which_link_earned_money(office):
     sell(office, [], ("refund", "5", "USD"))
     wait_until("the clicks are stored",
                lambda: office.admin.get(f"{project}/links/report")["clicks"]["total"] == 3)
-    page.reload()
+    office.cluster.settle()
+    reopen(page)
     expect(bars(page, "link")).to_have_text(
         ["Mail1,000.10 USD", "Poster19.90 USD", "(no link)−5.00 USD", "Poster250 XTR"])
     expect(tile(page, "Net revenue, USD").first).to_have_text("1,015.00 USD")

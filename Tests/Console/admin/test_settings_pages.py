@@ -242,7 +242,9 @@ def test_hours_are_painted_and_typed_and_start_in_the_browsers_zone(office):
     assert stored(office)["hours"] is None
 
 
-def test_messages_tags_and_moderation_rules_are_edited(office):
+def test_messages_their_languages_and_tags_are_edited(office):
+    office.admin.put(f"/api/v1/projects/{office.project}/desk", {
+        "translations": {"outOfHours": {"de": "Geschlossen"}}})
     page = open_tab(office, "messages")
     field(page, "Welcome").fill("Hello {customer}")
     for tag in ("vip", "vip"):
@@ -261,7 +263,23 @@ def test_messages_tags_and_moderation_rules_are_edited(office):
     assert (desk["welcome"], desk["tags"]) == ("Hello {customer}", ["vip", "refund"])
     assert desk["cannedReplies"] == [{"name": "Thanks", "text": "Thank you"}]
 
-    go(page, "Moderation")
+    button(page, "Add language").first.click()
+    page.keyboard.type("Chinese")
+    field(page, "Text in this language").first.fill("你好")
+    refused(page, field(page, "Language code").first, "such as zh")
+    field(page, "Language code").first.fill("zh-Hans")
+    assert violations(page) == []
+    save(page)
+    assert stored(office, "/desk")["translations"] == {
+        "welcome": {"zh-hans": "你好"}, "outOfHours": {"de": "Geschlossen"}}
+    button(page, "Remove language").first.click()
+    save(page)
+    desk = stored(office, "/desk")
+    assert (desk["welcome"], list(desk["translations"])) == ("Hello {customer}", ["outOfHours"])
+
+
+def test_moderation_rules_and_wallet_addresses_are_checked_and_saved(office):
+    page = open_tab(office, "moderation")
     button(page, "Add rule").click()
     field(page, "Words or pattern").fill("赌" * 22)
     refused(page, field(page, "Words or pattern"), "66 bytes")
@@ -274,10 +292,7 @@ def test_messages_tags_and_moderation_rules_are_edited(office):
     save(page)
     assert stored(office, "/moderation")["rules"] == []
 
-
-def test_wallet_addresses_are_approved_and_a_mistyped_one_is_marked(office):
     address = "TRqUrxAxPuiJEAhAqoFFaR4N94kLiNV1fw"
-    page = open_tab(office, "moderation")
     field(page, "Other addresses").select_option("Block")
     button(page, "Add approved address").click()
     page.keyboard.type(address[:-1] + "x")
@@ -294,25 +309,6 @@ def test_wallet_addresses_are_approved_and_a_mistyped_one_is_marked(office):
         const moderation = { rule: 'wallet:TRON' };
         return new Problem(422, { code: 'text_blocked', detail: 'English', moderation }).detail;
     }""")
-
-
-def test_an_automatic_message_gets_and_loses_a_language(office):
-    office.admin.put(f"/api/v1/projects/{office.project}/desk", {
-        "welcome": "Hello", "translations": {"outOfHours": {"de": "Geschlossen"}}})
-    page = open_tab(office, "messages")
-    button(page, "Add language").first.click()
-    page.keyboard.type("Chinese")
-    field(page, "Text in this language").first.fill("你好")
-    refused(page, field(page, "Language code").first, "such as zh")
-    field(page, "Language code").first.fill("zh-Hans")
-    assert violations(page) == []
-    save(page)
-    assert stored(office, "/desk")["translations"] == {
-        "welcome": {"zh-hans": "你好"}, "outOfHours": {"de": "Geschlossen"}}
-    button(page, "Remove language").first.click()
-    save(page)
-    desk = stored(office, "/desk")
-    assert (desk["welcome"], list(desk["translations"])) == ("Hello", ["outOfHours"])
 
 
 def test_a_new_token_is_checked_with_telegram_before_it_is_saved(office):

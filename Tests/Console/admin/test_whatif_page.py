@@ -1,6 +1,7 @@
 """The page "What if", from a new installation on."""
 
 from driver.waiting import wait_until
+from inbox.presence import stay_online
 from playwright.sync_api import expect
 
 
@@ -18,8 +19,8 @@ def test_the_defaults_always_give_an_answer_and_changes_are_compared(office):
         answer = office.admin.attempt("POST", f"{path}?fit=1", {"from": "2020-01-01T00:00:00Z"})
         return answer.status == 200 and answer.json()
 
-    office.desk_of("Ana")
-    office.desk_of("Wei")
+    stay_online(office, "Ana")
+    stay_online(office, "Wei")
     wait_until("the journal has begun", replayed)
     users = [office.customer_writes(name, "Hello") for name in ("One A", "Two B")]
     first = office.session_of(users[0])

@@ -1,6 +1,7 @@
 """An open conversation between Ana and a customer who writes through the fake Bot API."""
 
 import base64
+import contextlib
 import json
 
 from driver.api import request
@@ -18,6 +19,19 @@ def reply_box(page):
     return page.get_by_role("textbox", name="Reply", exact=True)
 
 
+@contextlib.contextmanager
+def requested_urls(page):
+    """Yields a list that collects the URLs of the page's requests."""
+    urls = []
+
+    def note(sent):
+        urls.append(sent.url)
+
+    page.on("request", note)
+    yield urls
+    page.remove_listener("request", note)
+
+
 def set_rules(office, *rules):
     """Sets the project's moderation rules, each (text, direction, action)."""
     office.admin.put(f"/api/v1/projects/{office.project}/moderation", {"rules": [
@@ -25,15 +39,38 @@ def set_rules(office, *rules):
         for text, direction, action in rules]})
 
 
-class Chat:
-    """`page` is Ana's console, `field` its composer, `first` the first message's Telegram ID."""
+def enable_program(office, **settings):
+    """Turns the bot program on. Call it before any customer writes.
 
-    def __init__(self, office, text="Hello", name="Marta Kowalska", **options):
+    The node registers the webhook of a project that has received updates, and the `/start` of
+    each earlier customer would then arrive at any moment.
+    """
+    path = f"/api/v1/projects/{office.project}"
+    office.admin.put(path, {"botProgram": {"enabled": True, **settings}})
+    wait_until("the webhook is checked",
+               lambda: not office.admin.get(f"{path}/webhook")["syncPending"])
+
+
+def silent_customer(office):
+    """A Telegram ID for which the fake Bot API sends no `/start`, and accepts no replies."""
+    user = next(office.numbers)
+    office.chats.add((office.project, user))
+    return user
+
+
+class Chat:
+    """`page` is Ana's console, `field` its composer, `first` the first message's Telegram ID.
+
+    Without a `page`, it creates Ana and opens a console with the `options`.
+    """
+
+    def __init__(self, office, text="Hello", name="Marta Kowalska", page=None, **options):
         self.office, self.standin = office, office.standin
         self.bot, self.user = office.bots[office.project], next(office.numbers)
         office.admin.post(f"/api/v1/projects/{office.project}/webhook", {"url": office.url})
-        office.add_agent("Ana")
-        self.page = office.desk_of("Ana", **options)
+        if not page:
+            office.add_agent("Ana")
+        self.page = page or office.desk_of("Ana", **options)
         self.field = reply_box(self.page)
         names = json.dumps({"first_name": name, "last_name": ""}).encode()
         request(self.standin.url, "PUT", f"/standin/customers/{self.user}", body=names)

@@ -35,8 +35,7 @@ def uploads(chat, count):
     return [(each["kind"], each["text"]) for each in chat.received(count)]
 
 
-def test_a_picture_goes_with_the_text_as_its_caption(office):
-    chat = Chat(office)
+def test_a_picture_goes_with_the_text_as_its_caption(chat):
     page = chat.page
     expect(page.get_by_role("button", name="Attach files")).to_be_enabled()
     choose(page, picture())
@@ -57,8 +56,7 @@ def test_a_picture_goes_with_the_text_as_its_caption(office):
     assert chat.received(1)[0]["entities"] == [{"type": "bold", "offset": 4, "length": 4}]
 
 
-def test_files_go_in_order_and_the_first_has_the_caption(office):
-    chat = Chat(office)
+def test_files_go_in_order_and_the_first_has_the_caption(chat):
     page = chat.page
     choose(page, paper(), picture(), picture("other.png"))
     page.get_by_label("Send other.png as").select_option("document")
@@ -74,8 +72,7 @@ def test_files_go_in_order_and_the_first_has_the_caption(office):
 
 
 @pytest.mark.parametrize("kind", ["paste", "drop"])
-def test_a_picture_is_pasted_or_dropped(office, kind):
-    chat = Chat(office)
+def test_a_picture_is_pasted_or_dropped(chat, kind):
     page = chat.page
     place = reply_box(page) if kind == "paste" else page.locator(".talk .log")
     place.evaluate(TRANSFER, [kind, "shot.png", list(PNG)])
@@ -85,21 +82,21 @@ def test_a_picture_is_pasted_or_dropped(office, kind):
     assert uploads(chat, 1) == [("photo", "")]
 
 
-def test_what_is_too_large_is_not_taken(office, tmp_path):
-    chat = Chat(office)
+def test_what_is_too_large_is_not_taken(chat, tmp_path):
     page = chat.page
     film = tmp_path / "film.mkv"
-    film.write_bytes(bytes((20 << 20) + 1))
+    with film.open("wb") as file:
+        file.truncate((20 << 20) + 1)
     choose(page, film)
     expect(page.get_by_role("alert")).to_contain_text("the limit is 20 MB")
     expect(strip(page)).to_be_hidden()
     assert uploads(chat, 0) == []
 
 
-def test_a_file_that_is_refused_stays_with_its_reason_and_the_text_comes_back(office):
-    chat = Chat(office)
+def test_a_file_that_is_refused_stays_with_its_reason_and_the_text_comes_back(inbox):
+    chat = inbox.open_chat()
     page = chat.page
-    set_rules(office, ("words", "out", "block"))
+    set_rules(inbox, ("words", "out", "block"))
     choose(page, paper("refuse.pdf"))
     reply_box(page).fill("words")
     reply_box(page).press("Enter")
@@ -111,10 +108,10 @@ def test_a_file_that_is_refused_stays_with_its_reason_and_the_text_comes_back(of
     expect(strip(page)).to_be_hidden()
 
 
-def test_files_stay_with_their_session(office):
-    chat = Chat(office)
+def test_files_stay_with_their_session(inbox):
+    chat = inbox.open_chat()
     page = chat.page
-    office.customer_writes("Jan Nowak", "Hi")
+    inbox.customer_writes("Jan Nowak", "Hi")
     choose(page, paper())
     open_session(page, "Jan Nowak")
     expect(strip(page)).to_be_hidden()
@@ -122,8 +119,7 @@ def test_files_stay_with_their_session(office):
     expect(strip(page).get_by_role("listitem")).to_contain_text("bill.pdf")
 
 
-def test_a_text_that_is_too_long_for_a_caption_follows_the_file(office):
-    chat = Chat(office)
+def test_a_text_that_is_too_long_for_a_caption_follows_the_file(chat):
     page = chat.page
     choose(page, picture())
     reply_box(page).fill("a" * 1025)
@@ -145,8 +141,7 @@ def test_ten_files_fit_a_phone_and_a_reload_asks_before_it_loses_them(office):
     expect(strip(page).get_by_role("listitem")).to_have_count(10)
 
 
-def test_a_file_that_did_not_arrive_says_so_as_a_text_does(office):
-    chat = Chat(office)
+def test_a_file_that_did_not_arrive_says_so_as_a_text_does(chat):
     page = chat.page
     chat.fail("sendDocument", "Bad Request: file is invalid")
     choose(page, paper())

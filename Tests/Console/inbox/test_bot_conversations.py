@@ -3,7 +3,8 @@
 import re
 
 import pytest
-from accessibility import COLOUR_RULES, violations
+from accessibility import check_both_themes
+from chatting import enable_program, silent_customer
 from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.waiting import wait_until
 from playwright.sync_api import expect
@@ -22,11 +23,9 @@ class Shop:
         self.bot = office.bots[office.project]
         self.program = BotApi(office.url + PROGRAM_PATH, office.tokens[office.project])
         office.standin.configure(self.bot, rate_limited=False)
-        office.add_agent("Ana")
 
     def enable(self):
-        self.office.admin.put(
-            self.path, {"botProgram": {"enabled": True, "handoverCommands": ["/agent"]}})
+        enable_program(self.office, handoverCommands=["/agent"])
 
     def says(self, user, text, *rows):
         """The program sends a message with rows of buttons. Returns its Telegram ID."""
@@ -41,24 +40,19 @@ class Shop:
             "from": {"id": user, "is_bot": False, "first_name": "Marta", "last_name": "Kowalska"},
             "message": {"message_id": message, "date": 1_770_000_000, "chat": chat}}})
 
-    def reading(self, **options):
-        """Returns Ana's page with a new conversation of the bot open, and the customer's ID."""
+    def reading(self, page):
+        """Opens a new conversation of the bot in Ana's page. Returns the customer's ID."""
         self.enable()
-        page = self.office.desk_of("Ana", at="#/bot", **options)
+        page.get_by_role("link", name="With the bot").click()
         user = self.office.customer_writes(MARTA, "Where is my order?")
         open_session(page, MARTA)
-        return page, user
+        return user
 
 
 @pytest.fixture
 def shop(office):
+    office.add_agent("Ana")
     return Shop(office)
-
-
-def expect_accessible(page):
-    for scheme, rules in (("light", None), ("dark", COLOUR_RULES)):
-        page.emulate_media(color_scheme=scheme)
-        assert violations(page, rules) == []
 
 
 def button(page, name):
@@ -71,7 +65,7 @@ def reply_box(page):
 
 def test_a_manager_turns_the_program_on_and_off_and_only_then_agents_see_its_list(office, shop):
     agent = office.desk_of("Ana")
-    office.customer_writes("Daniel Osei", "Hello")
+    office.customer_writes("Daniel Osei", "Hello", silent_customer(office))
     open_session(agent, "Daniel Osei")
     tab = agent.get_by_role("link", name="With the bot")
     expect(tab).to_have_count(0)
@@ -96,11 +90,11 @@ def test_a_manager_turns_the_program_on_and_off_and_only_then_agents_see_its_lis
         "duringHandover": "refuse", "idleSeconds": 3600}
     expect(button(agent, "Return to bot")).to_be_visible()
 
-    office.customer_writes(MARTA, "Where is my order?")
+    office.customer_writes(MARTA, "Where is my order?", silent_customer(office))
     expect(status).to_contain_text(re.compile(r"\d updates? \("))
     assert shop.program.poll() and not shop.program.poll()
     expect(status).to_contain_text(re.compile("Connected.*Long polling.*No updates are waiting"))
-    expect_accessible(page)
+    check_both_themes(page, "bot-settings")
     expect(agent.locator(".session", has_text=MARTA)).to_have_count(0)
     tab.click()
     open_session(agent, MARTA)
@@ -116,8 +110,9 @@ def test_a_manager_turns_the_program_on_and_off_and_only_then_agents_see_its_lis
     expect(page.locator(".auditfield", has_text="Handover commands").first).to_be_attached()
 
 
-def test_an_agent_reads_the_bots_messages_buttons_edits_and_deletions_live(shop):
-    page, user = shop.reading()
+def test_an_agent_reads_the_bots_messages_buttons_edits_and_deletions_live(inbox):
+    shop, page = Shop(inbox), inbox.ana
+    user = shop.reading(page)
     log, bubbles = page.get_by_role("log"), page.locator(".message.bot")
     menu = shop.says(
         user, f"Choose {MARKUP}", [{"text": MARKUP, "callback_data": "orders"}],
@@ -145,7 +140,7 @@ def test_an_agent_reads_the_bots_messages_buttons_edits_and_deletions_live(shop)
     edit(answer, "It ships on Monday")
     expect(bubbles).to_have_count(3)
     expect(page.locator(".session")).to_contain_text("Bot: It ships")
-    expect_accessible(page)
+    check_both_themes(page, "bot-messages")
 
     shop.program.call("deleteMessage", chat_id=user, message_id=menu)
     expect(log).to_contain_text("The bot deleted a message")
@@ -158,7 +153,8 @@ def test_an_agent_reads_the_bots_messages_buttons_edits_and_deletions_live(shop)
 
 
 def test_a_reply_takes_over_and_return_to_bot_can_be_undone(office, shop):
-    page, user = shop.reading()
+    page = office.desk_of("Ana")
+    user = shop.reading(page)
     second = page.context.new_page()
     second.goto(page.url)
     expect(button(second, "Take over and send")).to_be_visible()
@@ -192,7 +188,8 @@ def test_a_reply_takes_over_and_return_to_bot_can_be_undone(office, shop):
 
 
 def test_a_handover_while_reading_keeps_the_draft_and_explains_itself(office, shop):
-    page, user = shop.reading(width=390, height=800)
+    page = office.desk_of("Ana", width=390, height=800)
+    user = shop.reading(page)
     shop.says(user, "One moment")
     expect(page.locator(".message.bot")).to_be_visible()
     reply_box(page).fill("half a sentence")
@@ -204,21 +201,22 @@ def test_a_handover_while_reading_keeps_the_draft_and_explains_itself(office, sh
     expect(reply_box(page)).to_have_js_property("value", "half a sentence")
     expect(button(page, "Send")).to_be_visible()
     expect(button(page, "Return to bot")).to_be_in_viewport(ratio=1)
-    expect_accessible(page)
+    check_both_themes(page, "bot-handover")
     # Another browser has read nothing, and opens at the handover and not at the bot's dialogue.
     other = office.desk_of("Ana")
     open_session(other, MARTA)
     expect(other.locator(".first-unread + li")).to_contain_text("The bot asked for a person")
 
 
-def test_an_agent_reads_an_order_and_the_answer_that_was_refused(office, shop):
-    page, user = shop.reading()
-    office.admin.put(shop.path, {"botProgram": {"duringHandover": "refuse"}})
+def test_an_agent_reads_an_order_and_the_answer_that_was_refused(inbox):
+    shop, page = Shop(inbox), inbox.ana
+    user = shop.reading(page)
+    inbox.admin.put(shop.path, {"botProgram": {"duringHandover": "refuse"}})
     button(page, "Take over").click()
     expect(button(page, "Return to bot")).to_be_visible()
     data = '{"order": 12345678901234567890, "items": [{"name": "%s", "count": 2}]}'
-    office.webhook({"message": {
-        "message_id": next(office.numbers), "date": 1_770_000_000,
+    inbox.webhook({"message": {
+        "message_id": next(inbox.numbers), "date": 1_770_000_000,
         "from": {"id": user, "first_name": "Marta"}, "chat": {"id": user, "type": "private"},
         "web_app_data": {"button_text": "Order", "data": data.replace("%s", MARKUP)}}})
     expect(page.locator(".message .summary")).to_contain_text(
@@ -229,12 +227,13 @@ def test_an_agent_reads_an_order_and_the_answer_that_was_refused(office, shop):
     refusal = page.locator(".event", has_text="did not get this message from the bot")
     expect(refusal).to_contain_text(MARKUP)
     expect(refusal.get_by_role("link", name="Download")).to_be_visible()
-    expect_accessible(page)
+    check_both_themes(page, "bot-refusal")
 
 
-def test_an_idle_conversation_leaves_the_list_and_its_reader_is_told(office, shop):
-    page, _ = shop.reading()
-    office.admin.put(shop.path, {"botProgram": {"idleSeconds": 1}})
+def test_an_idle_conversation_leaves_the_list_and_its_reader_is_told(inbox):
+    shop, page = Shop(inbox), inbox.ana
+    shop.reading(page)
+    inbox.admin.put(shop.path, {"botProgram": {"idleSeconds": 1}})
     expect(page.locator(".trouble")).to_contain_text("The conversation with the bot has ended")
     expect(page.locator(".list")).to_contain_text("Nobody is talking to the bot")
 
@@ -253,12 +252,13 @@ def test_a_links_start_value_reaches_the_program_and_reports_count_the_outcomes(
         user = office.customer_writes(name, f"/start {target.partition('start=')[2]}")
     assert [each["message"]["text"] for each in shop.program.poll()].count("/start sale-7") == 3
     office.customer_writes("Elif Demir", "/agent", user=user)
+    office.cluster.settle()
 
     def shows(address, selector, texts):
         page.goto(f"{office.url}/#/admin/{address}")
         expect(page.locator(selector).filter(has_text=re.compile(
             "^(Handled by the bot alone|Reached a person)"))).to_contain_text(texts)
-        expect_accessible(page)
+        check_both_themes(page, f"bot-{address.rpartition('/')[2]}")
 
     shows(f"links/{link}/report", ".chart-bars li", ["alone2", "person1"])
     shows("numbers", ".tiles > div", ["alone2", "person1"])

@@ -14,22 +14,21 @@ def act(office, user, verb, **fields):
         f"{path}/{verb}", {"version": office.admin.get(path)["version"], **fields})
 
 
-def test_an_agent_sees_reasons_source_and_earlier_sessions_within_their_rights(office):
-    office.admin.put(f"/api/v1/projects/{office.project}", {"reopenSeconds": 0})
-    office.add_agent("Ana")
-    wei = office.add_agent("Wei")
-    page = office.desk_of("Ana")
-    user = office.customer_writes("Marta Kowalska", "First visit")
-    act(office, user, "transfer", to=wei, confirm=True)
-    hidden = act(office, user, "complete")["id"]
-    office.customer_writes("Marta Kowalska", "Second visit", user)
-    own = act(office, user, "complete")["id"]
-    link = office.admin.post("/api/v1/links", {"name": "Spring sale", "project": office.project})
-    click = request(office.url, "GET", f"/{link['code']}?utm_source=news&utm_campaign=may", BROWSER)
-    office.customer_writes(
+def test_an_agent_sees_reasons_source_and_earlier_sessions_within_their_rights(inbox):
+    inbox.admin.put(f"/api/v1/projects/{inbox.project}", {"reopenSeconds": 0})
+    wei = inbox.add_agent("Wei")
+    page = inbox.ana
+    user = inbox.customer_writes("Marta Kowalska", "First visit")
+    act(inbox, user, "transfer", to=wei, confirm=True)
+    hidden = act(inbox, user, "complete")["id"]
+    inbox.customer_writes("Marta Kowalska", "Second visit", user)
+    own = act(inbox, user, "complete")["id"]
+    link = inbox.admin.post("/api/v1/links", {"name": "Spring sale", "project": inbox.project})
+    click = request(inbox.url, "GET", f"/{link['code']}?utm_source=news&utm_campaign=may", BROWSER)
+    inbox.customer_writes(
         "Marta Kowalska", "/start " + click.headers["Location"].split("start=")[1], user)
-    current = office.session_of(user)["id"]
-    page.goto(f"{office.url}/#/mine/{current}")
+    current = inbox.session_of(user)["id"]
+    page.goto(f"{inbox.url}/#/mine/{current}")
 
     panel = page.locator(".panel")
     decision = panel.locator(".decision")
@@ -42,15 +41,15 @@ def test_an_agent_sees_reasons_source_and_earlier_sessions_within_their_rights(o
     expect(earlier.locator("li")).to_contain_text(["Second visit", "First visit"])
     expect(earlier.get_by_role("link")).to_have_attribute("href", f"#/all/{own}")
     expect(panel.locator(".privacy-buttons button")).to_have_text(["Block"])
-    ana = office.api_of("Ana")
+    ana = inbox.api_of("Ana")
     assert ana.attempt("GET", f"/api/v1/sessions/{hidden}/customer").status == 404
-    summary = f"/api/v1/projects/{office.project}/customers/{user}/summary"
+    summary = f"/api/v1/projects/{inbox.project}/customers/{user}/summary"
     assert ana.attempt("GET", summary).status == 403
 
     panel.get_by_role("button", name="Block").click()
     page.get_by_role("dialog").get_by_role("button", name="Block").click()
     expect(panel).to_contain_text("Blocked by the team")
-    assert office.admin.get(summary)["isBarred"]
+    assert inbox.admin.get(summary)["isBarred"]
 
 
 def test_a_manager_erases_a_customer_after_a_question(new_office):

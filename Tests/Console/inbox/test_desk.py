@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from steps import hold, open_session
 
 
-def test_wrong_password_is_said_and_the_right_one_opens_the_desk(office):
+def test_only_the_right_password_signs_in_and_signing_out_ends_it(office):
     office.add_agent("Ana")
     page = office.page()
     office.sign_in(page, office.agents["Ana"], "not this one")
@@ -14,6 +14,11 @@ def test_wrong_password_is_said_and_the_right_one_opens_the_desk(office):
     office.sign_in(page, office.agents["Ana"], f"{office.agents['Ana']}-password")
     expect(page.get_by_text("No open sessions")).to_be_visible()
     expect(page.locator(".belief")).to_have_attribute("data-seen", "receiving")
+    page.get_by_role("button", name="settings and sign-out").click()
+    page.get_by_role("button", name="Sign out").click()
+    expect(page.get_by_role("heading", name="Sign in to Roundhouse")).to_be_visible()
+    page.reload()
+    expect(page.get_by_role("heading", name="Sign in to Roundhouse")).to_be_visible()
 
 
 def test_sessions_go_in_turn_and_only_to_their_agent(office):
@@ -27,21 +32,10 @@ def test_sessions_go_in_turn_and_only_to_their_agent(office):
     expect(wei.locator(".session")).to_contain_text("Second One")
 
 
-def test_signing_out_ends_it(office):
-    office.add_agent("Ana")
-    page = office.desk_of("Ana")
-    page.get_by_role("button", name="settings and sign-out").click()
-    page.get_by_role("button", name="Sign out").click()
-    expect(page.get_by_role("heading", name="Sign in to Roundhouse")).to_be_visible()
-    page.reload()
-    expect(page.get_by_role("heading", name="Sign in to Roundhouse")).to_be_visible()
-
-
-def test_what_customers_write_stays_text(office):
-    office.add_agent("Ana")
-    page = office.desk_of("Ana")
+def test_what_customers_write_stays_text(inbox):
+    page = inbox.ana
     name = "<img src=x onerror=document.title='broken'>"
-    office.customer_writes(name, "<script>document.title = 'broken'</script>")
+    inbox.customer_writes(name, "<script>document.title = 'broken'</script>")
     page.locator(".session").click()
     expect(page.locator(".head h1")).to_have_text(name)
     expect(page.locator(".message.theirs")).to_contain_text("<script>")
@@ -67,10 +61,9 @@ def test_the_project_switch_narrows_the_lists(office):
 def test_a_claimed_session_leaves_a_page_that_was_loaded_after_it_arrived(office):
     office.add_agent("Ana")
     office.add_agent("Wei")
-    page, ana = office.desk_of("Wei", at="#/waiting"), office.api_of("Ana")
-    office.api_of("Wei").put("/api/v1/me/presence", {"away": True})
+    office.admin.put(f"/api/v1/projects/{office.project}", {"claimOnly": True})
     session = office.session_of(office.customer_writes("Tom Okafor", "Hello?"))
-    page.reload()
+    page, ana = office.desk_of("Wei", at="#/waiting"), office.api_of("Ana")
     expect(page.locator(".session")).to_contain_text("Tom Okafor")
     ana.post(f"/api/v1/sessions/{session['id']}/claim", {"version": session["version"]})
     expect(page.locator(".session")).to_have_count(0)
@@ -95,10 +88,9 @@ def test_the_first_rows_need_one_round_trip_and_none_of_the_other_modules(office
 
 def test_modules_that_fail_to_load_are_reported_beside_the_list(office):
     office.add_agent("Ana")
-    page = office.desk_of("Ana")
+    page = office.desk_of("Ana", prepare=lambda page: page.route(
+        "**/inbox/panel.js", lambda route: route.abort()))
     office.customer_writes("Marta Kowalska", "Hello")
-    page.route("**/inbox/panel.js", lambda route: route.abort())
-    page.reload()
     expect(page.get_by_text("The conversation view could not be loaded")).to_be_visible()
     expect(page.locator(".session")).to_have_count(1)
     page.unroute("**/inbox/panel.js")

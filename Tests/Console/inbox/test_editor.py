@@ -1,7 +1,7 @@
 """The reply box: links, the clipboard, drops, input methods, keys and the emoji picker."""
 
 from accessibility import violations
-from chatting import Chat
+from chatting import Chat, requested_urls
 from playwright.sync_api import expect
 from steps import open_session, select, send, style, tell_desk
 
@@ -40,8 +40,7 @@ def start_with_link(field, label):
     paste(field, html=f'See <a href="{OLD}">{label}</a> now')
 
 
-def test_a_link_never_keeps_a_stale_target(office):
-    chat = Chat(office)
+def test_a_link_never_keeps_a_stale_target(chat):
     page, field, keys = chat.page, chat.field, chat.page.keyboard
     for label, selected, words in [
             ("our page", "our page", NEW), ("our page", "our", NEW), ("our page", "r p", "new.io"),
@@ -72,8 +71,7 @@ def test_a_link_never_keeps_a_stale_target(office):
     assert draft(page) == (f"See {NEW} now", [(NEW, NEW)])
 
 
-def test_the_link_dialog_refuses_what_telegram_would_and_a_misleading_label(office):
-    chat = Chat(office)
+def test_the_link_dialog_refuses_what_telegram_would_and_a_misleading_label(chat):
     page, address = chat.page, chat.page.get_by_label("Address")
     chat.field.fill("shop.example")
     style(chat.field, "shop.example", "Control+k")
@@ -132,21 +130,18 @@ PAGES = [
 ]
 
 
-def test_pasted_html_keeps_links_and_formatting_and_runs_nothing(office):
-    chat = Chat(office)
+def test_pasted_html_keeps_links_and_formatting_and_runs_nothing(chat):
     page = chat.page
-    requests = []
-    page.on("request", lambda request: requests.append(request.url))
-    for html, text, entities in PAGES:
-        chat.field.clear()
-        paste(chat.field, html=html)
-        assert draft(page) == (text, entities)
-    assert page.evaluate("window.ran") is None
+    with requested_urls(page) as requests:
+        for html, text, entities in PAGES:
+            chat.field.clear()
+            paste(chat.field, html=html)
+            assert draft(page) == (text, entities)
+        assert page.evaluate("window.ran") is None
     assert not [url for url in requests if "pasted" in url]
 
 
-def test_cut_paste_plain_paste_and_drag_keep_what_they_should(office):
-    chat = Chat(office)
+def test_cut_paste_plain_paste_and_drag_keep_what_they_should(chat):
     page, field, keys = chat.page, chat.field, chat.page.keyboard
     start_with_link(field, "our 😀")
     style(field, "See", "Control+Shift+P")
@@ -168,8 +163,8 @@ def test_cut_paste_plain_paste_and_drag_keep_what_they_should(office):
         "type": "text_link", "offset": 23, "length": 6, "url": OLD}
 
 
-def test_a_composition_is_not_redrawn_and_stays_in_its_session(office):
-    chat = Chat(office)
+def test_a_composition_is_not_redrawn_and_stays_in_its_session(inbox):
+    chat = inbox.open_chat()
     page, field = chat.page, chat.field
     browser = page.context.new_cdp_session(page)
 
@@ -181,7 +176,7 @@ def test_a_composition_is_not_redrawn_and_stays_in_its_session(office):
     select(field, "e\nt")
     compose("n")
     field.evaluate("() => { window.composed = getSelection().anchorNode; }")
-    office.customer_writes("Tom Okafor", "Hi")
+    inbox.customer_writes("Tom Okafor", "Hi")
     expect(page.locator(".session")).to_have_count(2)
     compose("ni hao")
     assert page.evaluate("getSelection().anchorNode === composed")
@@ -199,8 +194,7 @@ def test_a_composition_is_not_redrawn_and_stays_in_its_session(office):
     expect(field).to_have_js_property("value", "one\ntwoma")
 
 
-def test_lines_have_their_own_direction_and_a_long_text_follows_the_caret(office):
-    chat = Chat(office)
+def test_lines_have_their_own_direction_and_a_long_text_follows_the_caret(chat):
     field, keys = chat.field, chat.page.keyboard
     field.fill("Hello!\nسلام!\n\n")
     assert field.locator("div").evaluate_all(
@@ -221,9 +215,9 @@ def test_return_on_a_phone_is_a_new_line(office):
     assert chat.received(1)[0]["text"] == "one\ntwo"
 
 
-def test_enter_inserts_a_canned_reply_only_when_one_was_asked_for(office):
-    tell_desk(office, cannedReplies=[{"name": "Help", "text": "To start, tell us more."}])
-    chat = Chat(office)
+def test_enter_inserts_a_canned_reply_only_when_one_was_asked_for(inbox):
+    tell_desk(inbox, cannedReplies=[{"name": "Help", "text": "To start, tell us more."}])
+    chat = inbox.open_chat()
     keys, option = chat.page.keyboard, chat.page.locator(".canned").get_by_role("option")
     texts = ["send /help", "/start", "/elp", "yes /"]
     for text in texts:
@@ -238,8 +232,7 @@ def test_enter_inserts_a_canned_reply_only_when_one_was_asked_for(office):
     expect(chat.field).to_have_text("Hi. To start, tell us more.")
 
 
-def test_up_edits_the_last_reply_and_enter_saves_it(office):
-    chat = Chat(office)
+def test_up_edits_the_last_reply_and_enter_saves_it(chat):
     page, keys = chat.page, chat.page.keyboard
     for text in ("first", "second"):
         send(page, text)
@@ -261,10 +254,10 @@ def test_up_edits_the_last_reply_and_enter_saves_it(office):
     expect(chat.field).to_have_text("next")
 
 
-def test_the_emoji_picker_searches_remembers_and_works_by_keyboard(office):
-    chat = Chat(office)
+def test_the_emoji_picker_searches_remembers_and_works_by_keyboard(chat):
     page, keys = chat.page, chat.page.keyboard
     search = page.get_by_role("combobox", name="Search emoji")
+    page.evaluate("localStorage.removeItem('emoji.recent')")
     chat.field.fill("a-b")
     select(chat.field, "-")
     page.get_by_role("button", name="Emoji").click()

@@ -1,8 +1,7 @@
 """Formatting in the composer: toolbar, shortcuts, and entities that follow edits."""
 
 import pytest
-from accessibility import violations
-from chatting import Chat
+from accessibility import check_both_themes
 from playwright.sync_api import expect
 from steps import open_session, select, style
 
@@ -10,8 +9,8 @@ from steps import open_session, select, style
 class Composer:
     """Ana's composer in an open session."""
 
-    def __init__(self, office):
-        self.chat = Chat(office)
+    def __init__(self, chat):
+        self.chat = chat
         self.page = self.chat.page
         self.keys = self.page.keyboard
         self.field = self.page.get_by_role("textbox", name="Reply", exact=True)
@@ -33,8 +32,8 @@ class Composer:
 
 
 @pytest.fixture
-def composer(office):
-    return Composer(office)
+def composer(chat):
+    return Composer(chat)
 
 
 def test_each_style_has_a_button_and_a_shortcut_and_shows_in_place(composer):
@@ -172,10 +171,10 @@ def test_blocks_cover_whole_lines_and_monospace_replaces_other_styles(composer):
         ("blockquote", 0, 8), ("bold", 20, 2), ("pre", 9, 9, "python")])
 
 
-def test_each_draft_keeps_its_formatting(composer, office):
+def test_each_draft_keeps_its_formatting(composer, inbox):
     composer.field.fill("for Marta")
     style(composer.field, "Marta", "Control+b")
-    office.customer_writes("Other One", "Hi")
+    inbox.customer_writes("Other One", "Hi")
     open_session(composer.page, "Other One")
     expect(composer.styled).to_have_count(0)
     open_session(composer.page, "Marta Kowalska")
@@ -204,7 +203,5 @@ def test_the_toolbar_is_one_tab_stop_and_accessible(composer):
     composer.keys.press("Tab")
     composer.keys.press("Tab")
     expect(composer.page.get_by_role("button", name="Attach files")).to_be_focused()
-    for scheme in ("light", "dark"):
-        composer.page.emulate_media(color_scheme=scheme)
-        assert violations(composer.page) == []
+    check_both_themes(composer.page, "formatting")
     assert composer.send() == ("word", [("italic", 0, 4)])

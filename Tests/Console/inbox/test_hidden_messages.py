@@ -1,24 +1,18 @@
 """Customers' messages that stay hidden until the agent reveals them."""
 
-import pytest
-from chatting import Chat, set_rules
+from chatting import set_rules
 from driver.bot_api import PROGRAM_PATH, BotApi
-from driver.translation import NODE_SETTINGS, FakeTranslator
+from driver.translation import FakeTranslator
 from playwright.sync_api import expect
 
 QUESTION, QUESTION_DE = "Where is my order?", "Wo ist meine Bestellung?"
 THANKS, THANKS_DE = "Glad to help!", "Gern geschehen!"
 
 
-@pytest.fixture
-def office(new_office):
-    return new_office(**NODE_SETTINGS)
-
-
-def test_a_message_that_the_program_deletes_is_hidden_until_revealed(office):
-    chat = Chat(office)
+def test_a_message_that_the_program_deletes_is_hidden_until_revealed(inbox):
+    chat = inbox.open_chat()
     page, log = chat.page, chat.page.locator(".log")
-    office.admin.put(f"/api/v1/projects/{office.project}", {"botProgram": {"enabled": True}})
+    inbox.admin.put(f"/api/v1/projects/{inbox.project}", {"botProgram": {"enabled": True}})
     number = chat.send(text="My password is hunter2")
     message = log.locator(".message").last
     expect(page.locator(".session")).to_contain_text("hunter2")
@@ -27,7 +21,7 @@ def test_a_message_that_the_program_deletes_is_hidden_until_revealed(office):
     message.get_by_role("button", name="Reply").click()
     expect(page.locator(".answers")).to_contain_text("hunter2")
 
-    program = BotApi(office.url + PROGRAM_PATH, office.tokens[office.project])
+    program = BotApi(inbox.url + PROGRAM_PATH, inbox.tokens[inbox.project])
     program.call("deleteMessage", chat_id=chat.user, message_id=number)
     for is_reloaded in (False, True):
         if is_reloaded:
@@ -38,11 +32,11 @@ def test_a_message_that_the_program_deletes_is_hidden_until_revealed(office):
     expect(log.get_by_text("hunter2")).to_be_visible()
 
 
-def test_a_hidden_message_goes_to_the_translation_service_when_it_is_revealed(office, standin):
+def test_a_hidden_message_goes_to_the_translation_service_when_it_is_revealed(inbox, standin):
     service = FakeTranslator(standin)
-    office.admin.put(f"/api/v1/projects/{office.project}/translation", service.settings())
-    set_rules(office, ("Bestellung", "in", "confirm"))
-    chat = Chat(office, QUESTION_DE)
+    inbox.admin.put(f"/api/v1/projects/{inbox.project}/translation", service.settings())
+    set_rules(inbox, ("Bestellung", "in", "confirm"))
+    chat = inbox.open_chat(QUESTION_DE)
     log = chat.page.locator(".log")
     chat.send(text=THANKS_DE)
     expect(log.locator(".translated")).to_have_text([THANKS])

@@ -1,12 +1,11 @@
 """What customers send, through the page: albums, places, contacts, quotes and edits."""
 
-from chatting import PHOTO, Chat, set_rules
+from chatting import PHOTO, set_rules
 from playwright.sync_api import expect
 from steps import open_session, send
 
 
-def test_an_edit_quotes_the_original_and_shows_its_new_picture(office):
-    chat = Chat(office)
+def test_an_edit_quotes_the_original_and_shows_its_new_picture(chat):
     number = chat.send(**PHOTO, caption="The old words")
     chat.act("edit", message_id=number, **PHOTO, caption="The new words")
     change = chat.page.locator(".event .change")
@@ -16,9 +15,9 @@ def test_an_edit_quotes_the_original_and_shows_its_new_picture(office):
     expect(chat.page.locator(".log")).to_contain_text("The customer edited a message")
 
 
-def test_a_rule_hides_edits_quotations_and_origins(office):
-    set_rules(office, ("secret", "in", "confirm"))
-    chat = Chat(office)
+def test_a_rule_hides_edits_quotations_and_origins(inbox):
+    set_rules(inbox, ("secret", "in", "confirm"))
+    chat = inbox.open_chat()
     page = chat.page
     chat.act("edit", message_id=chat.first, text="a secret word")
     change = page.locator(".event .change")
@@ -35,9 +34,9 @@ def test_a_rule_hides_edits_quotations_and_origins(office):
     expect(page.locator(".bubble.forwarded .origin")).to_be_hidden()
 
 
-def test_a_link_used_in_the_middle_of_a_session_is_named(office):
-    chat = Chat(office)
-    link = office.admin.post("/api/v1/links", {"name": "Spring sale", "project": office.project})
+def test_a_link_used_in_the_middle_of_a_session_is_named(inbox):
+    chat = inbox.open_chat()
+    link = inbox.admin.post("/api/v1/links", {"name": "Spring sale", "project": inbox.project})
     chat.act("click", url=link["url"])
     bubbles = chat.page.locator(".message.theirs .bubble")
     expect(bubbles).to_have_count(2)
@@ -45,8 +44,7 @@ def test_a_link_used_in_the_middle_of_a_session_is_named(office):
     expect(bubbles.first).not_to_contain_text("From the link")
 
 
-def test_an_album_is_one_bubble_with_its_caption_once(office):
-    chat = Chat(office)
+def test_an_album_is_one_bubble_with_its_caption_once(chat):
     for album, caption in [("97", "Look at these"), ("97", ""), ("97", ""), ("98", "")]:
         chat.send(**PHOTO, media_group_id=album, caption=caption)
     bubbles = chat.page.locator(".message.theirs .bubble")
@@ -56,8 +54,7 @@ def test_an_album_is_one_bubble_with_its_caption_once(office):
     expect(bubbles.last.locator("img")).to_have_count(1)
 
 
-def test_places_contacts_and_unsupported_messages(office):
-    chat = Chat(office)
+def test_places_contacts_and_unsupported_messages(chat):
     page = chat.page
     chat.send(kind="venue", value={
         "location": {"latitude": 52.520008, "longitude": 13.404954},
@@ -85,10 +82,9 @@ def test_places_contacts_and_unsupported_messages(office):
     expect(page.locator(".message.theirs")).to_have_count(4)
 
 
-def test_a_quotation_leads_to_the_original(office):
-    chat = Chat(office, "Where is my parcel?")
-    for number in range(30):
-        chat.send(text=f"Line {number}")
+def test_a_quotation_leads_to_the_original(inbox):
+    chat = inbox.open_chat("Where is my parcel?")
+    chat.send(text="A line\n" * 60)
     chat.send(text="This one", reply_to=chat.first)
     asked = chat.page.locator(".message.theirs").first
     quote = chat.page.locator(".message.theirs").last.locator(".quote")
@@ -99,10 +95,10 @@ def test_a_quotation_leads_to_the_original(office):
     expect(asked).to_be_focused()
 
 
-def test_an_agent_quotes_a_message_and_the_quote_stays_with_its_session(office):
-    chat = Chat(office, "Red or blue?")
+def test_an_agent_quotes_a_message_and_the_quote_stays_with_its_session(inbox):
+    chat = inbox.open_chat("Red or blue?")
     page = chat.page
-    office.customer_writes("Luis Ortega", "Hi")
+    inbox.customer_writes("Luis Ortega", "Hi")
     asked, bar = page.locator(".message.theirs"), page.locator(".composer .answers")
     asked.hover()
     asked.get_by_role("button", name="Reply").click()
@@ -122,8 +118,7 @@ def test_an_agent_quotes_a_message_and_the_quote_stays_with_its_session(office):
     assert chat.received(1)[0]["reply_to"] == chat.first
 
 
-def test_other_peoples_words_stand_apart_from_the_customers(office):
-    chat = Chat(office)
+def test_other_peoples_words_stand_apart_from_the_customers(chat):
     channel = {"id": -100, "type": "channel", "title": "Parcel News", "username": "parcels"}
     chat.send(text="Is this true?", fields={
         "forward_origin": {"type": "hidden_user", "sender_user_name": "<b>Bo</b>"},
@@ -137,12 +132,12 @@ def test_other_peoples_words_stand_apart_from_the_customers(office):
     expect(bubble.locator(".text")).to_have_text("Is this true?")
 
 
-def test_a_summary_a_reaction_and_the_time_of_writing_are_shown(office):
-    chat = Chat(office)
+def test_a_summary_a_reaction_and_the_time_of_writing_are_shown(inbox):
+    chat = inbox.open_chat()
     page = chat.page
     number = chat.send(
         kind="successful_payment", value={"currency": "EUR", "total_amount": 1205},
-        date=office.chat(chat.user)[0]["date"] - 3 * 86_400)
+        date=inbox.chat(chat.user)[0]["date"] - 3 * 86_400)
     bubble = page.locator(".bubble", has=page.locator(".summary"))
     expect(bubble).to_contain_text("Summary: Payment: 12.05 EUR")
     expect(bubble.locator("time[title^=Written]")).to_contain_text("day")
@@ -151,9 +146,9 @@ def test_a_summary_a_reaction_and_the_time_of_writing_are_shown(office):
         "Payment: 12.05 EUR")
 
 
-def test_shortening_keeps_characters_whole(office):
+def test_shortening_keeps_characters_whole(inbox):
     family = "👨‍👩‍👧‍👦"
-    chat = Chat(office, family * 100)
+    chat = inbox.open_chat(family * 100)
     chat.send(text="This one", reply_to=chat.first)
     expect(chat.page.locator(".bubble .quote")).to_have_text(f"In reply to: {family * 90}…")
     assert chat.page.evaluate("""async (family) => {

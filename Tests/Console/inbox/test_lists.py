@@ -2,11 +2,13 @@
 
 import json
 import re
+import time
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from accessibility import violations
 from playwright.sync_api import expect
+from presence import stay_online
 from steps import hold, open_session, send, tell_desk
 
 COMPLETED = re.compile(r"/sessions\?list=completed")
@@ -132,18 +134,18 @@ def test_the_focus_and_the_visible_rows_stay_while_a_long_list_changes(office):
 def test_a_page_that_failed_is_loaded_again_and_a_reload_drops_stale_rows(office):
     office.add_agent("Ana")
     arrive(office, 60)
-    page = office.page(at="#/waiting")
     sockets = []
 
     def mute(socket):
         sockets.append(socket)
         socket.connect_to_server().on_message(
             lambda text: json.loads(text)["type"] in ("hello", "agent") and socket.send(text))
-    page.route_web_socket(re.compile("/live"), mute)
-    page.route(LATER_PAGE, lambda route: route.abort())
-    page.reload()
-    office.sign_in(page, office.login, office.password)
-    expect(page.locator(".belief")).to_have_attribute("data-seen", "receiving")
+
+    def prepare(page):
+        page.route_web_socket(re.compile("/live"), mute)
+        page.route(LATER_PAGE, lambda route: route.abort())
+
+    page = office.desk_of_admin(at="#/waiting", prepare=prepare)
     page.locator(".session").first.focus()
     page.keyboard.press("End")
     retry = page.locator(".list").get_by_role("button", name="Try again")
@@ -159,11 +161,10 @@ def test_a_page_that_failed_is_loaded_again_and_a_reload_drops_stale_rows(office
     assert page.evaluate(WALK, 59)["ids"] == [session["id"] for session in rest]
 
 
-def test_unread_marks_survive_a_reload_and_rows_show_drafts_and_tags(office):
-    office.add_agent("Ana")
-    page = office.desk_of("Ana")
-    user = office.customer_writes("Marta Kowalska", "Hello")
-    office.customer_writes("Tom Okafor", "Hello")
+def test_unread_marks_survive_a_reload_and_rows_show_drafts_and_tags(inbox):
+    page = inbox.ana
+    user = inbox.customer_writes("Marta Kowalska", "Hello")
+    inbox.customer_writes("Tom Okafor", "Hello")
     marta, unread = page.locator(".session", has_text="Marta"), page.locator(".session.fresh")
     expect(unread).to_have_count(2)
     open_session(page, "Marta Kowalska")
@@ -171,7 +172,7 @@ def test_unread_marks_survive_a_reload_and_rows_show_drafts_and_tags(office):
     tab(page, "Mine").click()
     page.reload()
     expect(unread).to_contain_text("Tom Okafor")
-    office.customer_writes("Marta Kowalska", "Anybody?", user)
+    inbox.customer_writes("Marta Kowalska", "Anybody?", user)
     expect(marta).to_contain_text("Unread, 2 messages without a reply")
     open_session(page, "Marta Kowalska")
     send(page, "Yes")
@@ -181,9 +182,9 @@ def test_unread_marks_survive_a_reload_and_rows_show_drafts_and_tags(office):
     page.get_by_role("textbox", name="Reply", exact=True).fill("One more thing")
     open_session(page, "Tom Okafor")
     expect(marta).to_contain_text("Draft: One more thing")
-    tell_desk(office, tags=["vip", "refund"])
-    office.admin.post(
-        f"/api/v1/sessions/{office.session_of(user)['id']}/tags", {"add": ["vip", "refund"]})
+    tell_desk(inbox, tags=["vip", "refund"])
+    inbox.admin.post(
+        f"/api/v1/sessions/{inbox.session_of(user)['id']}/tags", {"add": ["vip", "refund"]})
     expect(marta.locator(".label-tag")).to_have_count(2)
 
 
@@ -204,11 +205,11 @@ def test_counts_and_rows_follow_the_project_that_was_chosen_last(office):
     ana = office.api_of("Ana")
     had(office, ana, "Marta Kowalska")
     had(office, ana, "Li Na", other)
-    page = office.desk_of("Ana")
-    ana.put("/api/v1/me/presence", {"away": True})
+    for project in (office.project, other):
+        office.admin.put(f"/api/v1/projects/{project}", {"claimOnly": True})
     arrive(office, 51)
     office.customer_writes("Zoe Maar", "Hello", project=other)
-    page.reload()
+    page = office.desk_of("Ana")
     tab(page, "Waiting").click()
     expect(page.locator(".tabs .count")).to_have_text(["52", "2"])
     page.locator("select.project").select_option(f"Other {office.run}")
@@ -227,46 +228,47 @@ def test_counts_and_rows_follow_the_project_that_was_chosen_last(office):
     expect(page.locator(".session")).to_have_count(2)
 
 
-def test_who_joins_a_project_or_leaves_it_sees_that_without_a_reload(office):
-    agent = office.add_agent("Ana")
-    page = office.desk_of("Ana")
+def test_who_joins_a_project_or_leaves_it_sees_that_without_a_reload(inbox):
+    agent, page = inbox.ids["Ana"], inbox.ana
     projects = page.locator("select.project")
     expect(projects).to_be_hidden()
-    other = office.add_project(f"Other {office.run}")
-    join(office, other, agent)
+    other = inbox.add_project(f"Other {inbox.run}")
+    join(inbox, other, agent)
     expect(projects).to_be_visible()
-    expect(projects).to_contain_text(f"Other {office.run}")
-    join(office, other)
+    expect(projects).to_contain_text(f"Other {inbox.run}")
+    join(inbox, other)
     expect(projects).to_be_hidden()
 
 
-# The change is made in the page, because a press protects its element for only a second.
 RAISE_COUNT_WHEN_PRESSED = """async () => {
     const { state, listChanged } = await import('/assets/state/store.js');
     addEventListener('mousedown', () => {
         state.counts.items = [{ all: 7 }];
         listChanged();
-        requestAnimationFrame(() => setTimeout(() => { window.isRedrawn = true; }));
     }, { once: true });
 }"""
 
 
-@pytest.mark.alone
 def test_a_tab_whose_count_changes_while_it_is_pressed_still_opens(office):
     office.add_agent("Ana", permissions=("view", "reply"))
     page = office.desk_of("Ana")
     tab(page, "All").hover()
     page.evaluate(RAISE_COUNT_WHEN_PRESSED)
+    # A press protects its element for only a second, so the page's time stands still.
+    now = time.time()
+    page.clock.set_fixed_time(now)
+    page.clock.pause_at(now)
     page.mouse.down()
-    page.wait_for_function("() => window.isRedrawn")
+    page.clock.run_for(100)
     page.mouse.up()
+    page.clock.resume()
     expect(tab(page, "All")).to_have_attribute("aria-current", "page")
 
 
 def test_who_leaves_a_project_keeps_none_of_its_sessions(office):
     agent = office.add_agent("Ana")
     office.add_agent("Mia", permissions=("view", "reply"))
-    office.desk_of("Ana")
+    stay_online(office, "Ana")
     page = office.desk_of("Mia")
     office.customer_writes("Marta Kowalska", "Hello")
     tab(page, "All").click()

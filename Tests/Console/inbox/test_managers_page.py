@@ -31,15 +31,14 @@ def test_a_manager_is_told_who_gets_no_first_reply_and_finds_the_session(office)
     expect(mia.locator(".session")).to_have_count(1)
 
 
-def test_a_new_session_shows_the_customers_earlier_one_above(office):
-    office.add_agent("Ana")
-    configure(office, reopenSeconds=0)
-    page = office.desk_of("Ana")
-    user = office.customer_writes("Marta Kowalska", "The first question")
-    first = office.session_of(user)
-    office.api_of("Ana").post(
+def test_a_new_session_shows_the_customers_earlier_one_above(inbox):
+    configure(inbox, reopenSeconds=0)
+    page = inbox.ana
+    user = inbox.customer_writes("Marta Kowalska", "The first question")
+    first = inbox.session_of(user)
+    inbox.api_of("Ana").post(
         f"/api/v1/sessions/{first['id']}/complete", {"version": first["version"]})
-    office.customer_writes("Marta Kowalska", "The second question", user)
+    inbox.customer_writes("Marta Kowalska", "The second question", user)
     expect(page.locator(".session")).to_contain_text("The second question")
     open_session(page, "Marta Kowalska")
     expect(page.locator(".divider")).to_contain_text(first["id"])

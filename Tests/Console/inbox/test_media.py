@@ -31,8 +31,7 @@ def test_players_show_their_length_seek_and_change_speed(office):
     expect(page.locator(".round video")).to_have_js_property("controls", True)
 
 
-def test_a_player_that_failed_can_try_again(office):
-    chat = Chat(office)
+def test_a_player_that_failed_can_try_again(chat):
     chat.fail("getFile", "Bad Request: file is temporarily unavailable")
     chat.send(**voice(3))
     player = chat.page.locator(".player")
@@ -86,8 +85,7 @@ def test_the_viewer_steps_through_photos_and_zooms(office):
     expect(viewer).to_contain_text("2 of 3")
 
 
-def test_a_document_has_a_card_with_its_type_and_size(office):
-    chat = Chat(office)
+def test_a_document_has_a_card_with_its_type_and_size(chat):
     chat.send(kind="document", file_name="invoice.pdf", size=900)
     chat.send(kind="document", file_name="scan", mime_type="image/tiff", size=2048)
     chat.send(kind="document", file_name="film.mkv", size=30 << 20)
@@ -99,8 +97,7 @@ def test_a_document_has_a_card_with_its_type_and_size(office):
     expect(page.locator(".message.theirs").last).to_contain_text("too large to download")
 
 
-def test_an_agents_album_is_one_bubble_until_it_fails_or_is_deleted(office):
-    chat = Chat(office)
+def test_an_agents_album_is_one_bubble_until_it_fails_or_is_deleted(chat):
     page, ours = chat.page, chat.page.locator(".message.ours")
 
     def send_album():

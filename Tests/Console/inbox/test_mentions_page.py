@@ -6,12 +6,11 @@ from reading import DIRECTIONS
 from steps import open_session
 
 
-def test_a_mention_reaches_a_colleague_who_may_see_the_session(office):
-    office.add_agent("Ana")
-    office.add_agent("Mia Zoë", permissions=("view", "reply"))
-    office.add_agent("Mia")
-    ana = office.desk_of("Ana")
-    marta = office.customer_writes("Marta Kowalska", "Hello")
+def test_a_mention_reaches_a_colleague_who_may_see_the_session(inbox):
+    inbox.add_agent("Mia Zoë", permissions=("view", "reply"))
+    inbox.add_agent("Mia")
+    ana = inbox.ana
+    marta = inbox.customer_writes("Marta Kowalska", "Hello")
     open_session(ana, "Marta Kowalska")
     note = ana.get_by_role("textbox", name="About this session")
     save = ana.get_by_role("button", name="Team note")
@@ -33,10 +32,9 @@ def test_a_mention_reaches_a_colleague_who_may_see_the_session(office):
     save.click()
     expect(ana.locator(".log")).to_contain_text("Team note by you, mentioning Mia Zoë")
 
-    # She was away, and many messages have followed the note.
-    for number in range(15):
-        office.customer_writes("Marta Kowalska", f"Message {number}", user=marta)
-    mia = office.desk_of("Mia Zoë")
+    # She was away, and more than a screenful has followed the note.
+    inbox.customer_writes("Marta Kowalska", "A line\n" * 60, user=marta)
+    mia = inbox.desk_of("Mia Zoë")
     mia.get_by_role("button", name="Mentions 1").click()
     entry = mia.get_by_role("dialog").get_by_role("link", name="Marta Kowalska")
     expect(entry).to_contain_text("Write to")
@@ -55,4 +53,4 @@ def test_a_mention_reaches_a_colleague_who_may_see_the_session(office):
     assert mia.evaluate(DIRECTIONS, ".mentions .text") == ["rtl"]
     mia.get_by_role("button", name="Mark all as read").click()
     expect(mia.get_by_role("dialog")).to_have_count(0)
-    assert office.api_of("Mia Zoë").get("/api/v1/me/mentions")["items"] == []
+    assert inbox.api_of("Mia Zoë").get("/api/v1/me/mentions")["items"] == []

@@ -2,39 +2,41 @@
 
 import re
 
-from chatting import PHOTO, Chat
+from chatting import PHOTO, requested_urls
 from driver.waiting import wait_until
 from playwright.sync_api import expect
-from steps import open_session, send, shows, style
+from steps import open_session, send, style
 
 
-def test_a_photo_is_a_thumbnail_that_opens_large(office):
-    chat = Chat(office)
+def test_a_photo_is_a_thumbnail_that_opens_large(chat):
     page = chat.page
-    fetched = []
-    page.on("request", lambda request: fetched.extend(request.url.split("/file")[1:])
-            if "/messages/" in request.url else None)
-    chat.send(**PHOTO, caption="Look", size=1_500_000)
-    bubble = page.locator(".message.theirs").last
-    expect(bubble).to_contain_text("Look")
-    picture = bubble.locator("img")
-    expect(picture).to_have_js_property("naturalWidth", 1)
-    assert fetched == ["?size=thumbnail"]
-    bubble.get_by_role("button", name="Enlarge Photo").click()
-    dialog = page.get_by_role("dialog", name="Photo")
-    expect(dialog.locator("img")).to_have_js_property("naturalWidth", 1)
-    save = dialog.get_by_role("link", name="Save Photo (1.4 MB)")
-    expect(save).to_have_attribute("download", "Photo")
-    assert fetched[1:] == [""]
+
+    def fetched():
+        return [query for url in urls if "/messages/" in url for query in url.split("/file")[1:]]
+
+    with requested_urls(page) as urls:
+        chat.send(**PHOTO, caption="Look", size=1_500_000)
+        bubble = page.locator(".message.theirs").last
+        expect(bubble).to_contain_text("Look")
+        expect(bubble.locator("img")).to_have_js_property("naturalWidth", 1)
+        assert fetched() == ["?size=thumbnail"]
+        bubble.get_by_role("button", name="Enlarge Photo").click()
+        dialog = page.get_by_role("dialog", name="Photo")
+        expect(dialog.locator("img")).to_have_js_property("naturalWidth", 1)
+        save = dialog.get_by_role("link", name="Save Photo (1.4 MB)")
+        expect(save).to_have_attribute("download", "Photo")
+        assert fetched()[1:] == [""]
 
 
-def test_what_a_customer_formats_is_shown_so_and_leads_nowhere_but_the_web(office):
+def test_what_a_customer_formats_is_shown_so_and_leads_nowhere_but_the_web(inbox):
     text = "bold code link evil <b>x</b>"
-    page = shows(office, text, entities=[
+    page = inbox.ana
+    inbox.customer_writes("Marta Kowalska", text, entities=[
         {"type": "bold", "offset": 0, "length": 4},
         {"type": "code", "offset": 5, "length": 4},
         {"type": "text_link", "offset": 10, "length": 4, "url": "https://a.example/"},
         {"type": "text_link", "offset": 15, "length": 4, "url": "javascript:alert(1)"}])
+    open_session(page, "Marta Kowalska")
     bubble = page.locator(".message.theirs .text")
     expect(bubble).to_have_text(text)
     expect(bubble.locator("strong")).to_have_text("bold")
@@ -44,8 +46,7 @@ def test_what_a_customer_formats_is_shown_so_and_leads_nowhere_but_the_web(offic
     expect(bubble.locator("a")).to_have_attribute("rel", "noopener noreferrer")
 
 
-def test_a_message_is_changed_and_deleted_and_the_desk_keeps_its_words(office):
-    chat = Chat(office)
+def test_a_message_is_changed_and_deleted_and_the_desk_keeps_its_words(chat):
     page = chat.page
     send(page, "The old words")
     bubble = page.locator(".message.ours")
@@ -69,8 +70,7 @@ def test_a_message_is_changed_and_deleted_and_the_desk_keeps_its_words(office):
     expect(page.locator(".log")).to_contain_text("Message deleted by you")
 
 
-def test_a_change_that_telegram_refuses_says_why(office):
-    chat = Chat(office)
+def test_a_change_that_telegram_refuses_says_why(chat):
     page = chat.page
     send(page, "words")
     bubble = page.locator(".message.ours")
@@ -85,8 +85,7 @@ def test_a_change_that_telegram_refuses_says_why(office):
     expect(bubble.locator(".text")).to_have_text("words")
 
 
-def test_a_message_that_failed_is_taken_back(office):
-    chat = Chat(office)
+def test_a_message_that_failed_is_taken_back(chat):
     page = chat.page
     chat.fail("sendMessage", "Bad Request: message is invalid")
     send(page, "words")
@@ -98,8 +97,7 @@ def test_a_message_that_failed_is_taken_back(office):
     expect(bubble.locator(".delivery")).to_have_text("Withdrawn")
 
 
-def test_the_customer_is_told_that_somebody_types_now_and_then(office):
-    chat = Chat(office)
+def test_the_customer_is_told_that_somebody_types_now_and_then(chat):
     page = chat.page
     with page.expect_response("**/typing"):
         page.get_by_role("textbox", name="Reply", exact=True).press_sequentially("typing away")
@@ -107,7 +105,7 @@ def test_the_customer_is_told_that_somebody_types_now_and_then(office):
     assert wait_until("the indicator", lambda: chat.standin.get(path)["actions"]) == ["typing"]
 
 
-def test_kinds_of_items_from_a_newer_node_are_shown_as_plain_lines(office):
+def test_kinds_of_items_from_a_newer_node_are_shown_as_plain_lines(inbox):
     def add_items(route):
         history = route.fetch().json()
         last = max(history["items"], key=lambda item: int(item["ordinal"]))
@@ -118,9 +116,8 @@ def test_kinds_of_items_from_a_newer_node_are_shown_as_plain_lines(office):
                 {"kind": "constructor"}], 1)]
         route.fulfill(json=history)
 
-    office.add_agent("Ana")
-    office.customer_writes("Marta Kowalska", "Hello")
-    page = office.desk_of("Ana")
+    inbox.customer_writes("Marta Kowalska", "Hello")
+    page = inbox.ana
     page.route(re.compile(r"/sessions/\d+/history"), add_items)
     open_session(page, "Marta Kowalska")
     expect(page.locator(".log .event")).to_contain_text(["Rated: <b>5</b>", "Constructor"])

@@ -42,26 +42,24 @@ def test_a_private_note_is_read_by_its_author_alone(office):
     assert "customer" not in note
 
 
-def test_who_writes_a_note_goes_on_when_the_session_is_tagged(office):
-    office.add_agent("Ana")
-    tell_desk(office, tags=["refund", "vip"])
-    page = office.desk_of("Ana")
-    office.customer_writes("Marta Kowalska", "Hello")
+def test_who_writes_a_note_goes_on_when_the_session_is_tagged(inbox):
+    tell_desk(inbox, tags=["refund", "vip"])
+    page = inbox.ana
+    user = inbox.customer_writes("Marta Kowalska", "Hello")
     open_session(page, "Marta Kowalska")
     note = about(page).get_by_role("textbox")
     note.press_sequentially("Likes ")
-    session = office.admin.get("/api/v1/sessions?list=all")["items"][0]["id"]
-    office.admin.post(f"/api/v1/sessions/{session}/tags", {"add": ["vip"]})
+    session = inbox.session_of(user)["id"]
+    inbox.admin.post(f"/api/v1/sessions/{session}/tags", {"add": ["vip"]})
     expect(about(page).get_by_role("button", name="vip")).to_have_attribute("aria-pressed", "true")
     page.keyboard.type("tea")
     expect(note).to_have_value("Likes tea")
 
 
-def test_a_remark_is_read_by_all_who_see_the_session(office):
-    office.add_agent("Ana")
-    office.add_agent("Mia", permissions=("view", "reply", "manage"))
-    page, mia = office.desk_of("Ana"), office.desk_of("Mia")
-    office.customer_writes("Marta Kowalska", "Hello")
+def test_a_remark_is_read_by_all_who_see_the_session(inbox):
+    inbox.add_agent("Mia", permissions=("view", "reply", "manage"))
+    page, mia = inbox.ana, inbox.desk_of("Mia")
+    inbox.customer_writes("Marta Kowalska", "Hello")
     open_session(page, "Marta Kowalska")
     mia.get_by_role("link", name="All").click()
     open_session(mia, "Marta Kowalska")
@@ -71,12 +69,11 @@ def test_a_remark_is_read_by_all_who_see_the_session(office):
     expect(page.locator(".log")).to_contain_text("Mia")
 
 
-def test_a_tag_that_a_manager_adds_is_set_and_removed_without_a_reload(office):
-    office.add_agent("Ana")
-    page = office.desk_of("Ana")
-    office.customer_writes("Marta Kowalska", "Hello")
+def test_a_tag_that_a_manager_adds_is_set_and_removed_without_a_reload(inbox):
+    page = inbox.ana
+    inbox.customer_writes("Marta Kowalska", "Hello")
     open_session(page, "Marta Kowalska")
-    tell_desk(office, tags=["refund", "vip"])
+    tell_desk(inbox, tags=["refund", "vip"])
     tag = about(page).get_by_role("button", name="vip")
     tag.click()
     expect(tag).to_have_attribute("aria-pressed", "true")

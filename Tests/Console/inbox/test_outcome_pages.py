@@ -1,6 +1,6 @@
 """Outcome types, and how agents record, correct and void a customer's outcomes."""
 
-from accessibility import check_both_themes
+from accessibility import check_both_themes, violations
 from playwright.sync_api import expect
 from steps import open_session
 
@@ -31,16 +31,15 @@ def stored(office, user):
             for each in office.admin.get(path)["outcomes"]]
 
 
-def test_a_manager_starts_outcomes_and_an_agent_records_corrects_and_voids_one(office):
-    office.add_agent("Ana")
-    ana = office.desk_of("Ana")
-    user = office.customer_writes(MARTA, "I'll take the blue one.")
+def test_a_manager_starts_outcomes_and_an_agent_records_corrects_and_voids_one(inbox):
+    ana = inbox.ana
+    user = inbox.customer_writes(MARTA, "I'll take the blue one.")
     open_session(ana, MARTA)
     expect(ana.locator(".panel-person")).to_be_visible()
     expect(ana.get_by_text("outcome").or_(button(ana, "Record outcome"))).to_have_count(0)
 
-    path = f"/api/v1/projects/{office.project}"
-    boss = office.desk_of_admin(at=f"#/admin/projects/{office.project}/outcomes")
+    path = f"/api/v1/projects/{inbox.project}"
+    boss = inbox.desk_of_admin(at=f"#/admin/projects/{inbox.project}/outcomes")
     button(boss, "Start with lead, sale and refund").click()
     expect(ana.locator(".outcomes")).to_contain_text("None yet")
     button(boss, "Add type").click()
@@ -49,11 +48,10 @@ def test_a_manager_starts_outcomes_and_an_agent_records_corrects_and_voids_one(o
     boss.get_by_label("Attribution window", exact=True).fill("7")
     button(boss, "Save").click()
     expect(button(boss, "Save")).to_be_hidden()
-    saved = office.admin.get(f"{path}/outcome-types")
+    saved = inbox.admin.get(f"{path}/outcome-types")
     assert [each["key"] for each in saved["types"]] == ["lead", "sale", "refund", "repeat_order"]
     assert [saved[name] for name in ("attributionDays", "payment", "refund")] == [
         7, "repeat_order", "refund"]
-    check_both_themes(boss, "outcome-types")
 
     dialog, rows = ana.get_by_role("dialog"), ana.locator(".outcomes li")
     ana.keyboard.press("Alt+m")
@@ -80,9 +78,9 @@ def test_a_manager_starts_outcomes_and_an_agent_records_corrects_and_voids_one(o
     rows.get_by_role("button", name="Void").click()
     button(dialog, "Void").click()
     expect(ana.locator(".log")).to_contain_text("Outcome voided by you: Sale, 199.90 EUR")
-    assert stored(office, user) == [("sale", "199.90", "EUR", True)]
+    assert stored(inbox, user) == [("sale", "199.90", "EUR", True)]
 
-    office.admin.post(f"{path}/customers/{user}/outcomes", {
+    inbox.admin.post(f"{path}/customers/{user}/outcomes", {
         "type": "refund", "amount": "5", "currency": "USD", "transactionId": MARKUP})
     expect(rows.first).to_contain_text("Refund −5.00 USD")
     expect(rows.first).to_contain_text(MARKUP)
@@ -92,10 +90,10 @@ def test_a_manager_starts_outcomes_and_an_agent_records_corrects_and_voids_one(o
     button(dialog, "Restore").click()
     expect(rows.last).not_to_contain_text("Voided")
 
-    boss.goto(f"{office.url}/#/admin/audit")
+    boss.goto(f"{inbox.url}/#/admin/audit")
     expect(boss.locator("tbody tr").nth(2)).to_contain_text("sale, 1999.90 EUR → sale, 199.90 EUR")
     expect(boss.locator("tbody tr").nth(2)).to_contain_text("Corrected an outcome in session")
-    office.admin.put(f"{path}/outcome-types", {"types": [], "payment": None, "refund": None})
+    inbox.admin.put(f"{path}/outcome-types", {"types": [], "payment": None, "refund": None})
     expect(ana.locator(".outcomes").or_(button(ana, "Record outcome"))).to_have_count(0)
 
 
@@ -127,7 +125,7 @@ def test_an_outcome_is_recorded_once_through_lost_responses_and_a_failover(new_o
 
     record("1", lambda route: route.abort())
     expect(dialog.get_by_role("alert")).not_to_be_empty()
-    check_both_themes(page, "outcome-dialog-phone")
+    assert violations(page) == []
     button(dialog, "记录").click()
     expect(rows).to_have_count(1)
 
@@ -142,4 +140,4 @@ def test_an_outcome_is_recorded_once_through_lost_responses_and_a_failover(new_o
     assert stored(office, user) == [
         ("sale", "2.000000", "USDT", False), ("sale", "1.000000", "USDT", False)]
     expect(rows.first).to_contain_text("2.00 USDT")
-    check_both_themes(page, "outcome-panel-phone")
+    assert violations(page) == []

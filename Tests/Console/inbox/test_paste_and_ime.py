@@ -1,7 +1,6 @@
 """Pasting, and the keys of an input method."""
 
 from playwright.sync_api import expect
-from steps import shows
 
 PASTE = """(field, [texts, name, type]) => {
     const clipboardData = new DataTransfer();
@@ -30,8 +29,8 @@ FILE_PASTES = [
 ]
 
 
-def test_text_wins_over_its_picture_and_files_over_their_names(office):
-    page = shows(office, "Hello")
+def test_text_wins_over_its_picture_and_files_over_their_names(chat):
+    page = chat.page
     field = page.get_by_role("textbox", name="Reply", exact=True)
     attached = page.get_by_role("list", name="Attached").get_by_role("listitem")
     for texts in TEXT_PASTES:
@@ -82,21 +81,21 @@ def confirm_in_every_order(field):
     assert field.page.evaluate("submits") == 1
 
 
-def test_enter_that_ends_a_composition_submits_nothing(office):
-    page = shows(office, "Hello")
+def test_enter_that_ends_a_composition_submits_nothing(inbox):
+    page = inbox.open_chat().page
     confirm_in_every_order(page.get_by_role("textbox", name="Reply", exact=True))
     expect(page.locator(".message.ours .text")).to_have_text("日本語")
     page.get_by_role("button", name="Code block").click()
     page.keyboard.type("code")
     page.get_by_role("button", name="Set language").click()
     confirm_in_every_order(page.get_by_role("dialog").get_by_label("Language"))
-    page = office.page()
+    page = inbox.page()
     page.locator("#password").fill("password")
     confirm_in_every_order(page.locator("#login"))
 
 
-def test_a_real_composition_keeps_its_style_and_its_escape_key(office):
-    page = shows(office, "Hello")
+def test_a_real_composition_keeps_its_style_and_its_escape_key(chat):
+    page = chat.page
     field = page.get_by_role("textbox", name="Reply", exact=True)
     field.fill("a ")
     field.press("Control+b")

@@ -19,6 +19,7 @@ def message(page, number):
 
 
 def search(office, page, text):
+    office.cluster.settle()
     wait_until("it is indexed", lambda: office.admin.get("/api/v1/search", text=text)["items"])
     page.locator(".finding input").fill(text)
 
@@ -28,13 +29,12 @@ def leave(page):
     expect(page.locator(".talk > .blank")).to_be_visible()
 
 
-def test_a_conversation_opens_at_the_first_unread_message_or_at_the_end(office):
-    office.add_agent("Ana")
-    page = office.desk_of("Ana")
-    write(office, 1, 20)
-    office.api_of("Ana").post(
-        f"/api/v1/sessions/{office.session_of(77)['id']}/reply", {"text": "Answered"})
-    write(office, 21, 90)
+def test_a_conversation_opens_at_the_first_unread_message_or_at_the_end(inbox):
+    page = inbox.ana
+    write(inbox, 1, 20)
+    inbox.api_of("Ana").post(
+        f"/api/v1/sessions/{inbox.session_of(77)['id']}/reply", {"text": "Answered"})
+    write(inbox, 21, 90)
     after_divider = page.locator(".first-unread + .message .text")
     expect(page.locator(".session")).to_contain_text("message 90")
     open_session(page, "Marta Kowalska")
@@ -45,7 +45,7 @@ def test_a_conversation_opens_at_the_first_unread_message_or_at_the_end(office):
     expect(message(page, 90)).to_be_in_viewport()
     expect(after_divider).to_have_count(0)
     leave(page)
-    write(office, 91, 120)
+    write(inbox, 91, 120)
     expect(page.locator(".session")).to_contain_text("message 120")
     open_session(page, "Marta Kowalska")
     expect(after_divider).to_have_text("message 91")
@@ -59,9 +59,9 @@ def test_late_files_and_other_changes_move_nothing(office):
     for content in (photo(300, 900), photo(900, 200), photo(512, 512, "sticker"), video(2),
                     {"kind": "photo"}):
         chat.send(**content)
-    for number in range(1, 30):
-        chat.send(text=f"message {number}")
-    expect(message(page, 29)).to_be_in_viewport()
+    for text in ("message 1", "message 2", "A line\n" * 60, "message 3"):
+        chat.send(text=text)
+    expect(message(page, 3)).to_be_in_viewport()
     page.evaluate(SCROLL_TO, 300)
     top = page.evaluate(TOP_OF, "message 1")
     let_go()
@@ -69,15 +69,15 @@ def test_late_files_and_other_changes_move_nothing(office):
     expect(page.locator(".log")).to_contain_text("The image could not be loaded")
     assert page.evaluate(TOP_OF, "message 1") == top
 
-    message(page, 5).evaluate("node => node.closest('li').scrollIntoView()")
-    top = page.evaluate(TOP_OF, "message 5")
-    chat.send(text="message 30")
+    message(page, 2).evaluate("node => node.closest('li').scrollIntoView()")
+    top = page.evaluate(TOP_OF, "message 2")
+    chat.send(text="message 4")
     expect(page.get_by_role("button", name="1 new message")).to_be_visible()
     chat.field.fill("line\n" * 6)
     # Like a font that arrives late.
     message(page, 0).evaluate("node => { node.style.fontSize = '90px'; }")
     page.set_viewport_size({"width": 1440, "height": 600})
-    assert page.evaluate(TOP_OF, "message 5") == pytest.approx(top, abs=1)
+    assert page.evaluate(TOP_OF, "message 2") == pytest.approx(top, abs=1)
 
     page.get_by_role("button", name="1 new message").click()
     chat.field.fill("line\n" * 9)

@@ -13,10 +13,10 @@ CANNED = [
 ]
 
 
-def test_opening_a_session_focuses_the_composer_and_each_draft_is_kept(office):
-    chat = Chat(office)
+def test_opening_a_session_focuses_the_composer_and_each_draft_is_kept(inbox):
+    chat = inbox.open_chat()
     page = chat.page
-    office.customer_writes("Tom Okafor", "Can you help?")
+    inbox.customer_writes("Tom Okafor", "Can you help?")
     release = hold(page, "**/history?*")
     open_session(page, "Tom Okafor")
     page.keyboard.type("Yes, sure")
@@ -43,8 +43,7 @@ def test_a_touch_screen_keeps_its_keyboard_down_and_shows_tools_on_tap(office):
     expect(chat.page.locator(".composer .answers")).to_contain_text("Hello")
 
 
-def test_replies_are_shown_and_delivered_once_each(office):
-    chat = Chat(office)
+def test_replies_are_shown_and_delivered_once_each(chat):
     texts = ["Good morning <b>Marta</b>", "ok", "ok"]
     for text in texts:
         send(chat.page, text)
@@ -56,9 +55,9 @@ def test_replies_are_shown_and_delivered_once_each(office):
     expect(chat.page.locator(".message.theirs").last).to_contain_text("Thank you")
 
 
-def test_a_slash_searches_and_inserts_canned_replies(office):
-    tell_desk(office, cannedReplies=CANNED)
-    chat = Chat(office)
+def test_a_slash_searches_and_inserts_canned_replies(inbox):
+    tell_desk(inbox, cannedReplies=CANNED)
+    chat = inbox.open_chat()
     page, keys, field = chat.page, chat.page.keyboard, chat.field
     options = page.get_by_role("listbox", name="Canned replies").get_by_role("option")
     keys.type("/")
@@ -99,9 +98,9 @@ def test_a_slash_searches_and_inserts_canned_replies(office):
         "/refund and/or a / b", "/start", CANNED[1]["text"]]
 
 
-def test_canned_replies_with_an_input_method_and_a_slow_or_failed_request(office):
-    tell_desk(office, cannedReplies=CANNED)
-    chat = Chat(office)
+def test_canned_replies_with_an_input_method_and_a_slow_or_failed_request(inbox):
+    tell_desk(inbox, cannedReplies=CANNED)
+    chat = inbox.open_chat()
     page, keys = chat.page, chat.page.keyboard
     release = hold(page, "**/canned")
     with page.expect_request("**/canned"):
@@ -128,10 +127,10 @@ def test_canned_replies_with_an_input_method_and_a_slow_or_failed_request(office
     expect(chat.field).to_have_js_property("value", CANNED[3]["text"])
 
 
-def test_moderation_rules_confirm_block_and_hide(office):
+def test_moderation_rules_confirm_block_and_hide(inbox):
     set_rules(
-        office, ("price", "out", "confirm"), ("bribe", "out", "block"), ("hell", "in", "confirm"))
-    chat = Chat(office, "What the hell")
+        inbox, ("price", "out", "confirm"), ("bribe", "out", "block"), ("hell", "in", "confirm"))
+    chat = inbox.open_chat("What the hell")
     page, log = chat.page, chat.page.locator(".log")
     text = page.locator(".message.theirs .text")
     expect(log).to_contain_text('Flagged by rule "hell"')

@@ -22,8 +22,7 @@ def quote_first_message(page):
     message.get_by_role("button", name="Reply").click()
 
 
-def test_a_file_has_the_quote_and_the_next_message_does_not(office):
-    chat = Chat(office)
+def test_a_file_has_the_quote_and_the_next_message_does_not(chat):
     quote_first_message(chat.page)
     choose(chat.page, paper("100%cashback.pdf"))
     chat.field.press("Enter")
@@ -35,8 +34,7 @@ def test_a_file_has_the_quote_and_the_next_message_does_not(office):
     assert "reply_to" not in text
 
 
-def test_photos_and_videos_go_as_an_album_that_keeps_its_quote_through_a_refusal(office):
-    chat = Chat(office)
+def test_photos_and_videos_go_as_an_album_that_keeps_its_quote_through_a_refusal(chat):
     page = chat.page
     quote_first_message(page)
     choose(page, picture(), MP4, {**picture("broken.png"), "buffer": b"no picture"}, paper())
@@ -60,8 +58,8 @@ def test_photos_and_videos_go_as_an_album_that_keeps_its_quote_through_a_refusal
     expect(page.get_by_role("dialog").get_by_role("textbox")).to_have_text("Two more")
 
 
-def test_a_recording_is_heard_first_and_arrives_as_a_voice_message(office):
-    chat = Chat(office)
+def test_a_recording_is_heard_first_and_arrives_as_a_voice_message(inbox):
+    chat = inbox.open_chat()
     page = chat.page
     record = page.get_by_role("button", name="Record a voice message")
     record.click()
@@ -78,7 +76,7 @@ def test_a_recording_is_heard_first_and_arrives_as_a_voice_message(office):
     assert voice["duration"] >= 2
     expect(page.locator(".message.ours .delivery")).to_have_text("Sent")
     session = page.url.rsplit("/", 1)[1]
-    ordinal = office.admin.get(f"/api/v1/sessions/{session}/history")["items"][-1]["ordinal"]
+    ordinal = inbox.admin.get(f"/api/v1/sessions/{session}/history")["items"][-1]["ordinal"]
     seconds, peak = page.evaluate(DECODE, f"/api/v1/sessions/{session}/messages/{ordinal}/file")
     assert 0.5 < seconds < voice["duration"] + 1 and peak > 0.01
 
@@ -104,10 +102,9 @@ def test_a_blocked_microphone_is_explained(office):
     expect(chat.page.get_by_text("only over HTTPS")).to_be_visible()
 
 
-def test_a_manager_attaches_files_to_a_canned_reply_and_an_agent_sends_some(office):
-    chat = Chat(office)
-    admin = office.desk_of_admin()
-    admin.goto(f"{office.url}/#/admin/projects/{office.project}/messages")
+def test_a_manager_attaches_files_to_a_canned_reply_and_an_agent_sends_some(inbox):
+    chat = inbox.open_chat()
+    admin = inbox.desk_of_admin(at=f"#/admin/projects/{inbox.project}/messages")
     admin.get_by_role("button", name="Add canned reply").click()
     row = admin.locator(".ps-replies > li")
     row.locator("input").first.fill("prices")

@@ -35,10 +35,11 @@ def owner(office, user):
     return session["owner"]["name"] if session["owner"] else session["state"]
 
 
-def desk_with(office, *customers):
+def desk_with(office, *customers, page=None):
     """Ana's page with the first customer's session open, and the customers' IDs."""
-    office.add_agent("Ana")
-    page = office.desk_of("Ana")
+    if not page:
+        office.add_agent("Ana")
+        page = office.desk_of("Ana")
     users = [office.customer_writes(name, "Hello") for name in customers]
     expect(page.locator(".session")).to_have_count(len(customers))
     read_session(page, customers[0])
@@ -70,9 +71,9 @@ def test_a_waiting_session_is_claimed_by_button_or_by_reply(office):
     expect(wei.get_by_role("link", name="Mine")).to_have_attribute("aria-current", "page")
 
 
-def test_transfers_to_nobody_to_an_absent_agent_and_with_a_note(office):
-    office.add_agent("Wei")
-    page, (marta, tom) = desk_with(office, MARTA, TOM)
+def test_transfers_to_nobody_to_an_absent_agent_and_with_a_note(inbox):
+    inbox.add_agent("Wei")
+    page, (marta, tom) = desk_with(inbox, MARTA, TOM, page=inbox.ana)
     action(page, "Transfer").click()
     dialog = page.get_by_role("dialog")
     dialog.get_by_role("button", name="Transfer").click()
@@ -82,10 +83,10 @@ def test_transfers_to_nobody_to_an_absent_agent_and_with_a_note(office):
     expect(dialog.locator(".confirm")).to_contain_text("Wei is not available")
     expect(dialog.locator(".confirm li")).not_to_have_count(0)
     assert violations(page) == []
-    assert owner(office, marta) == "Ana"
+    assert owner(inbox, marta) == "Ana"
     dialog.get_by_role("button", name="Transfer anyway").click()
     expect(page.locator(".head h1")).to_have_text(TOM)
-    wei = office.desk_of("Wei")
+    wei = inbox.desk_of("Wei")
     action(page, "Transfer").click()
     dialog.get_by_role("radio", name="Wei").check()
     dialog.get_by_label("Team note").fill("Knows invoices")
@@ -94,40 +95,40 @@ def test_transfers_to_nobody_to_an_absent_agent_and_with_a_note(office):
     open_session(wei, TOM)
     expect(wei.locator(".remark")).to_contain_text("Knows invoices")
     expect(wei.locator(".log")).to_contain_text("Transferred by Ana to you")
-    assert [owner(office, user) for user in (marta, tom)] == ["Wei", "Wei"]
+    assert [owner(inbox, user) for user in (marta, tom)] == ["Wei", "Wei"]
 
 
-def test_completing_moves_on_and_undo_restores_the_session_and_its_draft(office):
-    page, (marta, _) = desk_with(office, MARTA, TOM)
+def test_completing_moves_on_and_undo_restores_the_session_and_its_draft(inbox):
+    page, (marta, _) = desk_with(inbox, MARTA, TOM, page=inbox.ana)
     reply_box(page).fill("half a thought")
     action(page, "Complete").click()
     expect(page.locator(".head h1")).to_have_text(TOM)
     expect(reply_box(page)).to_be_focused()
-    assert owner(office, marta) == "completed"
+    assert owner(inbox, marta) == "completed"
     undo(page, "Completed")
     expect(page.locator(".head h1")).to_have_text(MARTA)
     expect(reply_box(page)).to_have_js_property("value", "half a thought")
-    assert owner(office, marta) == "Ana"
+    assert owner(inbox, marta) == "Ana"
 
     action(page, "Complete").click()
     toast(page, "Completed").hover()
-    office.add_agent("Mia", permissions=MANAGER)
-    path = f"/api/v1/sessions/{session_of(office, marta)['id']}"
-    office.api_of("Mia").post(f"{path}/reopen", {"version": office.admin.get(path)["version"]})
+    inbox.add_agent("Mia", permissions=MANAGER)
+    path = f"/api/v1/sessions/{session_of(inbox, marta)['id']}"
+    inbox.api_of("Mia").post(f"{path}/reopen", {"version": inbox.admin.get(path)["version"]})
     undo(page, "Completed")
     expect(toast(page, "Too late to undo")).to_contain_text("reopened")
-    assert owner(office, marta) == "Mia"
+    assert owner(inbox, marta) == "Mia"
 
 
-def test_the_last_session_stays_open_when_completed_and_can_be_reopened(office):
-    page, [marta] = desk_with(office, MARTA)
+def test_the_last_session_stays_open_when_completed_and_can_be_reopened(inbox):
+    page, [marta] = desk_with(inbox, MARTA, page=inbox.ana)
     action(page, "Complete").click()
     expect(page.locator(".composer")).to_contain_text("This session is completed")
     action(page, "Reopen").click()
     expect(reply_box(page)).to_be_focused()
     action(page, "Complete").click()
     expect(page.locator(".session")).to_have_count(0)
-    office.customer_writes(MARTA, "One more thing", marta)
+    inbox.customer_writes(MARTA, "One more thing", marta)
     expect(page.locator(".session")).to_contain_text("One more thing")
 
 

@@ -4,9 +4,8 @@ import re
 from datetime import UTC, datetime, timedelta
 
 from accessibility import violations
-from chatting import Chat
 from playwright.sync_api import expect
-from steps import open_session, send
+from steps import open_session, send, wait_connected
 
 
 def snooze_dialog(page):
@@ -41,10 +40,12 @@ def test_a_snoozed_session_is_listed_apart_until_it_wakes(office):
     page.get_by_role("link", name="Snoozed 1").click()
     expect(page.locator(".session")).to_contain_text("Snoozed until")
     page.get_by_role("link", name="Mine").click()
-    soon = (datetime.now(UTC) + timedelta(seconds=6)).isoformat(timespec="milliseconds")
+    wait_connected(page)
+    soon = (datetime.now(UTC) + timedelta(seconds=15)).isoformat(timespec="milliseconds")
     office.admin.post(f"/api/v1/sessions/{session['id']}/snooze",
                       {"version": session["version"], "until": soon})
-    expect(page.locator(".toast")).to_contain_text("Snooze ended: Marta Kowalska", timeout=15_000)
+    office.cluster.advance(15)
+    expect(page.locator(".toast")).to_contain_text("Snooze ended: Marta Kowalska")
     expect(page.locator(".session", has_text="Marta")).to_contain_text("Snooze ended")
     expect(page.get_by_role("heading", name="Answered")).to_have_count(0)
     open_session(page, "Marta Kowalska")
@@ -52,14 +53,13 @@ def test_a_snoozed_session_is_listed_apart_until_it_wakes(office):
     expect(page.locator(".log")).to_contain_text("Snooze ended")
 
 
-def test_a_snooze_buries_no_message_and_ends_by_hand(office):
-    office.add_agent("Ana")
-    page = office.desk_of("Ana")
-    marta = office.customer_writes("Marta Kowalska", "Hello")
+def test_a_snooze_buries_no_message_and_ends_by_hand(inbox):
+    page = inbox.ana
+    marta = inbox.customer_writes("Marta Kowalska", "Hello")
     open_session(page, "Marta Kowalska")
     dialog = snooze_dialog(page)
     expect(dialog).to_be_visible()
-    office.customer_writes("Marta Kowalska", "It is urgent", user=marta)
+    inbox.customer_writes("Marta Kowalska", "It is urgent", user=marta)
     dialog.get_by_role("button", name="Tomorrow").click()
     expect(page.locator(".notice")).to_contain_text("Session not snoozed")
     expect(page.locator(".log")).to_contain_text("Woken by you")
@@ -74,8 +74,7 @@ def test_a_snooze_buries_no_message_and_ends_by_hand(office):
     expect(page.get_by_role("link", name="Snoozed")).to_have_count(0)
 
 
-def test_a_message_that_the_agent_has_read_does_not_prevent_a_snooze(office):
-    chat = Chat(office)
+def test_a_message_that_the_agent_has_read_does_not_prevent_a_snooze(chat):
     chat.send(text="No hurry")
     expect(chat.page.locator(".log")).to_contain_text("No hurry")
     expect(chat.page.locator(".session")).to_contain_text("No hurry")
@@ -84,8 +83,8 @@ def test_a_message_that_the_agent_has_read_does_not_prevent_a_snooze(office):
     expect(chat.page.locator(".notice").get_by_role("button", name="Undo")).to_be_visible()
 
 
-def test_a_snooze_buries_no_edit(office):
-    chat = Chat(office, "Main Street 1")
+def test_a_snooze_buries_no_edit(inbox):
+    chat = inbox.open_chat("Main Street 1")
     dialog = snooze_dialog(chat.page)
     expect(dialog).to_be_visible()
     chat.act("edit", message_id=chat.first, text="Main Street 7")

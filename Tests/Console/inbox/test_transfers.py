@@ -17,9 +17,12 @@ PROGRESS = "held.upload.dispatchEvent(new ProgressEvent('progress', { loaded: 1,
 LARGE_FILE = """async (hasLocalFiles) => {
     const { state } = await import('/assets/state/store.js');
     const { fileOf } = await import('/assets/inbox/conversation/files.js');
-    state.me.hasLocalFiles = hasLocalFiles;
+    const { me } = state;
+    state.me = { ...me, hasLocalFiles };
     const item = { messageKind: 'document', ordinal: 1, file: { name: 'a.zip', size: 30 << 20 } };
-    return fileOf(item, '1').querySelectorAll('a[download]').length;
+    const links = fileOf(item, '1').querySelectorAll('a[download]');
+    state.me = me;
+    return links.length;
 }"""
 
 
@@ -40,6 +43,6 @@ def test_an_upload_fails_only_when_it_stalls(office):
     assert page.evaluate("held.readyState") == 0
 
 
-def test_a_large_file_has_a_link_only_with_a_local_bot_api_server(office):
-    page = shows(office, "Hello")
+def test_a_large_file_has_a_link_only_with_a_local_bot_api_server(chat):
+    page = chat.page
     assert [page.evaluate(LARGE_FILE, is_local) for is_local in (False, True)] == [0, 1]

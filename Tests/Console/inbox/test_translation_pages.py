@@ -2,7 +2,7 @@
 
 import pytest
 from accessibility import check_both_themes
-from chatting import PHOTO, PNG, Chat, reply_box, set_rules
+from chatting import PHOTO, PNG, Chat, reply_box, set_rules, silent_customer
 from driver.translation import KEY, NODE_SETTINGS, FakeTranslator
 from driver.waiting import wait_until
 from playwright.sync_api import expect
@@ -28,20 +28,12 @@ def configure(office, **settings):
     office.admin.put(f"/api/v1/projects/{office.project}/translation", settings)
 
 
-def german_chat(office, fake, **options):
+def german_chat(inbox, fake):
     """A customer writes in German, and Ana sees the translation."""
-    configure(office, **fake.settings())
-    office.standin.configure(office.bots[office.project], rate_limited=False)
-    chat = Chat(office, QUESTION_DE, **options)
+    configure(inbox, **fake.settings())
+    chat = inbox.open_chat(QUESTION_DE)
     expect(chat.page.locator(".log .translated")).to_have_text(QUESTION)
     return chat
-
-
-def silent_customer(office):
-    """A Telegram ID for which the stand-in sends no /start under a name of its own."""
-    user = next(office.numbers)
-    office.chats.add((office.project, user))
-    return user
 
 
 def button(page, name):
@@ -153,8 +145,8 @@ def test_an_agent_reads_translations_and_the_original_never_waits(office, fake):
     expect(page.locator("button.send")).to_have_text("Send")
 
 
-def test_a_summary_does_not_change_the_customers_language(office, fake):
-    chat = german_chat(office, fake)
+def test_a_summary_does_not_change_the_customers_language(inbox, fake):
+    chat = german_chat(inbox, fake)
     chat.send(kind="successful_payment",
               value={"currency": "EUR", "total_amount": 100, "invoice_payload": "p"})
     expect(chat.page.locator(".log .summary")).to_contain_text("Payment")
@@ -165,17 +157,17 @@ def test_a_summary_does_not_change_the_customers_language(office, fake):
     assert fake.texts() == [QUESTION_DE, "Ja, genau das."]
 
 
-def test_only_messages_in_view_are_translated_and_erasure_removes_them(office, fake):
-    office.admin.put(f"/api/v1/projects/{office.project}", {"reopenSeconds": 0})
-    chat = german_chat(office, fake)
-    page, first = chat.page, office.session_of(chat.user)
+def test_only_messages_in_view_are_translated_and_erasure_removes_them(inbox, fake):
+    inbox.admin.put(f"/api/v1/projects/{inbox.project}", {"reopenSeconds": 0})
+    chat = german_chat(inbox, fake)
+    page, first = chat.page, inbox.session_of(chat.user)
     page.evaluate("location.hash = '#/mine'")
     for number in range(45):
-        office.customer_writes("Marta Kowalska", f"de: Nachricht {'x' * number}", chat.user)
-    ana, path = office.api_of("Ana"), f"/api/v1/sessions/{first['id']}"
+        inbox.customer_writes("Marta Kowalska", f"de: Nachricht {'x' * number}", chat.user)
+    ana, path = inbox.api_of("Ana"), f"/api/v1/sessions/{first['id']}"
     ana.post(f"{path}/complete", {"version": ana.get(path)["version"]})
-    office.customer_writes("Marta Kowalska", "Ja, genau das.", chat.user)
-    page.evaluate(f"location.hash = '#/mine/{office.session_of(chat.user)['id']}'")
+    inbox.customer_writes("Marta Kowalska", "Ja, genau das.", chat.user)
+    page.evaluate(f"location.hash = '#/mine/{inbox.session_of(chat.user)['id']}'")
 
     def translated(number):
         return page.locator(".log").get_by_text(f"(en) de: Nachricht {'x' * number}", exact=True)
@@ -188,13 +180,13 @@ def test_only_messages_in_view_are_translated_and_erasure_removes_them(office, f
     expect(translated(1)).to_be_visible()
     assert len(fake.texts()) == len(set(fake.texts()))
 
-    erasure = f"/api/v1/projects/{office.project}/customers/{chat.user}"
-    assert office.admin.attempt("DELETE", erasure).status == 202
+    erasure = f"/api/v1/projects/{inbox.project}/customers/{chat.user}"
+    assert inbox.admin.attempt("DELETE", erasure).status == 202
     expect(page.locator(".log .translated")).to_have_count(0)
 
 
-def test_a_reply_is_checked_before_it_is_sent_and_keeps_both_texts(office, fake):
-    chat = german_chat(office, fake)
+def test_a_reply_is_checked_before_it_is_sent_and_keeps_both_texts(inbox, fake):
+    chat = german_chat(inbox, fake)
     page, ours = chat.page, chat.page.locator(".message.ours:not(.pending)").last
     send(page, "A first thought")
     expect(preview(page)).to_have_value("(de) A first thought")
@@ -236,7 +228,7 @@ def test_a_reply_is_checked_before_it_is_sent_and_keeps_both_texts(office, fake)
     expect(ours.locator(".translated")).to_have_text([REPLY])
 
     # Moderation checks the translation, and a cancelled warning loses neither text.
-    set_rules(office, ("geschehen", "out", "confirm"))
+    set_rules(inbox, ("geschehen", "out", "confirm"))
     send(page, THANKS)
     expect(preview(page)).to_have_value(THANKS_DE)
     preview(page).press("Enter")
@@ -261,17 +253,17 @@ def test_a_reply_is_checked_before_it_is_sent_and_keeps_both_texts(office, fake)
     chat.received(2)
 
 
-def test_nothing_is_sent_untranslated_without_the_agents_choice(office, fake):
-    chat = german_chat(office, fake)
+def test_nothing_is_sent_untranslated_without_the_agents_choice(inbox, fake):
+    chat = german_chat(inbox, fake)
     page, panel = chat.page, chat.page.locator(".translation-preview")
     fake.fault(status=500)
     send(page, REPLY)
     expect(panel).to_contain_text("The translation service failed")
     fake.fault()
-    configure(office, dailyCharacters=1)
+    configure(inbox, dailyCharacters=1)
     chat.field.press("Enter")
     expect(panel).to_contain_text("budget is used up")
-    configure(office, enabled=False)
+    configure(inbox, enabled=False)
     send(page, THANKS)
     expect(panel).to_contain_text("Translation is turned off")
     chat.received(0)
@@ -279,7 +271,7 @@ def test_nothing_is_sent_untranslated_without_the_agents_choice(office, fake):
     assert chat.received(1)[0]["text"] == THANKS
 
     # The agent's choice of a language holds in a second tab.
-    configure(office, enabled=True, dailyCharacters=1000)
+    configure(inbox, enabled=True, dailyCharacters=1000)
     page.get_by_label("Translate replies").select_option("Spanish")
     second = page.context.new_page()
     second.goto(page.url)
@@ -293,7 +285,7 @@ def test_nothing_is_sent_untranslated_without_the_agents_choice(office, fake):
 
     # Telegram's language setting is English, and the service cannot tell otherwise.
     fake.fault(status=500)
-    office.customer_writes("Jonas Weber", QUESTION_DE, silent_customer(office))
+    inbox.customer_writes("Jonas Weber", QUESTION_DE, silent_customer(inbox))
     open_session(page, "Jonas Weber")
     chat.field.fill(REPLY)
     expect(page.get_by_text("Language not detected")).to_be_visible()

@@ -6,6 +6,7 @@ from accessibility import violations
 from chatting import Chat
 from driver.waiting import wait_until
 from playwright.sync_api import expect
+from presence import stay_online
 from steps import open_session, send, tell_desk
 
 
@@ -23,12 +24,11 @@ def results(office, user):
     return [item["replyTarget"]["met"] for item in history["items"] if "replyTarget" in item]
 
 
-def test_the_longest_wait_is_first_and_opens_after_an_answer(office):
-    office.add_agent("Ana", newPerMinute=0, openLimit=0)
-    page = office.desk_of("Ana")
+def test_the_longest_wait_is_first_and_opens_after_an_answer(inbox):
+    page = inbox.ana
     names = ["First", "Second", "Third", "Fourth"]
-    users = [office.customer_writes(name, "Hello") for name in names]
-    office.customer_writes("First", "hello??", user=users[0])
+    users = [inbox.customer_writes(name, "Hello") for name in names]
+    inbox.customer_writes("First", "hello??", user=users[0])
     expect(page.locator(".session").first).to_contain_text("hello??")
     expect(page.locator(".session strong")).to_have_text(names)
 
@@ -45,7 +45,7 @@ def test_the_longest_wait_is_first_and_opens_after_an_answer(office):
     expect_open(page, "Second")
     send(page, "Sorry for the wait")
     expect(page.locator(".session strong")).to_have_text(["Fourth", "Second", "First"])
-    office.customer_writes("Second", "One more thing", user=users[1])
+    inbox.customer_writes("Second", "One more thing", user=users[1])
     expect(page.locator(".session").nth(1)).to_contain_text("One more thing")
     page.keyboard.press("Alt+j")
     expect_open(page, "Fourth")
@@ -136,7 +136,7 @@ def test_the_board_shows_assigned_customers_who_wait_and_the_target_runs_out(off
 
 def test_an_open_session_gets_one_out_of_hours_message_and_its_target_waits(office):
     office.add_agent("Ana")
-    office.desk_of("Ana")
+    stay_online(office, "Ana")
     tell_desk(office, outOfHours="We are closed")
     user = office.customer_writes("Marta", "Hello")
     path = f"/api/v1/sessions/{office.session_of(user)['id']}"

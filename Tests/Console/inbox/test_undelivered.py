@@ -1,6 +1,7 @@
 """Replies that do not arrive after the agent has finished with the session."""
 
 import pytest
+from chatting import enable_program
 from driver.waiting import wait_until
 from playwright.sync_api import expect
 from steps import open_session, read_session, send
@@ -18,16 +19,15 @@ def tab(page):
     return page.locator(".tabs a", has_text="Undelivered")
 
 
-def test_the_agent_is_told_after_complete_and_resends_the_reply(office):
-    office.add_agent("Ana")
-    page = office.desk_of("Ana")
-    user = office.customer_writes(MARTA, "Where is my refund?")
+def test_the_agent_is_told_after_complete_and_resends_the_reply(inbox):
+    page = inbox.ana
+    user = inbox.customer_writes(MARTA, "Where is my refund?")
     read_session(page, MARTA)
-    telegram_fails(office)
+    telegram_fails(inbox)
     send(page, REPLY)
     page.get_by_role("button", name="Complete", exact=True).click()
     expect(page.locator(".toast", has_text=f"Reply not delivered: {MARTA}").first).to_be_visible()
-    wait_until("completed", lambda: office.session_of(user)["state"] == "completed")
+    wait_until("completed", lambda: inbox.session_of(user)["state"] == "completed")
 
     page.reload()
     expect(tab(page).locator(".count")).to_have_text("1")
@@ -37,38 +37,36 @@ def test_the_agent_is_told_after_complete_and_resends_the_reply(office):
     page.get_by_role("button", name="Send again").click()
     expect(page.locator(".message.ours .delivery")).to_have_text("Sent")
     expect(page.locator(".session")).to_have_count(0)
-    assert str(office.chat(user)).count(REPLY) == 1
-    assert office.session_of(user)["state"] == "completed"
+    assert str(inbox.chat(user)).count(REPLY) == 1
+    assert inbox.session_of(user)["state"] == "completed"
 
 
-def test_a_reply_whose_resend_fails_can_be_sent_once_more(office):
-    office.add_agent("Ana")
-    page = office.desk_of("Ana")
-    user = office.customer_writes(MARTA, "Where is my refund?")
+def test_a_reply_whose_resend_fails_can_be_sent_once_more(inbox):
+    page = inbox.ana
+    user = inbox.customer_writes(MARTA, "Where is my refund?")
     read_session(page, MARTA)
-    telegram_fails(office)
+    telegram_fails(inbox)
     send(page, REPLY)
     page.keyboard.press("Alt+e")
     expect(tab(page).locator(".count")).to_have_text("1")
-    telegram_fails(office)
-    marked = office.session_of(user)["undelivered"]["index"]
+    telegram_fails(inbox)
+    marked = inbox.session_of(user)["undelivered"]["index"]
     page.get_by_role("button", name="Send again").dblclick()
     wait_until("it fails again", lambda: (
-        office.session_of(user).get("undelivered", {}).get("index", marked) != marked))
+        inbox.session_of(user).get("undelivered", {}).get("index", marked) != marked))
     page.get_by_role("button", name="Send again").click()
     expect(page.locator(".message.ours .delivery")).to_have_text("Sent")
-    assert str(office.chat(user)).count(REPLY) == 1
+    assert str(inbox.chat(user)).count(REPLY) == 1
 
 
 @pytest.mark.parametrize("action", ["complete", "return-to-bot"])
-def test_a_manager_dismisses_the_reply_from_the_live_board(office, action):
-    office.add_agent("Ana")
-    desk = office.desk_of("Ana")
-    user = office.customer_writes(MARTA, "Where is my refund?")
-    session = office.session_of(user)
-    office.admin.put(f"/api/v1/projects/{office.project}", {"botProgram": {"enabled": True}})
-    telegram_fails(office)
-    ana, path = office.api_of("Ana"), f"/api/v1/sessions/{session['id']}"
+def test_a_manager_dismisses_the_reply_from_the_live_board(inbox, action):
+    desk = inbox.ana
+    enable_program(inbox, handoverCommands=["/agent"])
+    user = inbox.customer_writes(MARTA, "/agent")
+    session = inbox.session_of(user)
+    telegram_fails(inbox)
+    ana, path = inbox.api_of("Ana"), f"/api/v1/sessions/{session['id']}"
     ana.post(f"{path}/reply", {"text": REPLY})
     # The failure usually arrives in the same burst of notifications as the assignment.
     ana.post(f"{path}/{action}", {"version": session["version"]})
@@ -76,8 +74,7 @@ def test_a_manager_dismisses_the_reply_from_the_live_board(office, action):
     tab(desk).click()
     expect(desk.locator(".session")).to_contain_text(MARTA)
 
-    page = office.page(at="#/admin/board")
-    office.sign_in(page, office.login, office.password)
+    page = inbox.desk_of_admin(at=f"#/admin/board?project={inbox.project}")
     panel = page.locator(".card", has=page.locator(".boardundelivered"))
     expect(panel).to_contain_text(REPLY)
     panel.get_by_role("link", name=MARTA).click()
@@ -85,5 +82,5 @@ def test_a_manager_dismisses_the_reply_from_the_live_board(office, action):
     expect(page.locator(".aftermath button")).to_have_count(0)
     expect(page.locator(".message.ours .delivery")).to_have_text("Uncertain")
     expect(desk.locator(".session")).to_have_count(0)
-    assert office.admin.get(f"/api/v1/projects/{office.project}/board")["undelivered"] == 0
-    assert REPLY not in str(office.chat(user))
+    assert inbox.admin.get(f"/api/v1/projects/{inbox.project}/board")["undelivered"] == 0
+    assert REPLY not in str(inbox.chat(user))

@@ -5,6 +5,7 @@ import datetime
 import accessibility
 from driver.waiting import wait_until
 from playwright.sync_api import expect
+from presence import stay_online
 
 
 def configure(office, **settings):
@@ -64,7 +65,7 @@ def test_outside_business_hours_it_says_when_the_project_opens(office):
 def test_each_setting_that_holds_a_session_is_fixed_and_undone_with_one_click(office):
     ana = office.add_agent("Ana", newPerMinute=0)
     wei = office.add_agent("Wei")
-    office.desk_of("Ana")
+    stay_online(office, "Ana")
     page = office.desk_of_admin()
     project, account = f"/api/v1/projects/{office.project}", f"/api/v1/agents/{ana}"
 
@@ -124,7 +125,7 @@ def test_each_setting_that_holds_a_session_is_fixed_and_undone_with_one_click(of
 
 def test_an_outdated_fix_never_lowers_a_limit(office):
     ana = office.add_agent("Ana", openLimit=1)
-    office.desk_of("Ana")
+    stay_online(office, "Ana")
     page = office.desk_of_admin()
     office.customer_writes("Marta Kowalska", "I keep Ana busy")
     _, card = arrives(office, page)
