@@ -4,21 +4,13 @@ import pathlib
 import re
 
 import pytest
-import yaml
+from api_description import METHODS, description, operation_names
 from driver.api import request
 from driver.processes import get_json
-from openapi_spec_validator import validate
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
-METHODS = {"get", "post", "put", "patch", "delete"}
 # What only the operations listener says; it is no part of the API.
 OTHER_LISTENER = {"OperatorEndpoints.swift", "KeyRotationEndpoint.swift", "MemberAddresses.swift"}
-
-
-@pytest.fixture(scope="module")
-def description():
-    """The parsed document."""
-    return yaml.safe_load((ROOT / "docs" / "openapi.yaml").read_text())
 
 
 def codes_in_sources():
@@ -32,27 +24,30 @@ def codes_in_sources():
     return codes | set(re.findall(r': \("(\w+)", "', errors))
 
 
-def test_the_description_is_a_valid_document_of_openapi_3_1(description):
-    assert description["openapi"].startswith("3.1.")
-    validate(description)
+def test_the_description_is_a_valid_document_of_openapi_3_1():
+    from openapi_spec_validator import validate
+
+    assert description()["openapi"].startswith("3.1.")
+    validate(description())
 
 
-def test_every_route_is_described_and_every_described_path_is_served(description, cluster):
+def test_every_route_is_described_and_every_described_path_is_served(cluster):
     served = {route for route in get_json(cluster[1].operations, "/routes") if " /api/" in route}
-    described = {
-        f"{method.upper()} {re.sub(r'{[^}]*}', '*', path)}"
-        for path, item in description["paths"].items() for method in item if method in METHODS}
-    assert served and served == described
+    described = [
+        f"{method.upper()} {path}"
+        for path, item in description()["paths"].items() for method in item if method in METHODS]
+    assert served and served == {re.sub(r"{[^}]*}", "*", name) for name in described}
+    assert operation_names() == described, "the fuzz test would miss an operation"
 
 
-def test_every_code_of_a_problem_is_listed(description):
-    listed = description["components"]["schemas"]["Problem"]["properties"]["code"]["enum"]
+def test_every_code_of_a_problem_is_listed():
+    listed = description()["components"]["schemas"]["Problem"]["properties"]["code"]["enum"]
     assert listed == sorted(set(listed))
     assert set(listed) == codes_in_sources()
 
 
-def test_every_rule_of_a_problem_is_listed_and_explained(description):
-    rule = description["components"]["schemas"]["Problem"]["properties"]["rule"]
+def test_every_rule_of_a_problem_is_listed_and_explained():
+    rule = description()["components"]["schemas"]["Problem"]["properties"]["rule"]
     source = (ROOT / "Sources" / "APIModels" / "Problem+Validation.swift").read_text()
     declared = re.findall(r"\w+", " ".join(re.findall(r"^ +case (.*)", source, re.MULTILINE)))
     assert rule["enum"] == sorted(declared)
@@ -70,7 +65,7 @@ def test_every_rule_of_a_problem_is_listed_and_explained(description):
     ("GET", "/api/v1/me", {"Content-Length": "x"}, 400, "malformed"),
     ("GET", "/api/v1/me?" + "x" * 20_000, {}, 414, "target_too_long"),
     ("GET", "/api/v1/me", {"Roundhouse-At-Least": "soon"}, 422, "invalid"),
-])
+], ids=lambda value: str(value)[:30])
 def test_a_refusal_is_a_problem_with_code_and_hint(cluster, method, path, headers, status, code):
     body = b"x" if "Content-Type" in headers else None
     answer = request(cluster[1].url, method, path, headers, body)

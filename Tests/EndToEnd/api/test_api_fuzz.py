@@ -1,27 +1,12 @@
 """schemathesis at a real node: whatever it sends gets an answer that is described."""
 
-import os
-import pathlib
 import re
 
-import hypothesis
+import fuzz_cases
 import pytest
-import schemathesis
+from api_description import operation_names
 from desk import Desk, new_user
 from driver.seeding import ALL_PERMISSIONS
-from schemathesis.specs.openapi.checks import (
-    content_type_conformance, response_headers_conformance, response_schema_conformance,
-    status_code_conformance)
-
-ROOT = pathlib.Path(__file__).resolve().parents[3]
-REQUESTS_OF_AN_OPERATION = 15 if os.environ.get("ROUNDHOUSE_LONG") == "1" else 5
-CONFORMANCE = [
-    status_code_conformance, content_type_conformance, response_headers_conformance,
-    response_schema_conformance]
-
-schema = schemathesis.openapi.from_path(ROOT / "docs" / "openapi.yaml")
-schema.config.phases.coverage.enabled = False
-schema.config.generation.with_security_parameters = False
 
 
 class Office:
@@ -32,7 +17,6 @@ class Office:
             cluster, standin, ["Ana", "Wei"], permissions=ALL_PERMISSIONS, links=["spring"])
         self.url = cluster[1].url
         self.admin = self.desk.admin
-        self.requests = 0
         me = self.admin.get("/api/v1/me")["agent"]["id"]
         self.admin.put(f"/api/v1/projects/{self.desk.id}/members", [
             {"agent": agent, "permissions": ALL_PERMISSIONS}
@@ -42,7 +26,7 @@ class Office:
         self.pools = [self.admin.post(f"/api/v1/projects/{self.desk.id}/pools", {
             "name": name, "only": {"tags": [name]}})["id"] for name in ("vip", "lang:de")]
         self.hooks = [self.admin.post(f"/api/v1/projects/{self.desk.id}/hooks", {
-            "url": "https://crm.invalid/h", "events": ["session.assigned"]})["id"]
+            "url": standin.url, "events": ["session.assigned"]})["id"]
             for _ in range(2)]
         users = [new_user() for _ in range(6)]
         for user in users:
@@ -81,10 +65,9 @@ class Office:
             if isinstance(body, dict) and isinstance(body.get("version"), int):
                 if body["version"] % 2 == 0 and "/sessions/" in case.operation.path:
                     body["version"] = self.version(case.path_parameters["id"])
-        # No generated URL may get a postback.
-        if "conversion-destinations" in case.operation.path and isinstance(case.body, dict):
-            if "://" in str(case.body.get("url")):
-                case.body["url"] = self.desk.standin.url
+        # No generated URL may get a postback, an event or an update.
+        if isinstance(case.body, dict) and "://" in str(case.body.get("url")):
+            case.body["url"] = self.desk.standin.url
         # Nor may a text go to one, or to DeepL's own host, which an empty URL selects.
         if case.operation.path.endswith("/translation") and isinstance(case.body, dict):
             case.body["url"] = self.desk.standin.url
@@ -101,43 +84,35 @@ class Office:
             if case.headers["Roundhouse-At-Least"].isdecimal():
                 case.headers["Roundhouse-At-Least"] = "1"
 
-    def browser(self, case):
+    def browser(self, case, number):
         """Who sends a request: an administrator, and every third time an agent who is none. Who
         signs out is not needed any more."""
         if case.operation.path == "/api/v1/sign-out":
             return self.desk.browsers["Ana"]
-        self.requests += 1
-        return self.desk.browsers["Wei"] if self.requests % 3 == 0 else self.admin
+        return self.desk.browsers["Wei"] if number % 3 == 0 else self.admin
 
 
 @pytest.fixture(scope="module")
 def office(module_cluster, standin):
     """The node under test."""
-    return Office(
-        module_cluster(nodes=1, telegram=standin.url, changes={"hooks": {"metaURL": standin.url}}),
-        standin)
+    hooks = {"metaURL": standin.url, "allowPrivate": True}
+    return Office(module_cluster(nodes=1, telegram=standin.url, changes={"hooks": hooks}), standin)
 
 
-# Named one by one: the plugin's own tests all have the same name, and two workers run that once.
-OPERATIONS = {found.ok().label: found.ok() for found in schema.get_all_operations()}
-
-
-@pytest.mark.parametrize("operation", OPERATIONS)
+@pytest.mark.parametrize("operation", operation_names())
 def test_no_server_error_and_no_undocumented_answer(office, operation):
-    @hypothesis.settings(
-        max_examples=REQUESTS_OF_AN_OPERATION, deadline=None, derandomize=True, database=None,
-        phases=[hypothesis.Phase.explicit, hypothesis.Phase.generate],
-        suppress_health_check=list(hypothesis.HealthCheck))
-    @hypothesis.given(case=hypothesis.strategies.one_of([
-        OPERATIONS[operation].as_strategy(generation_mode=mode)
-        for mode in schemathesis.GenerationMode]))
-    def send(case):
+    from schemathesis.specs.openapi import checks
+
+    cases = fuzz_cases.cases(operation)
+    assert cases
+    # The seed also decides which of the requests are the agent's.
+    for number, case in enumerate(cases, fuzz_cases.seed_of(operation)):
         office.make_sensible(case)
-        response = case.call(
-            base_url=office.url, headers={"Cookie": office.browser(case).cookie})
+        cookie = office.browser(case, number).cookie
+        response = case.call(base_url=office.url, headers={"Cookie": cookie})
         if response.status_code >= 500:
             # The fuzz sets bot tokens and addresses of its own, which the Bot API refuses.
             assert response.json()["code"] in ("telegram", "translation_failed"), response.text
-        case.validate_response(response, checks=CONFORMANCE)
-
-    send()
+        case.validate_response(response, checks=[
+            checks.status_code_conformance, checks.content_type_conformance,
+            checks.response_headers_conformance, checks.response_schema_conformance])
