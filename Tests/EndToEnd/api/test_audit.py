@@ -12,8 +12,12 @@ JSON = {"Content-Type": "application/json"}
 
 @pytest.fixture
 def desk(new_desk):
+    return managed(new_desk)
+
+
+def managed(new_desk, on=None):
     """Ana manages the project; Wei answers in it."""
-    made = new_desk("Ana", "Wei", permissions=("view", "reply", "manage"))
+    made = new_desk("Ana", "Wei", on=on, permissions=("view", "reply", "manage"))
     members = [{"agent": made.ids["Ana"], "permissions": ["view", "reply", "manage"]},
                {"agent": made.ids["Wei"], "permissions": ["reply"]}]
     made.admin.put(f"/api/v1/projects/{made.id}/members", members)
@@ -25,7 +29,8 @@ def lines(api, **query):
     return api.get("/api/v1/audit", fresh=1, **query)["items"]
 
 
-def test_a_change_is_told_at_every_node_with_before_and_after(desk):
+def test_a_change_is_told_at_every_node_with_before_and_after(new_desk, three_nodes):
+    desk = managed(new_desk, three_nodes)
     desk.browser("Ana", 2).put(f"/api/v1/projects/{desk.id}", {"mode": "onlineFirst", "seats": 2})
     for node in (1, 2, 3):
         line = lines(desk.browser("Ana", node), project=desk.id)[0]

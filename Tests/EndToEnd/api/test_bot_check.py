@@ -35,4 +35,5 @@ def test_an_unreachable_telegram_is_no_verdict_on_the_token(new_cluster):
     answer = administrator(cluster[1].url, cluster.admin_password).attempt(
         "POST", CHECK, {"token": TOKEN})
     assert (answer.status, answer.json()["code"]) == (502, "telegram")
+    cluster.settle()
     assert TOKEN not in answer.body.decode() + cluster[1].log.read_text()

@@ -26,6 +26,7 @@ def test_a_cancellation_is_final_across_a_leaders_death_and_a_restart(new_cluste
 
     leader = cluster.wait_leader()
     leader.kill()
+    cluster.advance_until("a leader", cluster.leader)
     leader.start()
     for node in cluster.nodes:
         node.wait_ready()

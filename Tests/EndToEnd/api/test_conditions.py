@@ -8,9 +8,9 @@ INDEX = "Roundhouse-Index"
 
 
 @pytest.fixture(scope="module")
-def desk(shared_desk):
+def desk(shared_desk, three_nodes):
     """A project with a pool, a link and a hook."""
-    desk = shared_desk("Ana", "Wei")
+    desk = shared_desk("Ana", "Wei", on=three_nodes)
     desk.pool = desk.admin.post(f"/api/v1/projects/{desk.id}/pools", {
         "name": "Billing", "only": {"tags": ["billing"]}})["id"]
     desk.link = desk.admin.post("/api/v1/links", {

@@ -54,7 +54,8 @@ def shop(new_desk):
     return Shop(new_desk("Ana", "Wei", links=["ad"]))
 
 
-def test_every_node_lists_filters_and_pages(shop):
+def test_every_node_lists_filters_and_pages(new_desk, three_nodes):
+    shop = Shop(new_desk("Ana", on=three_nodes))
     anna = shop.customer("Anna", tags=["VIP"], fields={"balance": 12.5, "trial": False})
     boris = shop.customer("Boris", tags=["VIP", "Late"])
     imported = shop.customer(fields={"balance": 3})
@@ -139,6 +140,7 @@ def test_search_finds_profiles_that_the_caller_may_see(shop):
             query["cursor"] = page["next"]
 
     everything = [("profile", imported), ("profile", anna), ("text", anna)]
+    shop.desk.cluster.settle()
     wait_until("both indexes have it", lambda: found(shop.admin) == everything)
     assert found(shop.desk.browser("Ana")) == everything[1:]
     assert found(shop.desk.browser("Wei")) == []

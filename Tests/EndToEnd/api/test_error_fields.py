@@ -5,7 +5,7 @@ import pathlib
 import re
 
 import pytest
-from desk import Desk, new_user
+from desk import new_user
 from driver.api import request
 from driver.seeding import ALL_PERMISSIONS
 
@@ -18,9 +18,8 @@ MEMBER = {"agent": "1", "permissions": ["reply"]}
 
 
 @pytest.fixture(scope="module")
-def desk(module_cluster, standin):
-    cluster = module_cluster(nodes=1, telegram=standin.url)
-    return Desk(cluster, standin, ["Ana"], permissions=ALL_PERMISSIONS, links=["spring"])
+def desk(shared_desk):
+    return shared_desk("Ana", permissions=ALL_PERMISSIONS, links=["spring"])
 
 
 @pytest.fixture(scope="module")

@@ -147,8 +147,8 @@ def test_pending_events_outlive_the_leader_but_not_an_erasure_or_an_opt_out(desk
     desk.admin.put(revoked.path, {"includeContent": False})
     leader = desk.cluster.wait_leader()
     leader.kill()
+    desk.cluster.advance_until("a leader", desk.cluster.leader)
     leader.start()
-    desk.cluster.wait_leader()
     leader.wait_ready()
     for receiver in (kept, revoked):
         receiver.answers = []

@@ -15,6 +15,8 @@ from driver.waiting import wait_until
 from hook_receiver import Receiver
 from proxies import Proxy
 
+RETRY_SECONDS = 5
+
 
 @pytest.fixture
 def receiver():
@@ -61,7 +63,9 @@ def test_the_history_survives_the_leader(start, receiver):
     assert "\nroundhouse_hook_tries_failed_total 1\n" in metrics
 
     leader.kill()
-    wait_until("a new leader retries", receiver.taken, seconds=30)
+    hook.cluster.advance_until("a leader", hook.cluster.leader)
+    hook.cluster.advance(RETRY_SECONDS)
+    wait_until("the new leader retries", receiver.taken)
     second, kept = hook.attempts(2)
     assert kept == first
     assert [second[name] for name in ("attempt", "outcome", "status", "error", "nextTry")] == [
@@ -119,6 +123,7 @@ def test_the_proxy_carries_events_and_no_secret_is_shown(start, receiver, tmp_pa
     hook.ping()
     attempts = hook.attempts(2)
     assert attempts[0]["status"] is None and proxy.url in attempts[0]["error"]
+    hook.cluster.settle()
     shown = json.dumps(attempts) + hook.cluster[1].log.read_text()
     assert "s3cret" not in shown and base64.b64encode(b"ana:s3cret").decode() not in shown
 
@@ -128,7 +133,7 @@ def test_a_private_address_is_refused_through_the_proxy_too(start, receiver, tmp
         hook = start(url=receiver.url.replace("127.0.0.1", "localhost"), hooks={"proxy": proxy.url})
         node = hook.cluster[1]
         node.stop()
-        node.environment = {"ROUNDHOUSE_HOOKS_ALLOW_PRIVATE": "false"}
+        node.environment["ROUNDHOUSE_HOOKS_ALLOW_PRIVATE"] = "false"
         node.start()
         hook.cluster.wait_leader()
         hook.ping()

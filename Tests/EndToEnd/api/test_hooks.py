@@ -1,5 +1,7 @@
 """Hooks: events are posted to a receiver, signed, in order, again until it takes them."""
 
+from datetime import datetime, timedelta
+
 import pytest
 from desk import Desk, new_user
 from driver.api import request
@@ -11,9 +13,9 @@ ALL = ["session.assigned", "session.completed", "link.clicked"]
 NO_LIMITS = {"openLimit": 0, "newPerMinute": 0}
 
 
-def house(make, standin):
+def house(make, standin, nodes=None):
     """A desk on a cluster that posts to private addresses, too."""
-    cluster = make(telegram=standin.url, changes={"hooks": {"allowPrivate": True}})
+    cluster = make(nodes, telegram=standin.url, changes={"hooks": {"allowPrivate": True}})
     desk = Desk(cluster, standin, ["Ana"], permissions=("view", "reply", "transfer"),
                 limits=NO_LIMITS, links=["spring"])
     cluster.wait_level()
@@ -21,12 +23,24 @@ def house(make, standin):
 
 
 @pytest.fixture(scope="module")
-def desk(module_cluster, standin):
-    """For every test that kills nobody."""
+def usual_desk(module_cluster, standin):
     desk = house(module_cluster, standin)
     desk.open_console("Ana")
     yield desk
     desk.close()
+
+
+@pytest.fixture(scope="module")
+def desk_on_three_nodes(module_cluster, standin):
+    return house(module_cluster, standin, nodes=3)
+
+
+@pytest.fixture
+def desk(request):
+    return request.getfixturevalue(getattr(request, "param", "usual_desk"))
+
+
+on_three_nodes = pytest.mark.parametrize("desk", ["desk_on_three_nodes"], indirect=True, ids=[""])
 
 
 @pytest.fixture
@@ -95,6 +109,7 @@ def test_a_session_is_told_when_it_is_given_and_when_it_ends(desk, receiver, add
     assert show(desk, hook)["waiting"] == 0 and "secret" not in show(desk, hook)
 
 
+@on_three_nodes
 def test_a_click_is_told_at_whatever_node_it_came(desk, receiver, add_hook):
     add_hook(receiver, ["link.clicked"])
     for node in (1, 2, 3):
@@ -112,18 +127,23 @@ def test_what_fails_comes_again_under_the_same_name_before_what_is_behind(
     click(desk)
     wait_until("told", lambda: show(desk, hook)["lastError"] == "the receiver answered 500")
     click(desk)
-    wait_until("both wait", lambda: show(desk, hook)["waiting"] == 2)
+    desk.cluster.settle()
+    assert show(desk, hook)["waiting"] == 2
     waiting = desk.admin.get(f"/api/v1/hooks/{hook['id']}/deliveries")["items"]
     assert [each["event"] for each in waiting] == ["link.clicked"] * 2
     assert show(desk, hook)["failures"] == 1 and show(desk, hook)["nextTry"]
-    wait_until("both came", lambda: len(receiver.taken()) == 2, seconds=20)
+    desk.cluster.advance(5, step=0.5)
+    wait_until("both came", lambda: len(receiver.taken()) == 2)
     first, again, second = receiver.calls
     assert first.delivery == again.delivery == waiting[0]["id"]
     assert second.delivery == waiting[1]["id"]
     assert first.document == again.document and again.is_signed(hook["secret"])
-    assert again.at - first.at > 4
     wait_until("counted", lambda: show(desk, hook)["delivered"] == 2)
     assert show(desk, hook)["failures"] == 0 and show(desk, hook)["nextTry"] is None
+    _, retry, failure = desk.admin.get(f"/api/v1/hooks/{hook['id']}/attempts")["items"]
+    due = datetime.fromisoformat(failure["nextTry"])
+    assert due - datetime.fromisoformat(failure["at"]) == timedelta(seconds=5)
+    assert datetime.fromisoformat(retry["at"]) >= due
 
 
 def test_an_answer_of_any_length_counts_by_its_status(desk, receiver, add_hook):
@@ -135,13 +155,14 @@ def test_an_answer_of_any_length_counts_by_its_status(desk, receiver, add_hook):
     assert len(receiver.calls) == 2
 
 
-@pytest.mark.alone
 def test_a_receiver_that_wants_no_more_is_asked_no_more(desk, receiver, add_hook):
     hook = add_hook(receiver, ["link.clicked"])
     receiver.answers = [410]
     click(desk)
     wait_until("off", lambda: not show(desk, hook)["enabled"])
     click(desk)
+    desk.cluster.settle()
+    assert show(desk, hook)["waiting"] == 1
     answer = desk.admin.attempt("POST", f"/api/v1/hooks/{hook['id']}/ping", {})
     assert answer.status == 409 and answer.json()["code"] == "hook_off"
     desk.admin.put(f"/api/v1/hooks/{hook['id']}", {"enabled": True})
@@ -201,15 +222,16 @@ def test_the_last_hook_that_may_be_is_told_again_under_its_key(desk, receiver, a
     assert [each.status for each in made] == [201, 201] and len(ids) == 1
 
 
-def test_without_leave_nothing_is_posted_to_private_addresses(new_desk):
+def test_without_leave_nothing_is_posted_to_private_addresses(new_desk, receiver):
+    # HookPostTests has the other kinds of private addresses.
     desk = new_desk("Ana")
-    for url in ("http://127.0.0.1:9/", "http://localhost/", "http://169.254.169.254/latest",
-                "http://[::1]/", "http://10.0.0.1/"):
+    for url in (receiver.url, receiver.url.replace("127.0.0.1", "localhost")):
         answer = desk.admin.attempt("POST", f"/api/v1/projects/{desk.id}/hooks", {
             "url": url, "events": ["session.assigned"]})
         assert answer.status == 422 and answer.json()["code"] == "private_address"
 
 
+@on_three_nodes
 def test_what_waits_is_told_in_the_metrics_of_every_node(desk, receiver, add_hook):
     hook = add_hook(receiver, ["link.clicked"])
     receiver.answers = [500]
@@ -222,29 +244,28 @@ def test_what_waits_is_told_in_the_metrics_of_every_node(desk, receiver, add_hoo
         assert "\nroundhouse_hook_tries_failed_total " in text
 
 
-def test_a_leader_that_dies_takes_no_event_with_it(new_cluster, standin):
-    desk = house(new_cluster, standin)
-    receiver = Receiver(pause=0.15)
+@on_three_nodes
+def test_a_leader_that_dies_takes_no_event_with_it(desk, receiver, add_hook):
+    cluster, hook = desk.cluster, add_hook(receiver, ["link.clicked"])
+    desk.wait_known()
+    leader = cluster.wait_leader()
+    others = [node.number for node in cluster.nodes if node is not leader]
+    # The leader dies in the middle of the queue.
+    receiver.pause = 0.15
+    for number in range(40):
+        click(desk, others[number % 2])
+    wait_until("some came", lambda: len(receiver.taken()) >= 5)
+    leader.kill()
     try:
-        leader = desk.cluster.wait_leader()
-        others = [node.number for node in desk.cluster.nodes if node is not leader]
-        desk.admin = desk.admin.at(desk.cluster[others[0]].url)
-        hook = desk.admin.post(f"/api/v1/projects/{desk.id}/hooks", {
-            "url": receiver.url, "events": ["link.clicked"]})
-        desk.cluster.wait_level()
-        for number in range(40):
-            click(desk, others[number % 2])
-        wait_until("some came", lambda: len(receiver.taken()) >= 5)
-        leader.kill()
-        wait_until("all came", lambda: len(receiver.taken()) == 40, seconds=60)
-        wait_until(
-            "nothing waits", lambda: show(desk, hook)["waiting"] == 0, seconds=30)
-        taken = receiver.taken()
-        assert len({call.document["data"]["click"]["id"] for call in taken}) == 40
-        names = [tuple(map(int, call.delivery.split("-"))) for call in taken]
-        assert names == sorted(names), "in the order of the log"
-        assert all(call.is_signed(hook["secret"]) for call in taken)
-        assert show(desk, hook)["delivered"] == 40
+        receiver.pause = 0
+        cluster.advance_until("a leader", cluster.leader)
+        wait_until("all came", lambda: len(receiver.taken()) == 40)
     finally:
-        receiver.close()
-        desk.close()
+        cluster.start()
+    wait_until("nothing waits", lambda: show(desk, hook)["waiting"] == 0)
+    taken = receiver.taken()
+    assert len({call.document["data"]["click"]["id"] for call in taken}) == 40
+    names = [tuple(map(int, call.delivery.split("-"))) for call in taken]
+    assert names == sorted(names), "in the order of the log"
+    assert all(call.is_signed(hook["secret"]) for call in taken)
+    assert show(desk, hook)["delivered"] == 40

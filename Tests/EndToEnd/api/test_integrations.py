@@ -4,7 +4,7 @@ import datetime
 import json
 
 import pytest
-from desk import new_user
+from desk import Desk, new_user
 from driver.api import request
 from driver.waiting import wait_until
 
@@ -12,9 +12,10 @@ JSON = {"Content-Type": "application/json"}
 
 
 @pytest.fixture(scope="module")
-def desk(shared_desk):
-    """Ana answers and manages; Wei answers."""
-    desk = shared_desk("Ana", "Wei", permissions=["view", "reply", "transfer", "manage"])
+def desk(module_cluster, standin):
+    """Ana answers and manages; Wei answers. The tests list everything and move the clocks."""
+    desk = Desk(module_cluster(nodes=3, telegram=standin.url), standin, ["Ana", "Wei"],
+                permissions=["view", "reply", "transfer", "manage"])
     # A new cluster is raised by its leader; tokens come with the second level.
     assert desk.admin.get("/api/v1/cluster")["level"] >= 2
     return desk
@@ -69,9 +70,10 @@ def test_a_token_with_an_end_counts_until_then(desk):
     made = desk.admin.post("/api/v1/tokens", until(6))
     assert made["expiresAt"] == until(6)["expiresAt"]
     assert ask(desk, made["token"], "GET", "/api/v1/me").status == 200
+    desk.cluster.advance(6)
     for node in (1, 2, 3):
         wait_until("the token ended", lambda node=node: ask(
-            desk, made["token"], "GET", "/api/v1/me", node=node).status == 401, 20)
+            desk, made["token"], "GET", "/api/v1/me", node=node).status == 401, 5)
     assert make_token(desk, "read")["expiresAt"] is None
     past = desk.admin.attempt("POST", "/api/v1/tokens", until(-60))
     assert past.status == 422 and "expiresAt" in past.json()["detail"]
@@ -154,6 +156,8 @@ def test_a_repetition_under_a_key_makes_no_second_token_and_shows_none(desk):
 
 @pytest.mark.parametrize("path", ["agents", "links", "projects", "tokens"])
 def test_a_list_comes_page_by_page_and_is_whole(desk, path):
+    if path == "projects":
+        Desk(desk.cluster, None, [])
     if path == "links":
         desk.add_link(), desk.add_link()
     if path == "tokens":

@@ -8,6 +8,7 @@ import sqlite3
 
 from desk import Desk, new_user
 from driver.waiting import wait_until
+from pending_request import PendingRequest
 
 ALL = ("view", "reply", "transfer")
 
@@ -104,9 +105,12 @@ def test_an_index_that_is_behind_is_never_passed_off_as_whole(new_cluster):
     with contextlib.closing(sqlite3.connect(node.data / "reports.db")) as database:
         database.execute("BEGIN IMMEDIATE")
         desk.write(new_user(), "cannot be indexed yet")
-        found = desk.admin.get(path)
+        # Each request waits until the indexer has given up twice.
+        partial, table = (
+            PendingRequest(desk.admin, "GET", target) for target in (path, f"{path}?format=csv"))
+        found = partial.response().json()
         assert (found["whole"], found["all"]["opened"]) == (False, 1)
-        answer = desk.admin.attempt("GET", f"{path}?format=csv")
+        answer = table.response()
         assert answer.status == 503 and b"reports_building" in answer.body
     assert totals(desk, node)["opened"] == 2
 
@@ -125,6 +129,8 @@ def test_statistics_are_right_after_a_snapshot(new_cluster):
     def is_compacted():
         for _ in range(40):
             desk.write(new_user(), "meanwhile", leader.number)
+        cluster.settle()
+        cluster.advance(1)
         return all(int(node.status()["base"]) > last for node in cluster.running())
 
     wait_until("the logs are compacted", is_compacted, 60)

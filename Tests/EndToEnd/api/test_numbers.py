@@ -10,8 +10,12 @@ from driver.waiting import wait_until
 
 @pytest.fixture
 def desk(new_desk):
+    return staffed(new_desk)
+
+
+def staffed(new_desk, on=None):
     """Two agents; only the first has a console open."""
-    made = new_desk("Ana", "Wei", permissions=("view", "reply", "transfer"))
+    made = new_desk("Ana", "Wei", on=on, permissions=("view", "reply", "transfer"))
     made.open_console("Ana")
     return made
 
@@ -28,7 +32,8 @@ def of(found, name):
     return part
 
 
-def test_the_numbers_of_a_morning_are_the_same_at_every_node(desk):
+def test_the_numbers_of_a_morning_are_the_same_at_every_node(new_desk, three_nodes):
+    desk = staffed(new_desk, three_nodes)
     ana = desk.browser("Ana")
     users = [new_user() for _ in range(3)]
     for user in users:

@@ -181,7 +181,7 @@ def test_each_transaction_counts_once_through_eviction_and_a_dead_leader(desk):
         holders = desk.admin.sessions("completed", project=desk.id, state="bot")
         return evicted >= len(holders) + len(desk.admin.sessions("completed", project=desk.id))
 
-    wait_until("the first session is evicted", all_evicted, 30)
+    cluster.advance_until("the first session is evicted", all_evicted, within=10)
     assert desk.admin.get(path(desk, user))["outcomes"] == [first]
     desk.close()
     leader = cluster.wait_leader()
@@ -203,6 +203,7 @@ def test_each_transaction_counts_once_through_eviction_and_a_dead_leader(desk):
         answers = pool.map(record, range(40))
         ids = [next(answers) for _ in range(6)]
         leader.kill()
+        cluster.advance_until("a leader", cluster.leader)
         ids += answers
     assert ids[::2] == ids[1::2]
     admin = desk.admin.at(cluster[others[0]].url)
@@ -212,3 +213,4 @@ def test_each_transaction_counts_once_through_eviction_and_a_dead_leader(desk):
     assert (conflict.status, conflict.json()["field"]) == (409, "transactionId")
     stored = [each["id"] for each in admin.get(path(desk, user), fresh=1)["outcomes"]]
     assert sorted(stored) == sorted([first["id"], *ids[::2]])
+    cluster.start()

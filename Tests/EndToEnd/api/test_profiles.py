@@ -167,11 +167,11 @@ def test_an_evicted_profile_and_the_previous_agent_survive_the_leader(desk):
         sessions = desk.admin.sessions("completed", project=desk.id, state="bot")
         return evicted() == len(sessions) + 1
 
-    wait_until("the sessions are evicted", all_evicted, 30)
+    cluster.advance_until("the sessions are evicted", all_evicted, within=10)
     desk.close()
     leader = cluster.wait_leader()
     leader.kill()
-    cluster.wait_leader()
+    cluster.advance_until("a leader", cluster.leader)
     node = next(number for number in (1, 2, 3) if cluster[number] is not leader)
     admin = desk.admin.at(cluster[node].url)
     assert admin.get(path(desk, user))["fields"] == VALUES
@@ -181,3 +181,4 @@ def test_an_evicted_profile_and_the_previous_agent_survive_the_leader(desk):
     assert second["id"] != first["id"] and second["owner"] == first["owner"]
     assert admin.history(second["id"])[0]["decision"]["method"] == "previousAgent"
     assert admin.get(f"{desk.project}/customers/{user}")["profile"]["fields"] == VALUES
+    cluster.start()

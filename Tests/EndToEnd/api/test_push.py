@@ -9,13 +9,12 @@ import subprocess
 import time
 import wsgiref.handlers
 
-import jsonschema
 import pytest
-import yaml
+from api_description import description
 from desk import Desk, new_user
 from driver.api import Api
 from driver.configuration import write_secret
-from driver.processes import ROOT, binary
+from driver.processes import binary
 from driver.waiting import wait_until
 from held_levels import outcome, start_at
 from push_service import PushService, encode
@@ -72,6 +71,8 @@ def last_result(api, status):
 
 
 def test_a_push_is_encrypted_signed_and_shows_text_only_if_allowed(desk, service, node):
+    import jsonschema
+
     ana, user = desk.browser("Ana"), new_user()
     discreet = subscribe(ana, service)
     chinese = subscribe(ana, service, showText=True, language="zh", name="<b>手机")
@@ -97,11 +98,11 @@ def test_a_push_is_encrypted_signed_and_shows_text_only_if_allowed(desk, service
     assert all(first.headers[name] == second.headers[name] for name in ("Authorization", "Topic"))
     assert first.headers["Topic"] != chinese.pushes[0].headers["Topic"]
 
-    description = yaml.load((ROOT / "docs/openapi.yaml").read_text(), yaml.CSafeLoader)
     for name, value in [("Push", ana.get(PUSH)), ("PushPayload", first.payload)]:
-        jsonschema.validate(value, {**description, "$ref": f"#/components/schemas/{name}"})
+        jsonschema.validate(value, {**description(), "$ref": f"#/components/schemas/{name}"})
     audit = desk.admin.get("/api/v1/audit")["items"]
     assert [line["act"] for line in audit[:2]] == ["changedPushDevices"] * 2
+    node.settle()
     stored = b"".join(path.read_bytes() for path in node[1].data.glob("*.db*"))
     shown = node[1].log.read_text() + json.dumps([audit, ana.get(PUSH)])
     assert discreet.path not in shown and discreet.path.encode() not in stored
@@ -143,7 +144,7 @@ def test_a_manager_hears_of_a_mention_and_a_missed_target(desk, service):
     desk.admin.send("DELETE", f"{DEVICES}/{browser.device['id']}")
 
 
-def test_the_responses_of_a_service_are_obeyed(desk, service):
+def test_the_responses_of_a_service_are_obeyed(desk, service, node):
     ana = desk.browser("Ana")
     by_seconds, by_date, edge, gone = (subscribe(ana, service) for _ in range(4))
     by_seconds.answer(403)
@@ -152,23 +153,33 @@ def test_the_responses_of_a_service_are_obeyed(desk, service):
 
     # The rejection made the next pause 10 seconds, until a success.
     by_seconds.answer(201)
+    node.advance(2)
     send_test(ana, by_seconds)
     assert last_result(ana, 201)["outcome"] == "delivered"
     by_seconds.pushes.clear()
-    by_seconds.answer(429, {"Retry-After": "3"})
-    by_date.answer(503, {"Retry-After": wsgiref.handlers.format_date_time(time.time() + 8)})
-    edge.answer(406, {"Retry-After": "3", "X-WNS-Status": "appthrottled"})
+    date = wsgiref.handlers.format_date_time(time.time() + node.skipped + 600)
+    by_seconds.answer(429, {"Retry-After": "600"})
+    by_date.answer(503, {"Retry-After": date})
+    edge.answer(406, {"Retry-After": "600", "X-WNS-Status": "appthrottled"})
     gone.answer(410)
-    for browser in (by_seconds, by_date, edge, gone):
+    paused = (by_seconds, by_date, edge)
+    for browser in (*paused, gone):
         send_test(ana, browser)
-        wait_until("an attempt", lambda browser=browser: browser.pushes)
+    wait_until("the responses are recorded", lambda: [
+        (each["id"], (each["lastResult"] or {}).get("status")) for each in ana.get(PUSH)["devices"]
+    ] == [(browser.device["id"], browser.response[0]) for browser in paused])
+    for browser in paused:
         browser.answer(201)
-    for browser in (by_seconds, by_date, edge):
+
+    node.advance(540, step=60)
+    # A retry that was due by now would be sent before this push.
+    send_test(ana, later := subscribe(ana, service))
+    later.wait(1)
+    assert [len(browser.pushes) for browser in paused] == [1, 1, 1]
+    node.advance(60, step=60)
+    for browser in paused:
         browser.wait(1)
-        refused, accepted = browser.pushes
-        assert accepted.at - refused.at > 2.9
-    assert [each["id"] for each in ana.get(PUSH)["devices"]] == [
-        by_seconds.device["id"], by_date.device["id"], edge.device["id"]]
+        assert len(browser.pushes) == 2
 
 
 def test_a_device_is_renewed_replaced_and_ends_at_sign_out(desk, service):
@@ -256,6 +267,7 @@ def test_devices_and_waiting_notifications_survive_key_rotation_and_failover(
     wait_until("an attempt", lambda: browser.pushes)
     cluster.wait_leader().kill()
     browser.answer(201)
-    assert browser.wait(1, seconds=40)[0]["kind"] == "assigned"
+    cluster.advance_until("a leader", cluster.leader)
+    assert browser.wait(1)[0]["kind"] == "assigned"
     assert {push.server_key for push in browser.pushes} == {key}
     assert browser.pushes[-1].claims["sub"] == cluster.wait_leader().url

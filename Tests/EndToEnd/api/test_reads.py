@@ -1,31 +1,74 @@
 """How new answers are, and what a client is told of the outcome of a change."""
 
+import pathlib
 import signal
-import threading
 
 import pytest
-from desk import Desk, new_user
-from driver.api import ApiError
+from desk import Desk
 from driver.waiting import wait_until
+from pending_request import PendingRequest
 
 AT_LEAST = "Roundhouse-At-Least"
-# For a leader that must still accept a request after its followers have stopped.
-slow_to_step_down = pytest.mark.parametrize(
-    "patient", [{"electionTimeoutMilliseconds": 1500}], indirect=True, ids=["steady"])
+# How long a request waits for the cluster.
+WAIT_SECONDS = 2
+
+
+@pytest.fixture(scope="module")
+def cluster(module_cluster):
+    return module_cluster(nodes=3, changes={"limits": {"commandSeconds": WAIT_SECONDS}})
 
 
 @pytest.fixture
-def patient(new_cluster, request):
+def patient(cluster):
     """A cluster that any test may hurt, with an agent and short waits for the cluster."""
-    limits = {"commandSeconds": 2, **getattr(request, "param", {})}
-    cluster = new_cluster(nodes=3, changes={"limits": limits})
     desk = Desk(cluster, None, ["Ana"])
     # How new an answer must be is what each of these tests says itself.
     desk.admin = desk.admin.without_index()
     yield cluster, desk
-    for node in cluster.nodes:
+    thaw(*cluster.nodes)
+    recover(cluster)
+
+
+def freeze(*nodes):
+    """Stops the processes, and waits until none of their threads runs."""
+    for node in nodes:
+        node.signal(signal.SIGSTOP)
+    threads = [
+        path for node in nodes for path in pathlib.Path(f"/proc/{node.pid()}/task").iterdir()]
+    wait_until("the nodes stand still", lambda: all(
+        ") T " in (path / "stat").read_text() for path in threads if path.exists()), every=0.002)
+
+
+def thaw(*nodes):
+    for node in nodes:
         node.signal(signal.SIGCONT)
-    desk.close()
+
+
+def wait_for_leader(cluster, nodes):
+    """Skips time until one of the nodes leads and all of them are ready."""
+    cluster.advance_until("a leader", lambda: all(node.is_ready() for node in nodes) and any(
+        node.status()["role"] == "leader" for node in nodes))
+
+
+def recover(cluster):
+    for node in cluster.nodes:
+        node.start()
+    wait_for_leader(cluster, cluster.nodes)
+
+
+def after_the_wait(cluster, request):
+    """The response to a request that waits for the cluster in vain."""
+    cluster.advance(WAIT_SECONDS)
+    return request.response()
+
+
+def write_without_quorum(cluster, leader, *request):
+    """The response to a write that the leader appends while its followers stand still."""
+    freeze(*others(cluster, leader))
+    last = int(leader.status()["last"])
+    pending = PendingRequest(*request)
+    wait_until("the leader appends it", lambda: int(leader.status()["last"]) > last, every=0.002)
+    return after_the_wait(cluster, pending)
 
 
 def others(cluster, node):
@@ -66,8 +109,8 @@ def test_what_was_written_at_one_node_is_read_at_any_other(patient):
 
 def test_waiting_for_an_index_is_bounded(patient):
     cluster, desk = patient
-    late = desk.admin.attempt(
-        "GET", f"/api/v1/projects/{desk.id}", headers={AT_LEAST: str(1 << 60)})
+    late = after_the_wait(cluster, PendingRequest(
+        desk.admin, "GET", f"/api/v1/projects/{desk.id}", headers={AT_LEAST: str(1 << 60)}))
     assert late.status == 503 and late.json()["code"] == "behind"
     assert late.headers["Retry-After"] == "1"
     for wrong in ("-1", "x", str(1 << 70)):
@@ -77,17 +120,15 @@ def test_waiting_for_an_index_is_bounded(patient):
     # A node that stood still catches up while the request waits.
     leader = cluster.wait_leader()
     follower = others(cluster, leader)[0]
-    follower.signal(signal.SIGSTOP)
+    freeze(follower)
     written = rename(desk.admin.at(leader.url), desk, "While it slept")
     assert written.status == 200, written.body
-    found = []
-    asking = threading.Thread(target=lambda: found.append(desk.admin.at(follower.url).attempt(
-        "GET", f"/api/v1/projects/{desk.id}",
-        headers={AT_LEAST: written.headers["Roundhouse-Index"]})))
-    asking.start()
-    follower.signal(signal.SIGCONT)
-    asking.join(20)
-    assert found[0].status == 200 and found[0].json()["name"] == "While it slept"
+    asking = PendingRequest(
+        desk.admin.at(follower.url), "GET", f"/api/v1/projects/{desk.id}",
+        headers={AT_LEAST: written.headers["Roundhouse-Index"]})
+    thaw(follower)
+    found = asking.response()
+    assert found.status == 200 and found.json()["name"] == "While it slept"
 
 
 def test_a_leader_that_is_cut_off_shows_nothing_as_fresh(patient):
@@ -98,62 +139,56 @@ def test_a_leader_that_is_cut_off_shows_nothing_as_fresh(patient):
     assert name_at(api, desk, fresh=1) == "Known"
     for node in others(cluster, leader):
         assert name_at(desk.admin.at(node.url), desk, fresh=1) == "Known"
-        node.signal(signal.SIGSTOP)
+    freeze(*others(cluster, leader))
     # Its own copy it shows as ever, but nobody confirms that it is the newest.
     assert name_at(api, desk) == "Known"
-    with pytest.raises(ApiError) as refused:
-        name_at(api, desk, fresh=1)
-    assert refused.value.status == 503 and refused.value.code == "no_quorum"
+    refused = after_the_wait(
+        cluster, PendingRequest(api, "GET", f"/api/v1/projects/{desk.id}?fresh=1"))
+    assert refused.status == 503 and refused.json()["code"] == "no_quorum"
 
 
 def test_a_leader_that_slept_never_answers_fresh_with_what_is_old(patient):
     cluster, desk = patient
     leader = cluster.wait_leader()
     assert rename(desk.admin.at(leader.url), desk, "Old").status == 200
-    leader.signal(signal.SIGSTOP)
+    freeze(leader)
     awake = others(cluster, leader)
-    wait_until("another leads", lambda: any(
-        node.status()["role"] == "leader" for node in awake))
+    wait_for_leader(cluster, awake)
     wait_until("it is written", lambda: rename(
         desk.admin.at(awake[0].url), desk, "New").status == 200)
     # The question lies in its socket when it wakes up, still thinking that it leads.
-    found = []
-    asking = threading.Thread(target=lambda: found.append(desk.admin.at(leader.url).attempt(
-        "GET", f"/api/v1/projects/{desk.id}?fresh=1")))
-    asking.start()
-    leader.signal(signal.SIGCONT)
-    asking.join(20)
-    assert found[0].status == 503 or found[0].json()["name"] == "New"
+    asking = PendingRequest(desk.admin.at(leader.url), "GET", f"/api/v1/projects/{desk.id}?fresh=1")
+    thaw(leader)
+    found = asking.response()
+    assert found.status == 503 or found.json()["name"] == "New"
     wait_until("it has heard", lambda: fresh_name(desk.admin.at(leader.url), desk) == "New")
 
 
-@slow_to_step_down
 def test_done_definitely_not_and_unknown_are_told_apart(patient):
     cluster, desk = patient
     leader = cluster.wait_leader()
-    one, two = others(cluster, leader)
+    one, _ = others(cluster, leader)
     done = rename(desk.admin.at(one.url), desk, "Done")
     assert done.status == 200 and done.json()["name"] == "Done"
     # The leader took it and nobody stores it: it may still come to be.
-    one.signal(signal.SIGSTOP)
-    two.signal(signal.SIGSTOP)
-    unknown = rename(desk.admin.at(leader.url), desk, "Perhaps")
+    path = f"/api/v1/projects/{desk.id}"
+    unknown = write_without_quorum(
+        cluster, leader, desk.admin.at(leader.url), "PUT", path, {"name": "Perhaps"})
     assert unknown.status == 504 and unknown.json()["code"] == "unknown_outcome"
     assert "before you repeat" in unknown.json()["hint"]
-    one.signal(signal.SIGCONT)
+    thaw(one)
+    wait_for_leader(cluster, [leader, one])
     wait_until("it came to be, or not", lambda: fresh_name(
         desk.admin.at(one.url), desk) in ("Done", "Perhaps"))
     # With two of three gone for longer there is no leader to take anything.
-    leader = cluster.wait_leader()
-    last = next(n for n in (one, two, leader) if n.number == one.number)
-    for node in others(cluster, last):
-        node.signal(signal.SIGSTOP)
-    wait_until("it knows no leader", lambda: last.status()["reason"] == "no leader")
-    never = rename(desk.admin.at(last.url), desk, "Never")
+    freeze(leader)
+    cluster.advance_until("it knows no leader", lambda: one.status()["reason"] == "no leader")
+    never = after_the_wait(
+        cluster, PendingRequest(desk.admin.at(one.url), "PUT", path, {"name": "Never"}))
     assert never.status == 503 and never.json()["code"] == "no_quorum"
-    for node in cluster.nodes:
-        node.signal(signal.SIGCONT)
-    wait_until("together again", lambda: fresh_name(desk.admin.at(last.url), desk) != "Never")
+    thaw(*cluster.nodes)
+    recover(cluster)
+    wait_until("together again", lambda: fresh_name(desk.admin.at(one.url), desk) != "Never")
     cluster.wait_level()
     assert all(name_at(desk.admin.at(n.url), desk) != "Never" for n in cluster.nodes)
 
@@ -193,26 +228,25 @@ def test_a_key_makes_repetitions_harmless_at_any_node(patient):
     assert links(apis[0], "Wrong") == links(apis[0], "Twice") == 0
 
 
-@slow_to_step_down
 def test_a_key_survives_a_lost_leader_and_a_restart(patient):
     cluster, desk = patient
     leader = cluster.wait_leader()
     one, two = others(cluster, leader)
     # The leader takes it and can't tell: the client repeats it elsewhere.
-    one.signal(signal.SIGSTOP)
-    two.signal(signal.SIGSTOP)
-    assert make_link(desk.admin.at(leader.url), desk, "Somehow", "lost").status == 504
-    leader.signal(signal.SIGSTOP)
-    one.signal(signal.SIGCONT)
-    two.signal(signal.SIGCONT)
+    unknown = write_without_quorum(
+        cluster, leader, desk.admin.at(leader.url), "POST", "/api/v1/links",
+        {"name": "Somehow", "project": desk.id}, {KEY: "lost"})
+    assert unknown.status == 504
+    freeze(leader)
+    thaw(one, two)
+    wait_for_leader(cluster, [one, two])
     done = wait_until("done", lambda: (lambda a: a if a.status in (200, 201) else None)(
         make_link(desk.admin.at(one.url), desk, "Somehow", "lost")))
-    leader.signal(signal.SIGCONT)
+    thaw(leader)
     assert links(desk.admin.at(two.url), "Somehow") == 1
     cluster.wait_level()
-    for node in cluster.nodes:
-        node.kill()
-    cluster.start()
+    cluster.kill()
+    recover(cluster)
     again = wait_until("answered", lambda: (lambda a: a if a.status != 503 else None)(
         make_link(desk.admin.at(leader.url), desk, "Somehow", "lost")))
     assert again.status == done.status and again.json()["id"] == done.json()["id"]

@@ -21,13 +21,14 @@ def found(api, **query):
 def wait_read(desk):
     """Waits until every node's search has read what is applied now."""
     index = int(desk.admin.get("/api/v1/me")["index"])
-    for node in (1, 2, 3):
-        wait_until("read", lambda: int(desk.admin.at(desk.cluster[node].url).get(
+    desk.cluster.settle()
+    for node in desk.cluster.nodes:
+        wait_until("read", lambda: int(desk.admin.at(node.url).get(
             "/api/v1/search", text="a")["searchIndex"]) >= index, 20)
 
 
-def test_two_chinese_characters_find_their_messages_at_every_node(new_desk):
-    desk = new_desk("Ana", permissions=ALL)
+def test_two_chinese_characters_find_their_messages_at_every_node(new_desk, three_nodes):
+    desk = new_desk("Ana", on=three_nodes, permissions=ALL)
     users = [new_user() for _ in range(3)]
     for user, text in zip(users, ("我想申请退款", "你好", "退款还没有到")):
         desk.write(user, text)

@@ -70,6 +70,7 @@ def write(desk, user, name="Customer", username=None, **content):
 
 def wait_indexed(desk):
     index = int(desk.admin.get("/api/v1/me")["index"])
+    desk.cluster.settle()
     wait_until("the index is current", lambda: int(
         desk.admin.get("/api/v1/search", text="a")["searchIndex"]) >= index, 20)
 
@@ -133,7 +134,8 @@ def test_hidden_and_erased_customers_are_not_found(desk):
     project = f"/api/v1/projects/{desk.id}"
     erasure = desk.admin.attempt("DELETE", f"{project}/customers/{user}").json()["id"]
     assert not any(customers(desk, query) for query in queries[:3])
-    wait_until("erased", lambda: desk.admin.get(f"{project}/erasures/{erasure}")["done"], 60)
+    desk.cluster.advance_until(
+        "erased", lambda: desk.admin.get(f"{project}/erasures/{erasure}")["done"])
     wait_indexed(desk)
     assert not any(customers(desk, query) for query in queries)
     stored = b"".join(path.read_bytes() for path in desk.cluster[1].data.glob("search.db*"))

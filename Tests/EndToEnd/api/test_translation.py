@@ -2,6 +2,7 @@
 
 import concurrent.futures
 import json
+import time
 import urllib.parse
 
 import pytest
@@ -20,8 +21,14 @@ IN_FLIGHT = 8
 
 @pytest.fixture(scope="module")
 def cluster(module_cluster, standin):
-    return module_cluster(
-        nodes=3, telegram=standin.url, changes={**NODE_SETTINGS, "limits": {"evictionSeconds": 1}})
+    """Its day has just begun, so that the daily budget is not reset during a test."""
+    cluster = module_cluster(nodes=3, telegram=standin.url, start=False, changes={
+        **NODE_SETTINGS, "limits": {"evictionSeconds": 1}})
+    to_one_o_clock = 3600 - time.time() % 86_400
+    for node in cluster.nodes:
+        node.shim.set_clock(to_one_o_clock)
+    cluster.start()
+    return cluster
 
 
 class Shop:
@@ -72,6 +79,7 @@ class Shop:
     def search(self, text):
         """The items that a search finds in the session, once the index has caught up."""
         index = self.ana.seen.index
+        self.desk.cluster.settle()
 
         def page():
             found = self.ana.get("/api/v1/search", text=text)
@@ -357,10 +365,10 @@ def test_translations_and_the_budget_survive_eviction_and_a_dead_leader(shop):
         metrics = request(f"http://{leader.operations}", "GET", "/metrics").body.decode()
         return int(metrics.split("\nroundhouse_sessions_evicted ")[1].split()[0])
 
-    wait_until("the session is evicted", evicted, 30)
+    cluster.advance_until("the session is evicted", evicted, within=10)
     shop.writes("de: drei")
     leader.kill()
-    cluster.wait_leader()
+    cluster.advance_until("a leader", cluster.leader)
     api = shop.admin.at(cluster.running()[0].url)
     results = api.post(f"{earlier}/translations?from={shop.session['id']}",
                        {"languages": ["en"], "ordinals": ["0", "1"]})["translations"]

@@ -2,15 +2,11 @@
 
 import types
 
-import deepl
-import openai
-import pydantic
 import pytest
 from desk import Desk, new_user
 from driver.api import request
 from driver.translation import KEY, SERVICES, FakeTranslator
 from driver.waiting import wait_until
-from openai.types.chat.completion_create_params import CompletionCreateParamsNonStreaming
 from proxies import Proxy
 
 LITERALS = ["€1.299,00", "ORD-4711", "https://pay.example/a?b=1&c=2",
@@ -47,6 +43,8 @@ def shop(module_cluster, standin, tmp_path_factory):
 
 
 def test_a_deepl_request_equals_the_packages(shop):
+    import deepl
+
     fake = shop.use("deepl")
     assert shop.draft("Zahle 50 € & mehr", "en").status == 200
     deepl.DeepLClient(KEY, server_url=fake.url + "/").translate_text(
@@ -59,6 +57,10 @@ def test_a_deepl_request_equals_the_packages(shop):
 
 
 def test_an_openai_request_equals_the_packages(shop):
+    import openai
+    import pydantic
+    from openai.types.chat.completion_create_params import CompletionCreateParamsNonStreaming
+
     fake = shop.use("openai")
     assert shop.draft().status == 200
     body = fake.requests()[0]["body"]

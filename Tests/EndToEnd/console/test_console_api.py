@@ -13,15 +13,21 @@ JSON = {"Content-Type": "application/json"}
 
 
 @pytest.fixture(scope="module")
-def desk(shared_desk):
+def desk(shared_desk, three_nodes):
     """Two agents who reply; no test opens a console here."""
-    return shared_desk("Ana", "Wei")
+    return shared_desk("Ana", "Wei", on=three_nodes)
 
 
 @pytest.fixture
 def own_desk(new_desk):
     """Two agents for one test."""
     return new_desk("Ana", "Wei")
+
+
+@pytest.fixture
+def far_desk(new_desk, three_nodes):
+    """The same for a test of what passes between nodes."""
+    return new_desk("Ana", "Wei", on=three_nodes)
 
 
 def login_of(desk, name):
@@ -61,16 +67,16 @@ def test_each_sign_in_has_a_cookie_of_its_own_and_sign_out_ends_it_everywhere(de
         assert desk.browser("Ana", node).attempt("GET", "/api/v1/me").status == 200
 
 
-def test_a_new_password_of_ones_own_ends_every_other_sign_in(own_desk):
-    login = login_of(own_desk, "Wei")
-    thief = Api(own_desk.cluster[2].url)
+def test_a_new_password_of_ones_own_ends_every_other_sign_in(far_desk):
+    login = login_of(far_desk, "Wei")
+    thief = Api(far_desk.cluster[2].url)
     thief.sign_in(login, "password of Wei")
-    own_desk.browsers["Wei"].put(
-        f"/api/v1/agents/{own_desk.ids['Wei']}", {"password": "another password"})
+    far_desk.browsers["Wei"].put(
+        f"/api/v1/agents/{far_desk.ids['Wei']}", {"password": "another password"})
     wait_until("the thief is out", lambda: thief.attempt("GET", "/api/v1/me").status == 401)
     for node in (1, 2, 3):
-        assert own_desk.browser("Wei", node).attempt("GET", "/api/v1/me").status == 200
-    assert sign_in(own_desk, login, "password of Wei", "127.0.0.7").status == 401
+        assert far_desk.browser("Wei", node).attempt("GET", "/api/v1/me").status == 200
+    assert sign_in(far_desk, login, "password of Wei", "127.0.0.7").status == 401
 
 
 def test_a_ticket_to_move_is_for_pages_at_public_urls_alone(desk):
@@ -152,10 +158,10 @@ def test_the_page_carries_its_policy(desk):
     assert answer.headers["Referrer-Policy"] == "no-referrer"
 
 
-def test_two_agents_at_two_nodes_see_what_happens_at_a_third(own_desk):
-    ana, wei = own_desk.open_console("Ana", node=1), own_desk.open_console("Wei", node=2)
+def test_two_agents_at_two_nodes_see_what_happens_at_a_third(far_desk):
+    ana, wei = far_desk.open_console("Ana", node=1), far_desk.open_console("Wei", node=2)
     user = new_user()
-    own_desk.write(user, "Hello", node=3)
+    far_desk.write(user, "Hello", node=3)
     event = ana.wait_for(
         "the session", lambda e: e["type"] == "session"
         and e["session"]["customer"]["id"] == str(user))
@@ -165,8 +171,8 @@ def test_two_agents_at_two_nodes_see_what_happens_at_a_third(own_desk):
     assert item["item"]["text"] == "Hello" and item["session"] == event["session"]["id"]
     # It is not Wei's, who may only reply: no word of it until it is given to him.
     path = f"/api/v1/sessions/{event['session']['id']}/transfer"
-    own_desk.browser("Ana", 3).post(
-        path, {"version": event["session"]["version"], "to": own_desk.ids["Wei"]})
+    far_desk.browser("Ana", 3).post(
+        path, {"version": event["session"]["version"], "to": far_desk.ids["Wei"]})
     wei.wait_for(
         "the session", lambda e: e["type"] == "session"
         and e["session"]["owner"] and e["session"]["owner"]["name"] == "Wei")
@@ -198,59 +204,59 @@ def all_away(desk):
 
 
 @pytest.mark.parametrize("node", [1, 2])
-def test_a_listed_session_that_another_agent_takes_is_gone(own_desk, node):
-    all_away(own_desk)
-    session = waiting_row(own_desk, "Wei", node)
+def test_a_listed_session_that_another_agent_takes_is_gone(far_desk, node):
+    all_away(far_desk)
+    session = waiting_row(far_desk, "Wei", node)
     # The feed begins after the list: this connection never told of the session.
-    index = own_desk.browser("Wei", node).get("/api/v1/me")["index"]
-    wei = own_desk.feeds["Wei"] = LiveFeed(own_desk.browser("Wei", node), after=index)
+    index = far_desk.browser("Wei", node).get("/api/v1/me")["index"]
+    wei = far_desk.feeds["Wei"] = LiveFeed(far_desk.browser("Wei", node), after=index)
     wei.wait_for("hello", lambda e: e["type"] == "hello")
-    claim(own_desk, "Ana", session)
+    claim(far_desk, "Ana", session)
     wei.wait_for("gone", lambda e: e["type"] == "gone" and e["session"] == session["id"])
 
 
-def test_what_was_taken_while_a_console_was_away_is_gone_when_it_comes_back(own_desk):
-    all_away(own_desk)
-    wei = own_desk.open_console("Wei", node=2, visible=False)
+def test_what_was_taken_while_a_console_was_away_is_gone_when_it_comes_back(far_desk):
+    all_away(far_desk)
+    wei = far_desk.open_console("Wei", node=2, visible=False)
     hello = wei.wait_for("hello", lambda e: e["type"] == "hello")
-    session = waiting_row(own_desk, "Wei", 2)
-    later = waiting_row(own_desk, "Wei", 2)
-    index = own_desk.browser("Wei", 2).get("/api/v1/me")["index"]
+    session = waiting_row(far_desk, "Wei", 2)
+    later = waiting_row(far_desk, "Wei", 2)
+    index = far_desk.browser("Wei", 2).get("/api/v1/me")["index"]
     assert int(index) >= int(hello["index"])
     wei.close()
-    claim(own_desk, "Ana", session)
-    again = own_desk.feeds["Wei"] = LiveFeed(own_desk.browser("Wei", 2), after=index)
+    claim(far_desk, "Ana", session)
+    again = far_desk.feeds["Wei"] = LiveFeed(far_desk.browser("Wei", 2), after=index)
     again.wait_for("gone", lambda e: e["type"] == "gone" and e["session"] == session["id"])
     # What this connection never told of, and what goes only now.
-    claim(own_desk, "Ana", later)
+    claim(far_desk, "Ana", later)
     again.wait_for("gone", lambda e: e["type"] == "gone" and e["session"] == later["id"])
 
 
-def test_a_session_that_is_handed_on_is_gone_for_who_listed_it_as_theirs(own_desk):
-    all_away(own_desk)
-    session = claim(own_desk, "Wei", waiting_row(own_desk, "Wei", 1))
-    index = own_desk.browser("Wei", 3).get("/api/v1/me?fresh=1")["index"]
-    wei = own_desk.feeds["Wei"] = LiveFeed(own_desk.browser("Wei", 3), after=index)
+def test_a_session_that_is_handed_on_is_gone_for_who_listed_it_as_theirs(far_desk):
+    all_away(far_desk)
+    session = claim(far_desk, "Wei", waiting_row(far_desk, "Wei", 1))
+    index = far_desk.browser("Wei", 3).get("/api/v1/me?fresh=1")["index"]
+    wei = far_desk.feeds["Wei"] = LiveFeed(far_desk.browser("Wei", 3), after=index)
     wei.wait_for("hello", lambda e: e["type"] == "hello")
-    own_desk.browser("Wei", 1).post(
+    far_desk.browser("Wei", 1).post(
         f"/api/v1/sessions/{session['id']}/transfer",
-        {"version": session["version"], "to": own_desk.ids["Ana"], "confirm": True})
+        {"version": session["version"], "to": far_desk.ids["Ana"], "confirm": True})
     wei.wait_for("gone", lambda e: e["type"] == "gone" and e["session"] == session["id"])
 
 
 @pytest.mark.parametrize("node", [1, 2])
-def test_a_console_that_comes_back_hears_what_it_missed(own_desk, node):
+def test_a_console_that_comes_back_hears_what_it_missed(far_desk, node):
     # Who watches the other node has it remember; nobody is given what both may see.
-    own_desk.open_console("Wei", node=2)
-    feed = own_desk.open_console("Ana", node=1)
+    far_desk.open_console("Wei", node=2)
+    feed = far_desk.open_console("Ana", node=1)
     hello = feed.wait_for("hello", lambda e: e["type"] == "hello")
     assert hello["node"] == "1"
-    all_away(own_desk)
-    index = own_desk.browser("Ana", 1).get("/api/v1/me?fresh=1")["index"]
+    all_away(far_desk)
+    index = far_desk.browser("Ana", 1).get("/api/v1/me?fresh=1")["index"]
     feed.close()
     user = new_user()
-    own_desk.write(user, "While you were away", node=2)
-    again = own_desk.feeds["Ana"] = LiveFeed(own_desk.browser("Ana", node), after=index)
+    far_desk.write(user, "While you were away", node=2)
+    again = far_desk.feeds["Ana"] = LiveFeed(far_desk.browser("Ana", node), after=index)
     event = again.wait_for(
         "what was missed", lambda e: e["type"] == "session"
         and e["session"]["customer"]["id"] == str(user))
@@ -265,28 +271,28 @@ def set_members(desk, *names):
         for name in names])
 
 
-def test_whose_permissions_change_reads_anew_and_the_others_are_told_the_project(own_desk):
-    ana, wei = own_desk.open_console("Ana", node=1), own_desk.open_console("Wei", node=2)
-    set_members(own_desk, "Ana")
+def test_whose_permissions_change_reads_anew_and_the_others_are_told_the_project(far_desk):
+    ana, wei = far_desk.open_console("Ana", node=1), far_desk.open_console("Wei", node=2)
+    set_members(far_desk, "Ana")
     wei.wait_for("refresh", lambda e: e["type"] == "refresh")
     ana.wait_for("the list", lambda e: e["type"] == "project" and [
         each["name"] for each in e["project"]["members"]] == ["Ana"])
-    own_desk.admin.put(f"/api/v1/projects/{own_desk.id}/desk", {"tags": ["vip"]})
+    far_desk.admin.put(f"/api/v1/projects/{far_desk.id}/desk", {"tags": ["vip"]})
     event = ana.wait_for(
         "the tags", lambda e: e["type"] == "project" and e["project"]["tags"] == ["vip"])
-    [project] = own_desk.browser("Ana").get("/api/v1/me")["projects"]
+    [project] = far_desk.browser("Ana").get("/api/v1/me")["projects"]
     assert event["project"] == project
-    set_members(own_desk, "Ana", "Wei")
+    set_members(far_desk, "Ana", "Wei")
     wei.wait_for("refresh", lambda e: [each["type"] for each in wei.events].count("refresh") == 2)
     assert not [e for e in ana.events if e["type"] == "refresh"], "she may do what she did"
 
 
-def test_whose_permissions_changed_while_they_were_away_reads_anew(own_desk):
-    wei = own_desk.open_console("Wei", node=2)
-    index = own_desk.browser("Wei", 2).get("/api/v1/me?fresh=1")["index"]
+def test_whose_permissions_changed_while_they_were_away_reads_anew(far_desk):
+    wei = far_desk.open_console("Wei", node=2)
+    index = far_desk.browser("Wei", 2).get("/api/v1/me?fresh=1")["index"]
     wei.close()
-    set_members(own_desk, "Ana")
-    again = own_desk.feeds["Wei"] = LiveFeed(own_desk.browser("Wei", 2), after=index)
+    set_members(far_desk, "Ana")
+    again = far_desk.feeds["Wei"] = LiveFeed(far_desk.browser("Wei", 2), after=index)
     again.wait_for("refresh", lambda e: e["type"] == "refresh")
 
 
@@ -365,12 +371,12 @@ def test_the_feed_opens_for_signed_in_pages_of_this_site_only(desk):
     assert stranger.value.status == 403
 
 
-def test_an_agent_reads_its_own_writes_at_the_same_node(own_desk):
-    own_desk.open_console("Ana", node=2)
+def test_an_agent_reads_its_own_writes_at_the_same_node(far_desk):
+    far_desk.open_console("Ana", node=2)
     user = new_user()
-    own_desk.write(user, "Hello", node=2)
-    session = own_desk.session_of(user, node=2)
-    ana = own_desk.browser("Ana", 2)
+    far_desk.write(user, "Hello", node=2)
+    session = far_desk.session_of(user, node=2)
+    ana = far_desk.browser("Ana", 2)
     for number in range(5):
         ana.post(f"/api/v1/sessions/{session['id']}/reply", {"text": f"Answer {number}"})
         texts = [i.get("text") for i in ana.history(session["id"]) if i["from"] == "agent"]

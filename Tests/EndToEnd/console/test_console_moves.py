@@ -7,26 +7,25 @@ import re
 import pytest
 from desk import Desk, new_user
 from driver.api import request
-from driver.processes import Node
 from driver.waiting import wait_until
 from playwright.sync_api import expect
 
 JSON = {"Content-Type": "application/json"}
 
 
-@pytest.fixture
-def desk(new_cluster, standin):
+@pytest.fixture(scope="module")
+def cluster(module_cluster, standin):
     """A cluster of three whose first node has another host's name for browsers than the others."""
-    cluster = new_cluster(nodes=3, telegram=standin.url, start=False)
-    for place, node in enumerate(cluster.nodes):
-        if node.number == 1:
-            continue
-        configuration = json.loads(node.path.read_text())
-        url = configuration["public"]["url"].replace("127.0.0.1", "localhost")
-        configuration["public"]["url"] = url
-        node.path.write_text(json.dumps(configuration))
-        cluster.nodes[place] = Node(node.path, bound=True)
-        cluster.nodes[place].environment = node.environment
+    cluster = module_cluster(nodes=3, telegram=standin.url, start=False)
+    for node in cluster.nodes[1:]:
+        node.url = node.configuration["public"]["url"] = node.url.replace("127.0.0.1", "localhost")
+        node.path.write_text(json.dumps(node.configuration))
+    return cluster
+
+
+@pytest.fixture
+def desk(cluster, standin):
+    """Starts the nodes that do not run, because some tests end node 1."""
     cluster.start()
     return Desk(cluster, standin, ["Ana"])
 
@@ -48,7 +47,6 @@ def sign_in(chromium, desk):
     return page
 
 
-@pytest.mark.alone
 def test_a_console_whose_node_is_killed_goes_on_elsewhere_and_is_given_sessions(chromium, desk):
     page = sign_in(chromium, desk)
     user = new_user()
@@ -61,6 +59,7 @@ def test_a_console_whose_node_is_killed_goes_on_elsewhere_and_is_given_sessions(
     expect(answer).to_be_visible()
     answer.fill("a draft that nobody sent")
     desk.cluster[1].kill()
+    desk.cluster.advance_until("a leader", desk.cluster.leader)
     page.wait_for_url(re.compile("^http://localhost:"), timeout=60_000)
     expect(answer).to_have_js_property("value", "a draft that nobody sent", timeout=20_000)
     expect(page.get_by_text("Hello from the first node").first).to_be_visible()
@@ -76,7 +75,7 @@ def test_a_console_whose_node_is_killed_goes_on_elsewhere_and_is_given_sessions(
     page.context.close()
 
 
-def test_a_ticket_is_for_pages_of_the_node_that_gave_it(chromium, desk):
+def test_a_ticket_is_for_pages_of_the_node_that_gave_it(desk):
     ana = desk.browser("Ana")
     ticket = ana.post("/api/v1/me/move")["ticket"]
     other = type(ana)(desk.cluster[2].url)

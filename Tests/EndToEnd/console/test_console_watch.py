@@ -5,15 +5,21 @@ from desk import Desk, new_user
 from driver.websocket import Closed, LiveFeed
 
 
+@pytest.fixture(scope="module")
+def node(module_cluster):
+    return module_cluster(nodes=1)
+
+
 @pytest.fixture
-def desk(new_cluster):
+def desk(node):
     """Ana gets every session, and Mia sees them."""
-    desk = Desk(new_cluster(nodes=1), None, ["Ana", "Mia"])
+    desk = Desk(node, None, ["Ana", "Mia"])
     desk.admin.put(f"/api/v1/projects/{desk.id}/members", [
         {"agent": desk.ids[name], "permissions": each, "inScope": True}
         for name, each in (("Ana", ["reply"]), ("Mia", ["view"]))])
     desk.open_console("Ana")
-    return desk
+    yield desk
+    desk.close()
 
 
 def watch(feed, sessions=(), shows_all=False, **more):

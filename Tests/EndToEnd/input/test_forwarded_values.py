@@ -10,7 +10,6 @@ from desk import Desk, new_user
 from driver.api import Api, request
 from driver.authenticator import Authenticator
 from driver.processes import binary
-from driver.waiting import wait_until
 
 PERSIAN = str.maketrans("0123456789", "۰۱۲۳۴۵۶۷۸۹")
 DEVANAGARI = str.maketrans("0123456789", "०१२३४५६७८९")
@@ -61,12 +60,9 @@ def test_an_altered_query_keeps_its_campaign(desk):
         "?utm_term=a&next=https%3A%2F%2Fa.example%3Futm_source%3Db": {"term": "a"}}
     for ending in cases:
         assert get(desk, f"/mail7{ending}").status == 302, ending
-
-    def stored():
-        items = desk.admin.get(f"/api/v1/links/{link}/clicks", limit=200)["items"]
-        return len(items) == len(cases) and items
+    desk.cluster.settle()
     found = [{name: value for name, value in click["utm"].items() if value}
-             for click in wait_until("the clicks are stored", stored)]
+             for click in desk.admin.get(f"/api/v1/links/{link}/clicks", limit=200)["items"]]
     assert dict(zip(cases, found, strict=True)) == cases
     assert get(desk, "/mail" + urllib.parse.quote("۷")).status == 302
 

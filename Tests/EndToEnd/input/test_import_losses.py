@@ -12,7 +12,6 @@ from desk import Desk, new_user
 from driver.api import request
 from driver.processes import binary
 from driver.waiting import wait_until
-from storm.shim import Shim, build
 
 SCHEMA = {
     "fields": [{"key": "plan", "type": "choice", "choices": ["Free", "Pro", "Team"]},
@@ -52,8 +51,9 @@ def with_customers(cluster):
     desk.profiles = [f"{desk.project}/customers/{new_user()}/profile" for _ in PROFILES]
     for path, profile in zip(desk.profiles, PROFILES, strict=True):
         desk.admin.patch(path, profile)
-    wait_until("the customers are evicted", lambda: "\nroundhouse_sessions_evicted 3\n" in request(
-        f"http://{cluster[1].operations}", "GET", "/metrics").body.decode(), 30)
+    cluster.advance_until(
+        "the customers are evicted", lambda: "\nroundhouse_sessions_evicted 3\n" in request(
+            f"http://{cluster[1].operations}", "GET", "/metrics").body.decode(), within=10)
     desk.document = admin_json(cluster, "export")
     return desk
 
@@ -120,12 +120,10 @@ def test_only_a_loss_needs_the_option(new_cluster):
     assert desk.admin.get(desk.profiles[0])["fields"] == {"plan": "Pro"}
 
 
-def test_expired_sessions_clicks_and_files_are_losses_too(new_cluster, tmp_path):
-    cluster, shim = new_cluster(nodes=1, start=False), Shim(
-        build("shim.c", tmp_path), tmp_path / "control")
+def test_expired_sessions_clicks_and_files_are_losses_too(new_cluster):
+    cluster = new_cluster(nodes=1, start=False)
     node = cluster[1]
-    node.environment = shim.environment
-    shim.set_clock(-3 * 86_400)
+    node.shim.set_clock(-3 * 86_400)
     cluster.start()
     desk, user = Desk(cluster, None, ["Ana"], links=["ad"]), new_user()
     project = f"/api/v1/projects/{desk.id}"
@@ -133,7 +131,7 @@ def test_expired_sessions_clicks_and_files_are_losses_too(new_cluster, tmp_path)
     session = desk.admin.get(f"{project}/customers/{user}/summary")["session"]
     desk.admin.post(f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
     request(node.url, "GET", f"/{desk.links['ad']}", BROWSER)
-    wait_until("the click is stored", lambda: node.status()["spooledClicks"] == 0)
+    cluster.settle()
     headers = {"Cookie": desk.admin.cookie, "Origin": node.url, "Content-Type": "application/pdf"}
     file = request(node.url, "POST", f"{project}/files?name=a.pdf", headers, b"%PDF").json()
     desk.admin.put(f"{project}/desk",
@@ -141,7 +139,7 @@ def test_expired_sessions_clicks_and_files_are_losses_too(new_cluster, tmp_path)
     document = admin_json(cluster, "export")
     assert f"Prices of {desk.bot} loses 1 stored file" in refusal(
         cluster, changed(document, ("desk", "cannedReplies"), []))
-    shim.set_clock(0)
+    node.shim.set_clock(0)
     wait_until("log time is set", lambda: subprocess.run(
         [binary("roundhouse"), "clock", "sync", "--config", node.path], check=False,
         capture_output=True).returncode == 0)

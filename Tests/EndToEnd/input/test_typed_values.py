@@ -74,8 +74,8 @@ def test_spellings_of_a_login_share_the_sign_in_limit(new_cluster, exists):
     assert statuses == [401, 401, 401, 429]
 
 
-def test_nodes_that_race_create_one_of_several_look_alikes(cluster):
-    admins = [signed_in(cluster, node) for node in (1, 2, 3)]
+def test_nodes_that_race_create_one_of_several_look_alikes(three_nodes):
+    admins = [signed_in(three_nodes, node) for node in (1, 2, 3)]
     with concurrent.futures.ThreadPoolExecutor(3) as pool:
         for n in range(8):
             answers = pool.map(create, admins, [f"racer{n}", f"Racer{n}", f"RACER{n}"])

@@ -39,6 +39,8 @@ def test_a_low_hard_limit_leaves_descriptors_for_everything_else(new_cluster):
     cluster = new_cluster(nodes=2, start=False)
     node, other = cluster[1], cluster[2]
     node.start(prefix=["prlimit", "--nofile=256:256"])
+    other.start()
+    cluster.advance_until("a leader", cluster.leader)
     cluster.start()
     desk = Desk(cluster, None, ["Ana"])
     with held_connections(node.public, 400):
@@ -49,6 +51,7 @@ def test_a_low_hard_limit_leaves_descriptors_for_everything_else(new_cluster):
         other.kill()
         cluster.start()
         desk.write(new_user(), "Hello", node=2)
+    cluster.settle()
     assert not logged(node, "out of file descriptors")
     wait_until("it serves again", lambda: request(node.url, "GET", "/healthz").status == 200)
 

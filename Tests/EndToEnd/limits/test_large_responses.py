@@ -13,8 +13,11 @@ from desk import Desk, new_update_id, new_user
 from driver import telegram
 from driver.waiting import pause, wait_until
 
-CHANGES = 750
+# One more than the largest page of the audit log.
+CHANGES = 501
 REPLIES = 64
+# Three times as much as the kernel buffers for a connection.
+TABLE_MIB = 12
 MESSAGES = 200
 # A control character takes six bytes in JSON.
 TEXT = "a" * 100 + "\x01" * 3996
@@ -27,14 +30,19 @@ def desk(module_cluster):
     return Desk(cluster, None, ["Ana"], project={"messagesPerMinute": 0})
 
 
-@pytest.fixture(scope="module")
-def audit(desk):
-    """The path of an audit log whose CSV has more than 45 MB."""
-    for number in range(CHANGES):
+def fill_audit_log(desk, changes, text_bytes):
+    """Changes all canned replies again and again. Returns the path of the project's audit log."""
+    for number in range(changes):
         desk.admin.put(f"/api/v1/projects/{desk.id}/desk", {"cannedReplies": [
-            {"name": f"{n}".ljust(64, "n"), "text": f"{number}-".ljust(400, "c")}
+            {"name": f"{n}".ljust(64, "n"), "text": f"{number}-".ljust(text_bytes, "c")}
             for n in range(REPLIES)]})
     return f"/api/v1/audit?project={desk.id}"
+
+
+@pytest.fixture(scope="module")
+def audit(desk):
+    """The path of an audit log whose CSV has about `TABLE_MIB`."""
+    return fill_audit_log(desk, CHANGES, 120)
 
 
 @pytest.fixture(scope="module")
@@ -88,14 +96,15 @@ def resident_mib(desk):
     return int(re.search(r"RssAnon:\s+(\d+)", status)[1]) >> 10
 
 
-def check_table(body):
+def check_table(body, changes=CHANGES):
     rows = csv.DictReader(io.StringIO(body.decode(), newline=""))
     numbers = [row["after"].split("-")[0] for row in rows if row["field"].startswith("canned")]
-    assert numbers == [f"{n}" for n in reversed(range(CHANGES)) for _ in range(REPLIES)]
+    assert numbers == [f"{n}" for n in reversed(range(changes)) for _ in range(REPLIES)]
 
 
 @pytest.mark.long
-def test_an_audit_csv_of_45_mb_reaches_a_slow_client(desk, audit):
+def test_an_audit_csv_of_45_mb_reaches_a_slow_client(desk):
+    audit = fill_audit_log(Desk(desk.cluster, None, []), 750, 400)
     with Client(desk) as client:
         client.ask(f"{audit}&format=csv")
         response, body = client.response(), b""
@@ -105,7 +114,7 @@ def test_an_audit_csv_of_45_mb_reaches_a_slow_client(desk, audit):
             pause(0.1)
         body += response.read()
     assert len(body) > 45_000_000
-    check_table(body)
+    check_table(body, 750)
 
 
 def test_an_http_1_0_client_gets_the_csv_without_chunks(desk, audit):
@@ -113,7 +122,9 @@ def test_an_http_1_0_client_gets_the_csv_without_chunks(desk, audit):
         client.ask(f"{audit}&format=csv", version="1.0")
         response = client.response()
         assert "Transfer-Encoding" not in response.headers
-        check_table(response.read())
+        body = response.read()
+    assert len(body) > TABLE_MIB << 20
+    check_table(body)
 
 
 def test_clients_that_do_not_read_hold_little_memory_and_are_closed(desk, audit):
@@ -123,7 +134,7 @@ def test_clients_that_do_not_read_hold_little_memory_and_are_closed(desk, audit)
         client.ask(f"{audit}&format=csv")
     responses = [client.response() for client in clients]
     assert [response.status for response in responses] == [200] * 6
-    assert resident_mib(desk) - before < 45
+    assert resident_mib(desk) - before < TABLE_MIB
     wait_until("the clients are closed", lambda: desk.cluster[1].status()["connections"] == 0, 60)
     for client, response in zip(clients, responses):
         with client, pytest.raises((http.client.IncompleteRead, ConnectionResetError)):
@@ -131,7 +142,9 @@ def test_clients_that_do_not_read_hold_little_memory_and_are_closed(desk, audit)
 
 
 def test_the_largest_audit_page_is_complete(desk, audit):
-    page = desk.admin.send("GET", f"{audit}&limit=500").json()
+    answer = desk.admin.send("GET", f"{audit}&limit=500")
+    assert len(answer.body) > 8 << 20
+    page = answer.json()
     assert [len(line["changes"]) for line in page["items"]] == [REPLIES] * 500
     assert page["next"] == page["items"][-1]["index"]
 

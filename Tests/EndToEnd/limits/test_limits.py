@@ -2,9 +2,9 @@
 
 import contextlib
 import re
+import select
 import signal
 import socket
-import time
 
 import pytest
 from desk import Desk, new_update_id, new_user
@@ -13,14 +13,21 @@ from driver.processes import get_status
 from driver.waiting import wait_until
 
 LIMITS = {
-    "connections": 24, "headBytes": 4096, "bodyBytes": 8192, "requestSeconds": 1,
-    "idleSeconds": 2, "writeSeconds": 1}
+    "connections": 24, "headBytes": 4096, "bodyBytes": 8192, "requestSeconds": 300,
+    "idleSeconds": 600, "writeSeconds": 1}
+# The tests skip to this many seconds before a timeout, which leaves time for a slow machine.
+MARGIN = 30
 
 
 @pytest.fixture(scope="module")
-def node(module_cluster):
+def cluster(module_cluster):
     """A cluster of one with tight limits."""
-    return module_cluster(nodes=1, changes={"limits": LIMITS})[1]
+    return module_cluster(nodes=1, changes={"limits": LIMITS})
+
+
+@pytest.fixture
+def node(cluster):
+    return cluster[1]
 
 
 @pytest.fixture
@@ -54,6 +61,20 @@ def still_serves(node):
     return request(node.url, "GET", "/healthz", timeout=5).status == 200
 
 
+def stays_open_for(cluster, connection, seconds):
+    """Skips time once the node has read what was sent. Whether the node is silent afterwards."""
+    assert still_serves(cluster[1])
+    cluster.advance(seconds, step=seconds)
+    assert still_serves(cluster[1])
+    return not select.select([connection], [], [], 0)[0]
+
+
+def times_out_after(cluster, connection, seconds):
+    cluster.advance(seconds, step=seconds)
+    answer = connection.recv(65536)
+    return answer == b"" or (answer.split()[1] == b"408" and is_closed(connection))
+
+
 def test_connections_beyond_the_limit_are_closed_and_others_go_on(node, connect):
     held = [connect() for _ in range(LIMITS["connections"])]
     wait_until("all held", lambda: node.status()["connections"] == LIMITS["connections"])
@@ -76,7 +97,7 @@ def test_connections_beyond_the_limit_are_closed_and_others_go_on(node, connect)
     (b"GET / HTTP/2.0\r\nHost: x\r\n\r\n", 505),
     (b"POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 3\r\nTransfer-Encoding: chunked\r\n\r\n", 400),
     (b"\x16\x03\x01\x02\x00\x01\x00\x01\xfc\x03\x03\r\n\r\n", 400),
-])
+], ids=lambda value: str(value)[:50])
 def test_a_bad_head_gets_its_status_and_the_connection_ends(node, connect, head, status):
     connection = connect()
     connection.sendall(head)
@@ -88,42 +109,29 @@ def test_a_bad_head_gets_its_status_and_the_connection_ends(node, connect, head,
     b"G", b"GET / HTTP/1.1\r\nHost: x\r\n",
     b"POST /api/v1/sign-in HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\n{",
 ])
-def test_a_request_that_never_ends_is_ended(node, connect, begun):
+def test_a_request_that_never_ends_is_ended(cluster, connect, begun):
     connection = connect()
     connection.sendall(begun)
-    began = time.monotonic()
-    answer = connection.recv(65536)
-    assert answer == b"" or answer.split()[1] == b"408"
-    assert answer == b"" or is_closed(connection)
-    assert time.monotonic() - began < 5
+    assert stays_open_for(cluster, connection, LIMITS["requestSeconds"] - MARGIN)
+    assert times_out_after(cluster, connection, MARGIN)
 
 
-def test_drops_of_bytes_do_not_extend_the_time_of_a_request(node, connect):
+def test_drops_of_bytes_do_not_extend_the_time_of_a_request(cluster, connect):
     connection = connect()
     connection.sendall(b"GET / HTTP/1.1\r\nHost: x\r\nX-Slow: ")
-    connection.settimeout(0.2)
-    began = time.monotonic()
-    while time.monotonic() - began < 8:
-        try:
-            connection.sendall(b"a")
-            answer = connection.recv(65536)
-            break
-        except TimeoutError:
-            continue
-        except (BrokenPipeError, ConnectionResetError):
-            answer = b""
-            break
-    assert time.monotonic() - began < 5, "the deadline moved with every byte"
-    assert answer == b"" or answer.split()[1] == b"408"
+    for _ in range(LIMITS["requestSeconds"] // MARGIN - 1):
+        connection.sendall(b"a")
+        assert stays_open_for(cluster, connection, MARGIN)
+    assert times_out_after(cluster, connection, MARGIN)
 
 
-def test_an_idle_connection_is_closed(node, connect):
+def test_an_idle_connection_is_closed(cluster, connect):
     connection = connect()
-    began = time.monotonic()
     connection.sendall(b"GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n")
     assert first_line(connection) == b"HTTP/1.1 200 OK"
+    assert stays_open_for(cluster, connection, LIMITS["idleSeconds"] - MARGIN)
+    cluster.advance(MARGIN, step=MARGIN)
     assert is_closed(connection)
-    assert 1 < time.monotonic() - began < 8
 
 
 def test_a_client_that_does_not_read_is_closed(node, connect):

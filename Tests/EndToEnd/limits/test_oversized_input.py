@@ -99,10 +99,12 @@ def test_a_burst_of_console_messages_loses_none(desk):
     for _ in range(100):
         socket.send_json({"type": "away", "away": False})
     socket.send_json({"type": "away", "away": True})
-    wait_until("Ana is away", lambda: desk.browser("Ana").get("/api/v1/me")["agent"]["away"])
+    desk.cluster.advance_until(
+        "Ana is away", lambda: desk.browser("Ana").get("/api/v1/me")["agent"]["away"], within=10)
 
 
-def test_links_that_would_be_copied_into_every_part_of_a_reply_are_rejected(desk):
+def test_links_that_would_be_copied_into_every_part_of_a_reply_are_rejected(new_desk):
+    desk = new_desk("Ana", permissions=WATCHING)
     user = new_user()
     desk.write(user, "Hello")
     path = f"/api/v1/sessions/{desk.session_of(user)['id']}/reply"

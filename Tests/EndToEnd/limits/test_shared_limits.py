@@ -12,10 +12,11 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from desk import Desk, new_user
-from driver.api import request
+from driver.api import Api, request
 from driver.waiting import wait_until
 from driver.websocket import HandshakeError, LiveFeed
 from hook_receiver import Receiver
+from pending_request import PendingRequest
 
 BROWSER = {"User-Agent": "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0"}
 JSON = {"Content-Type": "application/json"}
@@ -27,7 +28,7 @@ PROXIED = {"trustedProxies": ["127.0.0.1"], "hooks": {"allowPrivate": True}}
 @pytest.fixture(scope="module")
 def office(module_cluster):
     """Eight agents on three nodes, with password hashes slow enough to overlap."""
-    cluster = module_cluster(nodes=3, changes={**PROXIED, "limits": {"passwordCost": 14}})
+    cluster = module_cluster(nodes=3, changes={**PROXIED, "limits": {"passwordCost": 12}})
     return Desk(cluster, None, NAMES)
 
 
@@ -48,18 +49,22 @@ def new_desk(new_cluster):
         desk.close()
 
 
-def sign_in(desk, name, address, password=None, node=1):
-    """The status of a sign-in, with the right password unless one is given."""
+def begin_sign_in(desk, name, address, password=None, node=1):
+    """Sends a sign-in, with the right password unless one is given."""
     login = next((a["login"] for a in desk.seeded.agents if a["name"] == name), name)
     right = desk.cluster.admin_password if name == "admin" else f"password of {name}"
-    body = json.dumps({"login": login, "password": password or right})
-    headers = {**JSON, "X-Forwarded-For": address}
-    return request(desk.cluster[node].url, "POST", "/api/v1/sign-in", headers, body).status
+    return PendingRequest(
+        Api(desk.cluster[node].url), "POST", "/api/v1/sign-in",
+        {"login": login, "password": password or right}, {"X-Forwarded-For": address})
 
 
-def in_parallel(work, items, threads):
-    with ThreadPoolExecutor(threads) as pool:
-        return list(pool.map(work, items))
+def sign_in(*arguments, **options):
+    return begin_sign_in(*arguments, **options).response().status
+
+
+def statuses_of(requests):
+    """Sends all requests before it reads a response, and counts the statuses."""
+    return Counter(each.response().status for each in list(requests))
 
 
 def flood(node, count, make, connections=32):
@@ -74,7 +79,8 @@ def flood(node, count, make, connections=32):
                 statuses[answer.status] += 1
             return statuses
 
-    return sum(in_parallel(send, range(connections), connections), Counter())
+    with ThreadPoolExecutor(connections) as pool:
+        return sum(pool.map(send, range(connections)), Counter())
 
 
 def metric(node, name):
@@ -91,7 +97,7 @@ def connect(node, source="127.0.0.1"):
 
 @pytest.mark.parametrize("names", [NAMES, ["Ana"] * 8])
 def test_parallel_correct_sign_ins_from_one_address_all_succeed(office, names):
-    assert in_parallel(lambda name: sign_in(office, name, "192.0.2.1"), names, 8) == [200] * 8
+    assert statuses_of(begin_sign_in(office, name, "192.0.2.1") for name in names) == {200: 8}
 
 
 def test_typos_slow_only_that_login_at_that_address(office):
@@ -102,9 +108,8 @@ def test_typos_slow_only_that_login_at_that_address(office):
 
 def test_a_stranger_does_not_lock_out_the_administrator(office):
     for node in (1, 2, 3):
-        statuses = in_parallel(
-            lambda _, node=node: sign_in(office, "admin", "192.0.2.4", "guess", node), range(8), 8)
-        assert Counter(statuses) == {401: 3, 429: 5}
+        guesses = [begin_sign_in(office, "admin", "192.0.2.4", "guess", node) for _ in range(8)]
+        assert statuses_of(guesses) == {401: 3, 429: 5}
         assert sign_in(office, "admin", f"192.0.2.{10 + node}", node=node) == 200
 
 
@@ -129,13 +134,12 @@ def test_an_ipv6_subnet_counts_as_one_address(office):
 
 
 def test_a_loop_of_password_changes_is_limited_and_others_sign_in(new_desk):
-    desk = new_desk(passwordCost=14)
+    desk = new_desk(passwordCost=12)
     ana, path = desk.browser("Ana"), f"/api/v1/agents/{desk.ids['Ana']}"
-    with ThreadPoolExecutor(100) as pool:
-        changes = [pool.submit(ana.attempt, "PUT", path, {"password": f"new password {n}"})
-                   for n in range(100)]
-        assert sign_in(desk, "Bo", "192.0.2.7") == 200
-    statuses = Counter(each.result().status for each in changes)
+    changes = [
+        PendingRequest(ana, "PUT", path, {"password": f"new password {n}"}) for n in range(100)]
+    assert sign_in(desk, "Bo", "192.0.2.7") == 200
+    statuses = statuses_of(changes)
     assert set(statuses) == {200, 429} and 10 <= statuses[200] <= 12
     desk.browser("Bo").put(f"/api/v1/agents/{desk.ids['Bo']}", {"password": "a new password"})
 
@@ -246,7 +250,7 @@ def test_renames_evict_no_audit_line_or_idempotency_key_of_another_account(new_d
 
 def test_at_level_2_renames_beyond_the_share_of_the_audit_log_are_refused(new_desk):
     desk = new_desk(level=2)
-    statuses = rename_in_a_loop(desk, 1_200)
+    statuses = rename_in_a_loop(desk, 1_070)
     assert set(statuses) == {200, 429} and 1_000 <= statuses[200] <= 1_032
     desk.browser("Bo").put(f"/api/v1/agents/{desk.ids['Bo']}", {"name": "Bob"})
 
@@ -259,8 +263,8 @@ def the_link(desk):
 
 @pytest.mark.parametrize("address", ["192.0.2.8", "2001:db8::{:x}"])
 def test_clicks_over_the_budget_redirect_count_and_attribute_without_detail(new_desk, address):
-    desk = new_desk()
-    node, path, count = desk.cluster[1], f"/{desk.links['ad']}", 1_000
+    desk = new_desk(clickDetailKiBPerDay=128)
+    node, path, count = desk.cluster[1], f"/{desk.links['ad']}", 64
     padding = "x" * 900
     target = f"{path}?utm_source=mail&pad={padding}"
 
@@ -268,27 +272,37 @@ def test_clicks_over_the_budget_redirect_count_and_attribute_without_detail(new_
         return {"User-Agent": BROWSER["User-Agent"] + padding, "Referer": padding,
                 "Accept-Language": padding, "X-Forwarded-For": address.format(number)}
 
-    assert flood(node, count, lambda n: ("GET", target, None, headers(n))) == {302: count}
+    assert flood(node, count, lambda n: ("GET", target, None, headers(n)), 4) == {302: count}
     over_budget = request(node.url, "GET", target, headers(1))
     assert request(
         node.url, "GET", target, {**headers(1), "X-Forwarded-For": "192.0.2.9"}).status == 302
     desk.write(new_user(), "/start " + over_budget.headers["Location"].split("start=")[1])
-    wait_until("all are counted", lambda: the_link(desk)["humanClicks"] == count + 2, 60)
+    desk.cluster.settle()
     link = the_link(desk)
-    assert link["starts"] == 1
+    assert (link["humanClicks"], link["starts"]) == (count + 2, 1)
     report = desk.admin.get(f"/api/v1/links/{link['id']}/report", by="source")
     assert report["clicks"]["human"] == count + 2 and report["funnel"]["starts"] == 1
     assert [(each["value"], each["human"]) for each in report["items"]] == [("mail", count + 2)]
 
     clicks, cursor = [], {}
     while cursor is not None:
-        page = desk.admin.get(f"/api/v1/links/{link['id']}/clicks", limit=500, **cursor)
+        page = desk.admin.get(f"/api/v1/links/{link['id']}/clicks", limit=50, **cursor)
         clicks += page["items"]
         cursor = {"cursor": page["next"]} if page["next"] else None
     detailed = [click for click in clicks if click["referrer"]]
-    assert len(clicks) == count + 2 and 500 < len(detailed) < 600
+    assert len(clicks) == count + 2 and 32 <= len(detailed) <= 38
     assert any(click["address"].startswith("192.0.2.9") for click in detailed)
     assert metric(node, "roundhouse_clicks_without_detail_total") == len(clicks) - len(detailed)
+
+
+def click_in_bulk(desk, count):
+    """Pipelines the clicks, 100 at a time."""
+    head = f"GET /{desk.links['ad']} HTTP/1.1\r\nHost: x\r\nUser-Agent: {BROWSER['User-Agent']}"
+    with connect(desk.cluster[1]) as connection, connection.makefile("rb") as lines:
+        statuses = (line.split()[1] for line in lines if line.startswith(b"HTTP/1.1 "))
+        for _ in range(count // 100):
+            connection.sendall(f"{head}\r\n\r\n".encode() * 100)
+            assert [next(statuses) for _ in range(100)] == [b"302"] * 100
 
 
 def test_clicks_do_not_displace_session_events_of_a_busy_outgoing_webhook(new_desk):
@@ -301,12 +315,12 @@ def test_clicks_do_not_displace_session_events_of_a_busy_outgoing_webhook(new_de
             "url": receiver.url, "events": ["session.assigned", "link.clicked"]})
         for _ in range(10):
             desk.write(new_user(), "hello")
-        click = ("GET", f"/{desk.links['ad']}", None, BROWSER)
-        assert flood(desk.cluster[1], 10_500, lambda _: click) == {302: 10_500}
-        wait_until("all are counted", lambda: the_link(desk)["humanClicks"] == 10_500, 60)
+        click_in_bulk(desk, 10_000)
+        desk.cluster.settle()
+        assert the_link(desk)["humanClicks"] == 10_000
         receiver.answers = []
         # A change of the hook retries at once.
-        assert desk.admin.put(f"/api/v1/hooks/{hook['id']}", {"url": receiver.url})["dropped"] > 0
+        assert desk.admin.put(f"/api/v1/hooks/{hook['id']}", {"url": receiver.url})["dropped"] == 10
         wait_until("events arrive", lambda: len(receiver.events()) > 10, 30)
         assert receiver.events()[:11] == ["session.assigned"] * 10 + ["link.clicked"]
         desk.admin.send("DELETE", f"/api/v1/hooks/{hook['id']}")

@@ -9,15 +9,15 @@ import sys
 import time
 
 import pytest
-from desk import Desk, new_user
+from desk import new_user
 from driver.api import request
 from driver.processes import ROOT, get_json
 from driver.waiting import pause, wait_until
 
 
 @pytest.fixture(scope="module")
-def desk(module_cluster):
-    return Desk(module_cluster(1), None, ["Ana"])
+def desk(shared_desk):
+    return shared_desk("Ana")
 
 
 def metric(node, name):
@@ -40,7 +40,10 @@ def freeze_while_busy(node):
 
 def test_stalls_are_counted_and_logged_at_a_limited_rate(new_cluster):
     began = time.monotonic()
-    node = new_cluster(1)[1]
+    # Starting the cluster would skip time, which the log's rate limit counts.
+    node = new_cluster(1, start=False, quick_elections=True)[1]
+    node.start()
+    node.wait_ready()
     before = metric(node, "roundhouse_loop_stalls_total")
     mark = get_json(node.operations, "/stalls")["iterations"]
 

@@ -1,6 +1,7 @@
 """Parses the manual's Markdown: code blocks, tables, headings and links."""
 
 import dataclasses
+import functools
 import re
 from collections import Counter
 from pathlib import Path
@@ -51,6 +52,7 @@ def table_rows(page: Path, first_heading: str) -> list[dict[str, str]]:
     return rows
 
 
+@functools.cache
 def anchors(page: Path) -> set[str]:
     """The anchors that GitHub generates for the page's headings."""
     found, uses = set(), Counter()

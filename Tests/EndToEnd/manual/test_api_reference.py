@@ -1,15 +1,17 @@
 """Checks the documented project settings against a node, and the error codes against the source."""
 
+import itertools
 import json
 import re
 from collections import defaultdict
 
 import pytest
-import yaml
+from api_description import description
 from command import admin_json
 from driver.seeding import administrator, seed
 from manual_pages import DOCS, ROOT, code_blocks, table_rows
 
+NUMBERS = itertools.count()
 SETTINGS_PAGE = DOCS / "reference" / "project-settings.md"
 SETTINGS = {
     row["Setting"].strip("`"): row
@@ -38,7 +40,7 @@ def admin(node):
 @pytest.fixture
 def project(admin):
     """The path of a new project with default settings."""
-    number = len(admin.get("/api/v1/projects")["items"])
+    number = next(NUMBERS)
     made = admin.post("/api/v1/projects", {
         "name": "Support", "botUsername": f"support{number}_bot", "webhookSecret": "secret"})
     return f"/api/v1/projects/{made['id']}"
@@ -46,7 +48,7 @@ def project(admin):
 
 @pytest.fixture(scope="module")
 def schemas():
-    return yaml.safe_load((DOCS / "openapi.yaml").read_text())["components"]["schemas"]
+    return description()["components"]["schemas"]
 
 
 class Declared:
@@ -112,6 +114,8 @@ def test_the_reference_and_the_api_description_follow_the_declaration(
         if found and declared.is_timer:
             found = {"minimum": declared.options[0], **found}
         if any(found.get(key) != value for key, value in schema.items()):
+            import yaml
+
             line = yaml.safe_dump(schema, default_flow_style=True, sort_keys=False).strip()
             fixes.append(f"In docs/openapi.yaml, give {parent} the property\n{name}: {line}")
     if fixes:

@@ -31,12 +31,13 @@ def test_every_guide_with_code_blocks_has_a_test():
             assert f"test_{guide.stem.replace('-', '_')}" in globals()
 
 
-def test_revenue(reader):
+def test_revenue(new_desk):
+    desk = new_desk()
     lines = (DOCS / "guides" / "revenue.md").read_text().splitlines()
     templates = [line for line in lines if line.startswith("https://TRACKER/")]
-    project = f"/api/v1/projects/{reader.project()['id']}"
-    reader.admin.put(project, {"clickIdParameter": "subid"})
-    statuses = [reader.admin.attempt("POST", f"{project}/conversion-destinations", {
+    project = f"/api/v1/projects/{desk.id}"
+    desk.admin.put(project, {"clickIdParameter": "subid"})
+    statuses = [desk.admin.attempt("POST", f"{project}/conversion-destinations", {
         "name": f"Tracker {number}", "type": "postback", "enabled": False,
         "url": template.replace("TRACKER", "tracker.invalid"),
         "events": [{"on": "started", "name": "lead"}]}).status

@@ -1,5 +1,6 @@
 """Checks the links between Markdown files, and the manual's paths in source files."""
 
+import functools
 import re
 from pathlib import Path
 
@@ -10,6 +11,7 @@ SOURCE_SUFFIXES = {
     "", ".c", ".css", ".h", ".html", ".js", ".json", ".py", ".swift", ".txt", ".yaml"}
 
 
+@functools.cache
 def project_files() -> list[Path]:
     paths = [*ROOT.iterdir(), *(path for name in FOLDERS for path in (ROOT / name).rglob("*"))]
     return sorted(path for path in paths if path.is_file())
@@ -37,7 +39,7 @@ def test_every_page_named_in_a_source_file_exists():
     mentions = [
         (path, target) for path in project_files() if path.suffix in SOURCE_SUFFIXES
         for target in re.findall(
-            r"(?<![\w/])docs/[\w./#-]*\w", path.read_text(errors="replace"))]
+            r"doc(?<![\w/]doc)s/[\w./#-]*\w", path.read_text(errors="replace"))]
     assert len(mentions) > 10
     broken = [
         f"{path.relative_to(ROOT)}: {target}" for path, target in mentions

@@ -1,6 +1,7 @@
 """The operator's manual: its tables agree with the program, and its procedures work as written."""
 
 import copy
+import functools
 import json
 import os
 import re
@@ -37,6 +38,7 @@ def rows(text):
     return [line[2:-2].split(" | ") for line in re.findall(r"^\| [`\d].*", text, re.MULTILINE)]
 
 
+@functools.cache
 def source(*patterns):
     paths = [path for pattern in patterns for path in (ROOT / "Sources").glob(pattern)]
     assert paths, patterns
@@ -345,8 +347,8 @@ def test_replacing_a_dead_node(machines):
 
 def test_backing_up_and_restoring(machines):
     page = "operating/backup-and-recovery.md"
-    applied = machines.nodes[2].status()["applied"]
-    wait_until("state.db is written", lambda: machines.nodes[2].status()["stateWritten"] >= applied)
+    applied = int(machines.nodes[2].status()["applied"])
+    machines.nodes[2].wait_settled(applied)
     machines.run(*blocks(page, "Make a backup", "sh"))
     assert "matches" in machines.run(*blocks(page, "Verify a backup", "sh"))
     for node in machines.nodes.values():
@@ -359,7 +361,7 @@ def test_backing_up_and_restoring(machines):
     machines.add_node_4()
     assert machines.voters() == [1, 4]
     # An empty cluster would have created the same administrator, so check the origin of the data.
-    assert machines.nodes[1].status()["base"] >= applied
+    assert int(machines.nodes[1].status()["base"]) >= applied
     machines.sign_in(4)
 
 
