@@ -7,6 +7,7 @@ import urllib.parse
 from pathlib import Path
 from typing import Any
 
+import pytest
 import yaml
 from driver.api import request
 from driver.processes import ROOT, Cluster, bound_to_parent
@@ -19,8 +20,8 @@ MIN_SECONDS = 4
 
 
 def rule_groups() -> list[dict[str, Any]]:
-    groups: list[dict[str, Any]] = yaml.safe_load(
-        (MONITORING / "alerts.yaml").read_text())["groups"]
+    groups: list[dict[str, Any]] = yaml.load(
+        (MONITORING / "alerts.yaml").read_text(), yaml.CSafeLoader)["groups"]
     return groups
 
 
@@ -36,6 +37,11 @@ def scaled(text: str) -> str:
 
     text = re.sub(r"\b(\d+)([mh])\b", lambda match: f"{seconds(match)}s", text)
     return re.sub(r"\b(\d+) \* (60|3600)\b", lambda match: str(seconds(match)), text)
+
+
+def use_real_clock(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Gives new processes the kernel's wall clock, because the shim cannot move Prometheus's."""
+    monkeypatch.delenv("STORM_WALL_SECONDS", raising=False)
 
 
 class Prometheus:

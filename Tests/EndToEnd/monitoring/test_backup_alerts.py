@@ -4,10 +4,11 @@ import contextlib
 import json
 
 from driver.waiting import wait_until
-from prometheus_server import Prometheus
+from prometheus_server import Prometheus, use_real_clock
 
 
-def test_a_failing_command_and_a_lost_schedule_raise_alerts(new_cluster, tmp_path):
+def test_a_failing_command_and_a_lost_schedule_raise_alerts(new_cluster, tmp_path, monkeypatch):
+    use_real_clock(monkeypatch)
     trigger = tmp_path / "fail"
     command = ["sh", "-c", 'until [ -e "$0" ]; do sleep 0.1; done; exit 1', str(trigger)]
     backup = {"directory": "backups", "command": command, "commandTimeoutSeconds": 120}

@@ -42,8 +42,7 @@ def series(node, name, **labels):
 
 
 def wait_series(node, name, expected, **labels):
-    wait_until(
-        f"{name} is {expected}", lambda: series(node, name, **labels) == expected, 30, every=0.2)
+    wait_until(f"{name} is {expected}", lambda: series(node, name, **labels) == expected, 30)
 
 
 def check_format(node):
@@ -71,9 +70,10 @@ def test_a_session_is_followed_from_the_queue_to_its_agent(cluster, new_desk):
     desk.open_console("Ana")
     assert series(cluster[2], "project_agents_online", **project) == [1]
     assert series(cluster[2], "agents_online")[0] >= 1
+    cluster.advance(2)
     wait_until(
         "the session has waited",
-        lambda: series(cluster[1], "project_oldest_waiting_seconds", **project)[0] > 1, every=0.2)
+        lambda: series(cluster[1], "project_oldest_waiting_seconds", **project)[0] > 1)
 
     session = desk.session_of(user)
     desk.browser("Ana").post(
@@ -157,8 +157,8 @@ def test_the_outbox_fills_while_the_bot_api_is_down_and_survives_a_restart(new_c
     for text in ("One", "Two"):
         desk.browser("Ana").post(
             f"/api/v1/sessions/{desk.session_of(user)['id']}/reply", {"text": text})
-    wait_until("a call fails", lambda: sum(series(
-        node, "bot_api_requests_total", method="sendMessage", result="no_response")), every=0.2)
+    cluster.advance_until("a call fails", lambda: sum(series(
+        node, "bot_api_requests_total", method="sendMessage", result="no_response")), within=2)
     desk.close()
     node.stop()
     cluster.start()
@@ -169,10 +169,13 @@ def test_the_outbox_fills_while_the_bot_api_is_down_and_survives_a_restart(new_c
 
     # This Bot API does not know the token, so both messages fail for good.
     with StandIn(port, tmp_path / "standin.log"):
-        wait_series(node, "project_outbox_messages", [0])
+        cluster.advance_until(
+            "the outbox is empty", lambda: series(node, "project_outbox_messages") == [0], within=9)
         assert series(node, "project_outbox_oldest_seconds") == [0]
         rejected = series(node, "bot_api_requests_total", method="sendMessage", result="rejected")
         assert rejected == [2]
+        # The leader checks a bot at most every ten seconds.
+        cluster.advance(10, step=10)
         wait_series(node, "project_token_rejected", [1])
 
 

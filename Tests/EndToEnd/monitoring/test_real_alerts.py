@@ -18,9 +18,8 @@ from driver.configuration import make_certificates
 from driver.privileges import NeedsRoot
 from driver.standin import StandIn
 from driver.waiting import free_ports, wait_until
-from prometheus_server import MIN_SECONDS, MONITORING, Prometheus, rules
+from prometheus_server import MIN_SECONDS, MONITORING, Prometheus, rules, use_real_clock
 from storm.disks import Disks, can_mount
-from storm.shim import Shim, build
 
 CLONE_NEWNS = 0x00020000
 # On a busy test machine, these can be true of a cluster that has no fault.
@@ -40,12 +39,9 @@ class World:
             nodes=3, start=False, tls=True, telegram=self.standin.url,
             changes={"hooks": {"allowPrivate": True}})
         stack.callback(self.cluster.kill)
-        library = build("shim.c", directory)
-        self.clocks = {number: Shim(library, directory / f"shim{number}") for number in (1, 2, 3)}
         for node in self.cluster.nodes:
             node.configuration["dataDirectory"] = str(self.disks.data(node.number))
             node.path.write_text(json.dumps(node.configuration))
-            node.environment = self.clocks[node.number].environment
         self.cluster.start()
         self.prometheus = Prometheus(directory, self.cluster)
         stack.callback(self.prometheus.close)
@@ -92,12 +88,13 @@ class World:
 
 
 @pytest.fixture
-def world(tmp_path, new_cluster):
+def world(tmp_path, new_cluster, monkeypatch):
     if os.geteuid() != 0 or not can_mount():
         raise NeedsRoot("and loop devices to mount small file systems")
     if ctypes.CDLL(None, use_errno=True).unshare(CLONE_NEWNS) != 0:
         raise OSError(ctypes.get_errno(), "cannot create a mount namespace")
     subprocess.run(["mount", "--make-rprivate", "/"], check=True)
+    use_real_clock(monkeypatch)
     with contextlib.ExitStack() as stack:
         yield World(tmp_path, new_cluster, stack)
 
@@ -161,7 +158,7 @@ def break_many_things(world):
 
     leader = cluster.wait_leader()
     follower = next(node for node in cluster.nodes if node is not leader)
-    world.clocks[follower.number].set_clock(600)
+    follower.shim.set_clock(600)
     world.disks.fill(follower.number, leave=8 << 20)
     make_certificates(cluster.directory, "local", [follower.number], "--renew", "--days", "5")
     follower.signal(signal.SIGHUP)
