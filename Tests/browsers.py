@@ -22,6 +22,8 @@ ARGUMENTS = [
     "--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream",
     # After its first sound, a page keeps filling audio buffers until it closes.
     "--audio-buffer-size=4096",
+    # Pages end before fully optimised code pays off, and axe-core makes much short-lived garbage.
+    "--js-flags=--no-turbofan --min-semi-space-size=32",
     # All pages of a context share one renderer process.
     "--renderer-process-limit=1", "--disable-site-isolation-trials",
     f"--enable-features={','.join(ENABLED_FEATURES)}",

@@ -49,9 +49,10 @@ def running(package, command, directory, variables=None, **options):
         raise NeedsRoot(f"to install {package} (cluster/prepare test)")
     environment = {"PATH": os.environ["PATH"], "HOME": str(directory), "LANG": "C.UTF-8"}
     with (directory / f"{package}.log").open("wb") as log:
+        # Threads that do not preempt each other use less processor time.
         process = subprocess.Popen(
-            command, env=environment | (variables or {}), stderr=log, start_new_session=True,
-            **{"stdout": log, **options})
+            ["chrt", "--batch", "0", *command], env=environment | (variables or {}), stderr=log,
+            start_new_session=True, **{"stdout": log, **options})
     with process:
         try:
             yield process
