@@ -21,7 +21,8 @@ TYPES = {"photo": "image/png", "document": "application/octet-stream"}
 @pytest.fixture(scope="module")
 def three(module_cluster):
     cluster = module_cluster(nodes=3, own_telegram=True)
-    return Desk(cluster, cluster.standin, ["Ana", "Wei"], permissions=ALL)
+    return Desk(cluster, cluster.standin, ["Ana", "Wei"], permissions=ALL,
+                limits={"openLimit": 0, "newPerMinute": 0})
 
 
 @pytest.fixture

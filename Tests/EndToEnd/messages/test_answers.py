@@ -17,7 +17,8 @@ ALL = ("view", "reply", "transfer")
 @pytest.fixture(scope="module")
 def three(module_cluster):
     cluster = module_cluster(nodes=3, own_telegram=True)
-    return Desk(cluster, cluster.standin, ["Ana"], permissions=ALL)
+    return Desk(cluster, cluster.standin, ["Ana"], permissions=ALL,
+                limits={"openLimit": 0, "newPerMinute": 0})
 
 
 @pytest.fixture

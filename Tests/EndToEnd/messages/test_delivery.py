@@ -37,7 +37,9 @@ def node(module_cluster, telegram):
 @pytest.fixture(scope="module")
 def narrow(module_cluster):
     """One node with two connections, of which a bot gets one: calls arrive as they were chosen."""
-    return module_cluster(1, own_telegram=True, changes={"limits": {"botConnections": 2}})
+    cluster = module_cluster(1, own_telegram=True, changes={"limits": {"botConnections": 2}})
+    cluster.advance(1)
+    return cluster
 
 
 def bot(cluster, telegram):

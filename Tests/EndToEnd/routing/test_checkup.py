@@ -6,11 +6,16 @@ import pytest
 from desk import Desk, new_user
 from driver.api import ApiError, request
 from driver.waiting import wait_until
-from hurrying import hurried
+from hurrying import hurried, hurry_until
 
 ALL = ("view", "reply", "transfer", "manage")
 TEN = ["botToken", "webhook", "links", "roster", "scope", "seats", "stalePages", "notifications",
        "completed", "signIns"]
+
+
+@pytest.fixture(scope="module")
+def three(module_cluster):
+    return module_cluster(nodes=3, own_telegram=True)
 
 
 def checkup(desk, node=1):
@@ -41,7 +46,7 @@ def wait_for(desk, name, verdict, seconds=20, meanwhile=lambda: None):
         meanwhile()
         return check(desk, name)["verdict"] == verdict
 
-    wait_until(f"{name} is {verdict}", has_it, seconds)
+    wait_until(f"{name} is {verdict}", has_it, seconds, every=0.2)
 
 
 def telegram(desk, method, **arguments):
@@ -64,11 +69,12 @@ def members(desk, **changes):
         for name in desk.browsers])
 
 
-def test_the_ten_checks_are_good_at_every_node(new_desk, three_nodes):
-    desk = new_desk("Ana", "Wei", permissions=ALL, links=["poster"], on=three_nodes)
+def test_the_ten_checks_are_good_at_every_node(three):
+    desk = Desk(three, three.standin, ["Ana", "Wei"], permissions=ALL, links=["poster"])
     desk.open_consoles()
     register(desk)
     # Every ten seconds the nodes tell what pages may do.
+    three.advance(10)
     wait_for(desk, "notifications", "ok")
     for node in (1, 2, 3):
         found = checkup(desk, node)
@@ -81,11 +87,11 @@ def test_the_ten_checks_are_good_at_every_node(new_desk, three_nodes):
         {"verdict": "ok", "text": f"The bot token belongs to @{desk.bot}.", "code": "bot",
          "values": {"username": desk.bot}}]
     assert f"{desk.cluster[1].url}{desk.path}" in found["webhook"][0]["text"]
+    desk.close()
 
 
-def test_the_bot_token_is_revoked_is_another_bots_or_telegram_does_not_say(new_cluster):
-    cluster = new_cluster(own_telegram=True)
-    desk = Desk(cluster, cluster.standin, ["Ana"], permissions=ALL, links=["poster"])
+def test_the_bot_token_is_revoked_is_another_bots_or_telegram_does_not_say(three):
+    desk = Desk(three, three.standin, ["Ana"], permissions=ALL, links=["poster"])
     expect(desk, "botToken", "ok")
     desk.admin.put(f"/api/v1/projects/{desk.id}", {"botUsername": "another_bot"})
     expect(desk, "botToken", "problem", f"@{desk.bot}", "@another_bot")
@@ -95,21 +101,21 @@ def test_the_bot_token_is_revoked_is_another_bots_or_telegram_does_not_say(new_c
     desk.standin.post(f"/standin/bots/{desk.bot}/faults", {
         "method": "getMe", "effect": "delay", "milliseconds": 7000})
     hurried(desk, lambda: expect(desk, "botToken", "unknown", "no response for 5 seconds"), 5)
-    cluster.advance(2)
+    three.advance(2)
     desk.standin.post(f"/standin/bots/{desk.bot}/revoke", {})
     wait_for(desk, "botToken", "problem")
     expect(desk, "botToken", "problem", "Unauthorized")
     expect(desk, "webhook", "unknown")
 
 
-def test_the_webhook_is_missing_leads_elsewhere_or_fails(new_desk, three_nodes):
-    desk = new_desk("Ana", permissions=ALL, on=three_nodes)
+def test_the_webhook_is_missing_leads_elsewhere_or_fails(three):
+    desk = Desk(three, three.standin, ["Ana"], permissions=ALL)
     expect(desk, "webhook", "problem", "no webhook")
     register(desk, 2)
     expect(desk, "webhook", "ok", f"{desk.cluster[2].url}{desk.path}")
 
     def point(url):
-        wait_until("Telegram takes it", lambda: telegram(
+        hurry_until(desk, "Telegram takes it", lambda: telegram(
             desk, "setWebhook", url=url, secret_token="another"))
 
     point(f"http://127.0.0.1:9{desk.path}")
