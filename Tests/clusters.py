@@ -6,13 +6,18 @@ import hashlib
 import os
 import pathlib
 import tempfile
+from collections.abc import Callable, Iterator
+from typing import TYPE_CHECKING, Any
 
 from builds import ROOT
 from driver.configuration import make_cluster
-from driver.processes import START_SECONDS, Cluster, get_json
+from driver.processes import START_SECONDS, Cluster, Node, get_json
 from driver.standin import StandIn
 from driver.waiting import free_ports, pause, wait_until
 from storm import shim
+
+if TYPE_CHECKING:
+    from pytest import TempPathFactory
 
 # `make lagging` names the node whose disk is slow. It applies what the others have long
 # acknowledged, so a test that counts on luck there fails every time.
@@ -28,7 +33,7 @@ STEP_SECONDS, SINGLE_NODE_STEP_SECONDS = 0.5, 1
 
 
 @functools.cache
-def shim_library():
+def shim_library() -> pathlib.Path:
     """The compiled shim, which all test processes share."""
     digest = hashlib.sha256((shim.HERE / "shim.c").read_bytes()).hexdigest()[:16]
     library = ROOT / ".build" / "shim" / f"{digest}.so"
@@ -46,33 +51,33 @@ class LocalCluster(Cluster):
     the only node, except in `make lagging`, where there are three.
     """
 
-    def __init__(self, directory, is_any_size=False):
+    def __init__(self, directory: pathlib.Path, is_any_size: bool = False) -> None:
         super().__init__(directory, bound=True)
         self.is_any_size = is_any_size
         # The seconds skipped so far, and what to call before each step.
         self.skipped = 0.0
-        self.before_step = []
-        self._hung = []
+        self.before_step: list[Callable[[], object]] = []
+        self._hung: list[Node] = []
         # The fake Telegram server that shares this cluster's clock, if there is one.
-        self.standin = None
+        self.standin: StandIn | None = None
         for node in self.nodes:
             self._add_shim(node)
 
-    def _add_shim(self, node):
+    def _add_shim(self, node: Node) -> None:
         node.shim = shim.Shim(shim_library(), node.path.with_suffix(".shim"))
         node.shim.skip(self.skipped)
         node.environment = dict(node.shim.environment)
 
-    def __getitem__(self, number):
+    def __getitem__(self, number: int) -> Any:
         if self.is_any_size and len(self.nodes) == 1:
             return self.nodes[0]
         return super().__getitem__(number)
 
-    def add(self, node):
+    def add(self, node: Node) -> None:
         self._add_shim(node)
         super().add(node)
 
-    def start(self):
+    def start(self) -> None:
         """Starts every node and waits until all are ready. A new cluster's pauses are skipped."""
         is_new = not any(node.data.exists() for node in self.nodes)
         for node in self.nodes:
@@ -82,7 +87,7 @@ class LocalCluster(Cluster):
         for node in self.nodes:
             node.wait_ready()
 
-    def _hurry_to_election(self):
+    def _hurry_to_election(self) -> bool:
         if any(not node.pid() for node in self.nodes):
             return True
         if max(int(node.status()["term"]) for node in self.nodes) > 0:
@@ -91,12 +96,12 @@ class LocalCluster(Cluster):
             node.shim.hurry(STEP_SECONDS / 2)
         return False
 
-    def hang_disk(self, node):
+    def hang_disk(self, node: Node) -> None:
         """Blocks the node's syncs for the rest of the test. `advance` does not wait for them."""
         node.shim.slow_syncs(3600)
         self._hung.append(node)
 
-    def settle(self):
+    def settle(self) -> None:
         """Waits until the running nodes have done everything that follows from earlier requests.
 
         Their clicks are in the Raft log, the log is applied, its changes are in `state.db`, the
@@ -110,7 +115,7 @@ class LocalCluster(Cluster):
         for node in nodes:
             node.wait_settled(index)
 
-    def advance(self, seconds, step=None):
+    def advance(self, seconds: float, step: float | None = None) -> None:
         """Skips this much time on every node, and lets the timers that become due fire.
 
         A call that a node is making to another service meanwhile can time out, so wait for it
@@ -133,12 +138,15 @@ class LocalCluster(Cluster):
                 # Its due timers fire, and it responds to the calls that it has received.
                 self.standin.get("/standin/stats")
 
-    def advance_until(self, what, condition, within=60, step=None):
+    def advance_until(
+        self, what: str, condition: Callable[[], object], within: float = 60,
+        step: float | None = None,
+    ) -> Any:
         """Like `wait_until`, but skips a step between polls, up to `within` seconds in all."""
         step = step or self._step
         end = self.skipped + within
 
-        def poll():
+        def poll() -> object:
             with contextlib.suppress(OSError):
                 if value := condition():
                     return value
@@ -151,19 +159,19 @@ class LocalCluster(Cluster):
         return wait_until(what, poll, 30 + within / step * 0.1, every=0.02)
 
     @property
-    def _step(self):
+    def _step(self) -> float:
         return STEP_SECONDS if len(self.nodes) > 1 else SINGLE_NODE_STEP_SECONDS
 
-    def _responsive(self):
+    def _responsive(self) -> list[Node]:
         return [node for node in self.running() if not _is_frozen(node)]
 
 
-def _finish_writing(node, seconds=1):
+def _finish_writing(node: Node, seconds: float = 1) -> None:
     """Gives the node time to sync its log: skipped time would make the disk look stuck.
 
     The request also ends the event loop's wait, so that the due timers fire.
     """
-    def is_durable():
+    def is_durable() -> bool:
         try:
             status = get_json(node.operations, "/status", timeout=20)
         except OSError:
@@ -175,25 +183,29 @@ def _finish_writing(node, seconds=1):
         wait_until("the log is synced", is_durable, seconds, every=0.002)
 
 
-def _is_frozen(node):
+def _is_frozen(node: Node) -> bool:
     with contextlib.suppress(OSError):
         return pathlib.Path(f"/proc/{node.pid()}/stat").read_text().rsplit(") ")[-1][0] == "T"
     return True
 
 
-def _standin_on_clock_of(node, port):
+def _standin_on_clock_of(node: Node, port: int) -> StandIn:
     standin = StandIn(port, node.path.with_name("standin.log"))
     standin.command[:0] = ["env", *map("=".join, node.shim.environment.items())]
     return standin
 
 
 @contextlib.contextmanager
-def cluster_maker(tmp_path_factory):
+def cluster_maker(
+    tmp_path_factory: "TempPathFactory",
+) -> Iterator[Callable[..., LocalCluster]]:
     """Yields a function that makes clusters, and kills them afterwards."""
     made, standins = [], contextlib.ExitStack()
 
-    def make(nodes=None, start=True, quick_elections=False, changes=None, own_telegram=False,
-             **settings):
+    def make(
+        nodes: int | None = None, start: bool = True, quick_elections: bool = False,
+        changes: dict[str, Any] | None = None, own_telegram: bool = False, **settings: Any,
+    ) -> LocalCluster:
         """Leave out `nodes` unless the cluster is the subject. `quick_elections` keeps the
         production election timeout. `own_telegram` starts `cluster.standin`, whose time is skipped
         with the nodes'. The other arguments are those of `make_cluster`."""

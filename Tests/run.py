@@ -247,7 +247,10 @@ def run_everything(midnight):
         "fuzzer", [*IDLE, "chaos/fuzz/run", "-runs=0", ".build/fuzz/seeds"], is_test=True)
     # These need no build, and the largest rooms are compiled on one core.
     collection = collection_stage()
-    beside = [packages, pytest_stage("tooling", [], ["Tests/Tooling"]), collection]
+    fuzz_cases = Stage("API fuzz cases", [
+        "PYTHONPATH=cluster:Tests/EndToEnd/support", *IDLE, PYTHON,
+        "Tests/EndToEnd/api/fuzz_cases.py"])
+    beside = [packages, pytest_stage("tooling", [], ["Tests/Tooling"]), collection, fuzz_cases]
     done = run_side_by_side([[build], beside, [fuzzer]])
     if not build.failed and not packages.failed:
         if midnight is not None:

@@ -10,6 +10,7 @@ import subprocess
 import sys
 import urllib.error
 import urllib.request
+from typing import Any
 
 from .configuration import make_joiner
 from .waiting import wait_until
@@ -90,6 +91,8 @@ class Node:
         self.bound = bound
         self.child = None
         self.environment = {}
+        # The tests' control of this node's disk and clocks; see chaos/storm/shim.py.
+        self.shim: Any = None
 
     def start(self, environment=None, prefix=(), flags=()):
         """Starts the process; does not wait until it is ready."""
