@@ -139,7 +139,8 @@ def test_a_link_expires_also_at_a_node_that_is_cut_off(desk):
     desk.cluster.advance_until("not ready", lambda: get_status(alone.operations, "/readyz") == 503)
     desk.cluster.advance(540, step=540)
     assert request(alone.url, "GET", path, BROWSER).status == 302
-    desk.cluster.advance(60, step=60)
+    # A follower's log time may trail the wall clock by a moment.
+    desk.cluster.advance(65, step=65)
     assert request(alone.url, "GET", path, BROWSER).status == 410
 
 

@@ -7,7 +7,7 @@ import pytest
 from bulk_writes import SHORT_LOG, compact_logs, write_many
 from desk import Desk, new_user
 from driver.waiting import wait_until
-from node_control import heal, lead, start_nodes, wait_serving
+from node_control import heal, lead, wait_serving
 
 ALL = ("view", "reply", "transfer")
 HISTORY, SESSIONS = "t6", "t5"
@@ -28,6 +28,7 @@ def desk(shared):
     cluster = shared.cluster
     heal(cluster)
     lead(cluster, cluster[1])
+    shared.write(new_user(), "Keep this too")
     cluster.settle()
     for node in cluster.nodes:
         node.log.write_text("")
@@ -47,7 +48,7 @@ def metric(node, name):
 
 
 def tamper(node, sql, *values):
-    """Changes the rows of a node that does not run."""
+    """Changes a node's rows behind its back."""
     [path] = [*node.data.glob("state.db"), *node.data.glob("state-*.db")]
     with sqlite3.connect(path) as database:
         changed = database.execute(sql, values).rowcount
@@ -131,11 +132,10 @@ def test_what_is_read_bad_is_said_and_repaired_while_the_node_serves(desk):
 def test_the_leader_hands_over_before_its_rows_are_replaced(desk):
     first = desk.cluster[1]
     before = desk.admin.export_sessions()
-    desk.cluster.stop()
     flip_a_byte(first)
-    start_nodes(desk.cluster)
     wait_until("it is repaired", lambda: is_repaired(desk, first, before), 40)
     first.wait_logged("snapshot installed")
+    assert desk.cluster.wait_leader() is not first
     assert len({status["digest"] for status in desk.cluster.wait_level()}) == 1
 
 
@@ -160,6 +160,7 @@ def test_rows_of_a_peer_that_go_bad_again_come_from_a_peer_again(desk):
     node.start()
     scrub(desk.cluster, node, "it is repaired", lambda: metric(node, "state_repairs") == 1)
     node.wait_ready()
+    assert node.status()["base"] == 0
     node.stop()
     # The log still begins with its first entry, but these rows end where the peer's copy did.
     tamper(node, f"DELETE FROM {SESSIONS} WHERE rowid = (SELECT min(rowid) FROM {SESSIONS})")

@@ -96,6 +96,7 @@ def test_a_node_that_was_away_through_a_compaction_comes_back_by_a_snapshot(desk
     away.kill()
     away.start()
     expect_level(desk, away)
+    desk.write(new_user(), "Restarted", away.number)
     desk.cluster.settle()
     assert away.log.read_text().count("snapshot installed") == 1
     leader.kill()

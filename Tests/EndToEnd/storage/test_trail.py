@@ -84,6 +84,7 @@ def test_who_misses_no_more_than_the_shortest_trail_needs_no_snapshot(new_cluste
     assert status(leader, "last") - missed < 100
     away.start()
     away.wait_ready()
+    desk.write(new_user(), "After", away.number)
     cluster.settle()
     assert not log_lines(away, "snapshot installed")
     for node in cluster.nodes:
@@ -141,7 +142,8 @@ def test_a_snapshot_is_sent_no_faster_than_allowed(new_cluster, rate, mebibytes)
     cluster.advance_until("the log is cut", lambda: status(leader, "base") > 200)
     away.start()
     away.wait_ready(60)
-    cluster.settle()
+    cluster.wait_level()
+    away.wait_logged("snapshot installed")
     [begun], [ended] = (
         log_lines(away, message) for message in ("receiving snapshot", "snapshot installed"))
     took = (moment(ended) - moment(begun)).total_seconds()
@@ -175,6 +177,7 @@ def test_a_node_without_its_directory_rejoins_from_the_log_or_a_snapshot(new_clu
     shutil.rmtree(new.data)
     new.start()
     new.wait_ready()
+    desk.write(new_user(), "After", new.number)
     cluster.settle()
     assert bool(log_lines(new, "snapshot installed")) == is_cut
     assert len({each["digest"] for each in cluster.wait_level()}) == 1
