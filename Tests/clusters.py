@@ -52,7 +52,7 @@ class LocalCluster(Cluster):
     """
 
     def __init__(self, directory: pathlib.Path, is_any_size: bool = False) -> None:
-        super().__init__(directory, bound=True)
+        Cluster.__init__(self, directory, bound=True)
         self.is_any_size = is_any_size
         # The seconds skipped so far, and what to call before each step.
         self.skipped = 0.0
@@ -71,7 +71,7 @@ class LocalCluster(Cluster):
     def __getitem__(self, number: int) -> Any:
         if self.is_any_size and len(self.nodes) == 1:
             return self.nodes[0]
-        return super().__getitem__(number)
+        return Cluster.__getitem__(self, number)
 
     def add(self, node: Node) -> None:
         self._add_shim(node)
