@@ -5,7 +5,7 @@ import signal
 import pytest
 from driver import api
 from driver.waiting import wait_until
-from outages import console, expect_moved, reply_box, until
+from outages import console, expect_moved, reply_box, until, wait_received
 from playwright.sync_api import expect
 from steps import open_session, send
 
@@ -25,8 +25,8 @@ def desk_at(office):
     return page
 
 
-def received(office, user=MARTA):
-    return [each.get("text") for each in office.chat(user) if each["from"] == "bot"]
+def received(office):
+    return [each.get("text") for each in office.chat(MARTA) if each["from"] == "bot"]
 
 
 class Held:
@@ -70,8 +70,7 @@ def test_discard_cancels_a_reply_that_a_frozen_node_holds(new_office):
     # This reply follows whatever the node still had.
     session = office.session_of(user)["id"]
     office.api_of("Ana").post(f"/api/v1/sessions/{session}/reply", {"text": "Goodbye"})
-    wait_until("the last reply arrives", lambda: "Goodbye" in received(office, user))
-    assert received(office, user) == ["50", "Goodbye"]
+    assert wait_received(page, office, user, 2) == ["50", "Goodbye"]
 
 
 def test_a_reply_is_cancelled_or_reported_as_sent(desk, office):
@@ -111,8 +110,7 @@ def test_a_reply_is_cancelled_or_reported_as_sent(desk, office):
             pending.get_by_role("button", name="Send again").click()
     assert held.deliver() is None
     send(desk, "Goodbye")
-    wait_until("the last reply arrives", lambda: "Goodbye" in received(office))
-    assert received(office) == ["50", "Too late", "Once", "Goodbye"]
+    assert wait_received(desk, office, MARTA, 4) == ["50", "Too late", "Once", "Goodbye"]
 
 
 def test_files_notes_and_edits_are_settled_at_once(desk, office):
@@ -144,6 +142,8 @@ def test_files_notes_and_edits_are_settled_at_once(desk, office):
     send(desk, "5")
     bubble = desk.locator(".message.ours", has_text="5").last
     expect(bubble.locator(".delivery")).to_have_text("Sent")
+    # A node makes one call per second for a chat.
+    office.cluster.advance(1)
     bubble.hover()
     bubble.get_by_role("button", name="Edit").click()
     held, dialog = Held(office, desk, "**/messages/*"), desk.get_by_role("dialog")

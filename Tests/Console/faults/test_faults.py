@@ -3,7 +3,7 @@
 import re
 
 import pytest
-from outages import Wire, act, go_away, reply_box, until
+from outages import act, expect_no_change, go_away, reply_box, until, wired
 from playwright.sync_api import expect
 from steps import open_session, read_session, send
 
@@ -19,6 +19,16 @@ def desk(office):
     office.customer_writes("Marta Kowalska", "Hello", user=MARTA)
     open_session(page, "Marta Kowalska")
     return page
+
+
+@pytest.fixture
+def wire(office):
+    """The live connection of such a page."""
+    office.add_agent("Ana")
+    wire = wired(office, "Ana")
+    office.customer_writes("Marta Kowalska", "Hello", user=MARTA)
+    open_session(wire.page, "Marta Kowalska")
+    return wire
 
 
 def telegram_fails(office, effect="fail", **fields):
@@ -41,6 +51,8 @@ def test_a_failed_message_says_why_and_can_be_sent_again(desk, office):
     desk.route("**/resend", lambda route: route.abort(), times=1)
     again.click()
     expect(desk.locator(".notice")).to_contain_text("Not sent again")
+    # A node sends one message per second to a chat.
+    office.cluster.advance(1)
     again.click()
     expect(bubble.locator(".delivery")).to_have_text("Sent")
     expect(bubble).not_to_contain_text("Ask a manager")
@@ -71,13 +83,14 @@ def test_an_uncertain_message_is_repeated_only_by_a_person(desk, office):
     bubble = desk.locator(".message.ours")
     expect(bubble).to_contain_text("It may or may not have arrived")
     assert str(office.chat(MARTA)).count("Your order is ready") == 1
+    office.cluster.advance(1)
     bubble.get_by_role("button", name="Send again").click()
     expect(bubble.locator(".delivery")).to_have_text("Sent")
     expect(bubble.get_by_role("button", name="Send again")).to_have_count(0)
 
 
-def test_a_lost_connection_is_shown_and_everything_missed_arrives_once(desk, office):
-    wire = Wire(desk)
+def test_a_lost_connection_is_shown_and_everything_missed_arrives_once(wire, office):
+    desk = wire.page
     reply_box(desk).fill("a draft")
     wire.cut()
     expect(desk.locator(".banner")).to_contain_text("Connection lost, read-only.")
@@ -126,8 +139,8 @@ def test_a_reply_with_an_unknown_outcome_is_looked_for_and_never_doubled(desk, o
     expect(pending).to_have_count(0)
 
 
-def test_a_refresh_brings_missed_sessions_and_does_not_interrupt_typing(desk, office):
-    wire = Wire(desk)
+def test_a_refresh_brings_missed_sessions_and_does_not_interrupt_typing(wire, office):
+    desk = wire.page
     wire.is_muted = True
     office.customer_writes("Missed One", "You did not see me")
     reply_box(desk).press_sequentially("The ")
@@ -150,12 +163,10 @@ def test_letters_for_a_reply_box_that_went_away_are_no_commands(office):
     reply_box(page).press_sequentially("We ")
     act(office.admin, office.session_of(MARTA)["id"], "transfer", to=wei, confirm=True)
     expect(page.locator(".composer .closed")).to_contain_text("Wei")
-    changes = []
-    page.on("request", lambda request: changes.append(request.url)
-            if request.url.endswith(("/complete", "/give-back")) else None)
-    page.keyboard.type("see")
+    with expect_no_change(page):
+        page.keyboard.type("see")
     expect(page.locator(".notice")).to_have_count(0)
-    assert changes == [] and office.session_of(MARTA)["owner"]["id"] == wei
+    assert office.session_of(MARTA)["owner"]["id"] == wei
 
 
 def test_a_transfer_takes_nothing_from_an_agent_who_got_the_session_meanwhile(office):
@@ -180,8 +191,8 @@ def test_a_transfer_takes_nothing_from_an_agent_who_got_the_session_meanwhile(of
 def test_a_reply_does_not_claim_a_session_that_changed_hands_meanwhile(office):
     office.add_agent("Ana")
     office.add_agent("Wei")
-    page = office.desk_of("Ana", at="#/waiting")
-    wire = Wire(page)
+    wire = wired(office, "Ana", at="#/waiting")
+    page = wire.page
     go_away(page)
     office.customer_writes("Marta Kowalska", "Is anybody there?", user=MARTA)
     open_session(page, "Marta Kowalska")
@@ -206,8 +217,8 @@ def test_a_conflict_names_the_owner(office):
     office.add_agent("Ana", permissions=("view", "reply"))
     wei = office.add_agent("Wei")
     office.api_of("Wei")
-    page = office.desk_of("Ana")
-    wire = Wire(page)
+    wire = wired(office, "Ana")
+    page = wire.page
     office.customer_writes("Marta Kowalska", "Hello", user=MARTA)
     read_session(page, "Marta Kowalska")
     held = []
@@ -220,17 +231,17 @@ def test_a_conflict_names_the_owner(office):
     expect(page.locator(".notice", has_text="Wei has this session now.")).to_be_visible()
 
 
-def test_an_ended_sign_in_is_noticed_when_the_connection_is_refused(desk, office):
-    wire = Wire(desk)
+def test_an_ended_sign_in_is_noticed_when_the_connection_is_refused(wire):
+    desk = wire.page
     desk.context.clear_cookies()
     wire.drop()
     expect(desk.get_by_role("alert").filter(has_text="Your sign-in has ended")).to_be_visible()
 
 
 def test_a_node_that_is_down_at_the_start_can_be_tried_again(office):
-    page = office.page()
+    page = office.blank_page()
     page.route("**/api/v1/me", lambda route: route.abort())
-    page.reload()
+    page.goto(office.url)
     expect(page.get_by_text("The node did not respond.")).to_be_visible()
     page.unroute("**/api/v1/me")
     page.get_by_role("button", name="Try again").click()
@@ -238,20 +249,23 @@ def test_a_node_that_is_down_at_the_start_can_be_tried_again(office):
     expect(page.get_by_role("heading", name="Sign in to Roundhouse")).to_be_visible()
 
 
-def test_a_hidden_tab_is_reported_and_stays_hidden_when_it_reconnects(desk, office):
+def test_a_hidden_tab_is_reported_and_stays_hidden_when_it_reconnects(wire, office):
+    desk, belief = wire.page, wire.page.locator(".belief")
     show = """hidden => {
         Object.defineProperty(document, 'hidden', { value: hidden, configurable: true });
         document.dispatchEvent(new Event('visibilitychange'));
     }"""
-    office.admin.put(f"/api/v1/projects/{office.project}", {"hiddenGraceSeconds": 1})
-    wire = Wire(desk)
+    office.admin.put(f"/api/v1/projects/{office.project}", {"hiddenGraceSeconds": 5})
+    desk.clock.set_fixed_time(1_800_000_000)
     desk.evaluate(show, True)
-    expect(desk.locator(".belief")).to_have_text("Tab hidden")
+    office.cluster.advance_until(
+        "the grace period ends", lambda: belief.inner_text() == "Tab hidden", within=10)
+    desk.clock.set_fixed_time(1_800_000_007)
     wire.drop()
     until(desk, "the page reconnects", lambda: len(wire.urls) == 2)
-    expect(desk.locator(".belief")).to_have_text("Tab hidden")
-    assert "hidden=" not in wire.urls[0] and re.search("hidden=[1-9]", wire.urls[1])
+    expect(belief).to_have_text("Tab hidden")
+    assert "hidden=" not in wire.urls[0] and wire.urls[1].endswith("&hidden=7")
     tom = office.customer_writes("Tom Okafor", "Is anybody there?")
     assert office.session_of(tom)["state"] == "unassigned"
     desk.evaluate(show, False)
-    expect(desk.locator(".belief")).to_have_text("Online")
+    expect(belief).to_have_text("Online")

@@ -1,27 +1,16 @@
 """Finishing a session loses neither the agent's file nor the customer's message."""
 
+import contextlib
+
 import pytest
-from outages import Wire, reply_box, until
+from outages import expect_no_change, lose, online, refuse, reply_box, until
 from playwright.sync_api import expect
 from steps import hold, open_session, send
+from two_sessions import TwoSessions
 
-FIRST, SECOND = 77, 78
 UPLOAD = "**/files?*"
 # Longer than an action can be undone, in milliseconds.
 UNDO_OVER = 6_500
-
-
-def open_desk(office, permissions=("reply", "transfer"), **options):
-    """Ana's page with two sessions, the first of them open. Wei is offline."""
-    office.standin.configure(office.bots[office.project], rate_limited=False)
-    office.add_agent("Ana", permissions)
-    office.add_agent("Wei")
-    page = office.desk_of("Ana", **options)
-    office.customer_writes("First One", "Hello", user=FIRST)
-    office.customer_writes("Second One", "Hello", user=SECOND)
-    open_session(page, "First One")
-    expect(page.locator(".message.theirs")).to_have_count(1)
-    return page
 
 
 def button(scope, name):
@@ -45,11 +34,10 @@ def transfer_to_wei(page):
     button(dialog, "Transfer").click()
 
 
-def finish(page, office, how):
+def finish(page, how):
     if how == "Alt+e":
         page.keyboard.press(how)
     elif how == "Transfer":
-        office.desk_of("Wei")
         transfer_to_wei(page)
     elif how == "Snooze":
         button(page, how).click()
@@ -68,87 +56,87 @@ def finish(page, office, how):
         page.clock.fast_forward(UNDO_OVER)
 
 
-def is_active(office):
-    session = office.session_of(FIRST)
-    return (session["owner"] or {}).get("name") == "Ana" and "snoozedUntil" not in session
+def stop_clock(page):
+    """Stops the page's clock, so that a slow machine cannot use up a second."""
+    page.evaluate("() => { window.now = performance.now(); performance.now = () => window.now; }")
 
 
-def received(office):
-    return [each for each in office.chat(FIRST) if each["from"] == "bot"]
+@pytest.mark.parametrize(("permission", "ways"), [
+    ("transfer", ["Alt+e", "Transfer", "Snooze", "Unassign", "Sign out"]), ("manage", ["Bulk"])])
+def test_an_action_waits_for_an_upload_and_for_the_text_after_it(office, permission, ways):
+    desk = TwoSessions(office, ("reply", permission))
+    page = desk.page
+    for how in desk.cases(*ways):
+        with online(office, "Wei") if how == "Transfer" else contextlib.nullcontext():
+            let_go = upload_slowly(page, "Too long for a caption. " * 50)
+            with expect_no_change(page):
+                finish(page, how)
+            assert desk.is_active()
+            let_go()
+            assert len(desk.wait_received(2)) == 2
+            if how == "Sign out":
+                expect(page.locator("#login")).to_be_visible()
+            else:
+                until(page, "the action is done", lambda: not desk.is_active())
+            expect(page.locator("dialog[open]:has([aria-busy=true]), .notice.bad")).to_have_count(0)
 
 
-@pytest.mark.parametrize("how", ["Alt+e", "Transfer", "Snooze", "Unassign", "Bulk", "Sign out"])
-def test_an_action_waits_for_an_upload_and_for_the_text_after_it(office, how):
-    page = open_desk(office, ("reply", "transfer", "manage") if how == "Bulk" else (
-        "reply", "transfer"))
-    let_go = upload_slowly(page, "Too long for a caption. " * 50)
-    finish(page, office, how)
-    # Time for a request that does not wait.
-    page.wait_for_timeout(300)
-    assert is_active(office)
-    let_go()
-    until(page, "the file and the text arrive", lambda: len(received(office)) == 2)
-    if how == "Sign out":
-        expect(page.locator("#login")).to_be_visible()
-    else:
-        until(page, "the action is done", lambda: not is_active(office))
-    expect(page.locator(".notice.bad")).to_have_count(0)
+def test_a_failed_upload_stops_the_action_and_both_errors_name_the_customer(office):
+    desk = TwoSessions(office)
+    page = desk.page
+    for verb, words in desk.cases(("Complete", "not completed"), ("Unassign", "not unassigned")):
+        let_go = upload_slowly(page)
+        button(page, verb).click()
+        open_session(page, "Second One")
+        let_go(refuse)
+        for text in ("The file was not sent", words):
+            expect(page.locator(".notice.bad", has_text=text).first).to_contain_text("First One")
+        open_session(page, "First One")
+        expect(reply_box(page)).to_have_js_property("value", "Your invoice")
+        expect(page.locator(".attached li")).to_have_count(1)
+        assert desk.is_active()
 
 
-@pytest.mark.parametrize(("verb", "words"), [
-    ("Complete", "not completed"), ("Unassign", "not unassigned")])
-def test_a_failed_upload_stops_the_action_and_both_errors_name_the_customer(office, verb, words):
-    page = open_desk(office)
-    let_go = upload_slowly(page)
-    button(page, verb).click()
-    open_session(page, "Second One")
-    let_go(lambda route: route.fulfill(status=503, json={"code": "no_quorum"}))
-    for text in ("The file was not sent", words):
-        expect(page.locator(".notice.bad", has_text=text).first).to_contain_text("First One")
-    open_session(page, "First One")
-    expect(reply_box(page)).to_have_js_property("value", "Your invoice")
-    expect(page.locator(".attached li")).to_have_count(1)
-    assert is_active(office)
+def test_a_late_error_of_a_reply_names_the_customer(office):
+    desk = TwoSessions(office)
+    page = desk.page
+    for fail in desk.cases(refuse, lose):
+        let_go = hold(page, "**/reply")
+        with page.expect_request("**/reply"):
+            send(page, "Goodbye")
+        open_session(page, "Second One")
+        let_go(fail)
+        expect(page.locator(".notice.bad")).to_contain_text("First One")
 
 
-@pytest.mark.parametrize("is_refused", [True, False])
-def test_a_late_error_of_a_reply_names_the_customer(office, is_refused):
-    page = open_desk(office)
-    let_go = hold(page, "**/reply")
-    with page.expect_request("**/reply"):
-        send(page, "Goodbye")
-    open_session(page, "Second One")
-    let_go(lambda route: route.fulfill(status=503, json={"code": "no_quorum"}) if is_refused
-           else route.abort())
-    expect(page.locator(".notice.bad")).to_contain_text("First One")
-
-
-@pytest.mark.parametrize("held", ["complete", "reply"])
-def test_a_message_that_overtakes_complete_keeps_the_session_open(office, held):
-    page = open_desk(office)
-    wire = Wire(page)
-    expect(page.locator(".message.theirs")).to_have_count(1)
-    wire.is_muted = True
-    let_go = hold(page, f"**/{held}")
-    with page.expect_request(f"**/{held}"):
-        send(page, "Goodbye")
+def test_a_message_that_overtakes_complete_keeps_the_session_open(office):
+    desk = TwoSessions(office, is_wired=True)
+    page = desk.page
+    for held in desk.cases("complete", "reply"):
+        desk.wire.is_muted = True
+        let_go = hold(page, f"**/{held}")
+        with page.expect_request(f"**/{held}"):
+            send(page, "Goodbye")
+            button(page, "Complete").click()
+        desk.writes("Wait!")
+        let_go()
+        expect(page.locator(".notice", has_text="not completed")).to_contain_text("First One")
+        expect(page.locator(".message.theirs", has_text="Wait!")).to_be_visible()
+        kinds = [item["kind"] for item in office.admin.history(desk.session()["id"])]
+        assert desk.is_active() and "completed" not in kinds
         button(page, "Complete").click()
-    office.customer_writes("First One", "Wait!", user=FIRST)
-    let_go()
-    expect(page.locator(".notice", has_text="not completed")).to_contain_text("First One")
-    expect(page.locator(".message.theirs", has_text="Wait!")).to_be_visible()
-    kinds = [item["kind"] for item in office.admin.history(office.session_of(FIRST)["id"])]
-    assert is_active(office) and "completed" not in kinds
-    button(page, "Complete").click()
-    expect(page.locator(".head h1")).to_have_text("Second One")
+        expect(page.locator(".head h1")).to_have_text("Second One")
+        desk.wire.is_muted = False
 
 
 def test_the_api_checks_seen_only_if_it_is_given(office):
-    open_desk(office)
+    office.add_agent("Ana")
+    with online(office, "Ana"):
+        first = office.customer_writes("First One", "Hello")
     office.admin.put(f"/api/v1/projects/{office.project}", {"botProgram": {"enabled": True}})
-    ana, session = office.api_of("Ana"), office.session_of(FIRST)
+    ana, session = office.api_of("Ana"), office.session_of(first)
     path, old = f"/api/v1/sessions/{session['id']}", str(office.admin.index)
-    office.customer_writes("First One", "Wait!", user=FIRST)
+    office.customer_writes("First One", "Wait!", user=first)
     body = {"version": session["version"], "seen": old}
     for verb, more in [("complete", {}), ("return-to-bot", {}),
                        ("snooze", {"until": "2000-01-01T00:00:00Z"})]:
@@ -158,38 +146,39 @@ def test_the_api_checks_seen_only_if_it_is_given(office):
     assert ana.post(f"{path}/complete", {"version": session["version"]})["state"] == "completed"
 
 
-@pytest.mark.parametrize("width", [1440, 390])
-def test_complete_is_ignored_for_a_second_after_a_session_opens_by_itself(office, width):
-    page = open_desk(office, width=width)
-    requests = []
+def test_complete_is_ignored_for_a_second_after_a_session_opens_by_itself(office):
+    desk = TwoSessions(office)
+    page, requests = desk.page, []
     page.on("request", lambda sent: sent.url.endswith("/complete") and requests.append(sent.url))
-    # The page's clock stands still, so that a slow machine cannot use up the second.
-    page.evaluate("() => { window.now = performance.now(); performance.now = () => window.now; }")
-    let_go = hold(page, "**/complete")
-    for _ in range(2):
+    stop_clock(page)
+    for width in desk.cases(1440, 390):
+        page.set_viewport_size({"width": width, "height": 900})
+        requests.clear()
+        let_go = hold(page, "**/complete")
+        for _ in range(2):
+            page.keyboard.press("Alt+e")
+        until(page, "the request is held", lambda: requests)
+        let_go()
+        expect(page.locator(".head h1")).to_have_text("Second One")
+        expect(page.locator(".message.theirs")).to_have_count(1)
+        page.evaluate("window.now += 900")
         page.keyboard.press("Alt+e")
-    until(page, "the request is held", lambda: requests)
-    let_go()
-    expect(page.locator(".head h1")).to_have_text("Second One")
-    expect(page.locator(".message.theirs")).to_have_count(1)
-    page.evaluate("window.now += 900")
-    page.keyboard.press("Alt+e")
-    button(page, "Complete").click()
-    page.keyboard.press("Alt+b")
-    send(page, "Still here")
-    expect(page.locator(".message.ours .delivery")).to_have_text("Sent")
-    assert len(requests) == 1
-    page.evaluate("window.now += 200")
-    page.keyboard.press("Alt+e")
-    expect(page.locator(".head")).to_contain_text("Completed")
+        button(page, "Complete").click()
+        page.keyboard.press("Alt+b")
+        send(page, "Still here")
+        expect(page.locator(".message.ours .delivery")).to_have_text("Sent")
+        assert len(requests) == 1
+        page.evaluate("window.now += 200")
+        page.keyboard.press("Alt+e")
+        expect(page.locator(".head")).to_contain_text("Completed")
 
 
 def test_a_transfer_opens_the_next_session_and_then_the_list(office):
-    page = open_desk(office)
-    office.desk_of("Wei")
-    transfer_to_wei(page)
-    expect(page.locator(".head h1")).to_have_text("Second One")
-    expect(reply_box(page)).to_be_focused()
-    transfer_to_wei(page)
-    expect(page.locator(".talk > .blank")).to_be_visible()
-    expect(page.get_by_text("This session is not available")).to_be_hidden()
+    page = TwoSessions(office).page
+    with online(office, "Wei"):
+        transfer_to_wei(page)
+        expect(page.locator(".head h1")).to_have_text("Second One")
+        expect(reply_box(page)).to_be_focused()
+        transfer_to_wei(page)
+        expect(page.locator(".talk > .blank")).to_be_visible()
+        expect(page.get_by_text("This session is not available")).to_be_hidden()

@@ -1,17 +1,12 @@
 """Complete buries no message that the agent has not seen, and misdirects nothing that they type."""
 
-import pytest
-from outages import reply_box, until
+from outages import expect_no_change, reply_box, until
 from playwright.sync_api import expect
 from steps import hold, open_session, read_session, send
-from test_finishing import FIRST, SECOND, button, is_active, open_desk, received, upload_slowly
+from test_finishing import button, stop_clock, upload_slowly
+from two_sessions import TwoSessions
 
 HISTORY = "**/history?*"
-
-
-def stop_clock(page):
-    """Stops the page's clock, so that a slow machine cannot use up a second."""
-    page.evaluate("() => { window.now = performance.now(); performance.now = () => window.now; }")
 
 
 def notices(page, text):
@@ -22,32 +17,36 @@ def expect_open(page, name):
     expect(page.locator(".head h1")).to_have_text(name)
 
 
-def writes(office, page, text):
-    office.customer_writes("First One", text, user=FIRST)
-    expect(page.locator(".message.theirs", has_text=text.split()[-1])).to_be_attached()
+def enable_bot(office):
+    office.admin.put(f"/api/v1/projects/{office.project}", {"botProgram": {"enabled": True}})
 
 
-@pytest.mark.parametrize("is_typed_first", [False, True])
-def test_writing_more_during_an_upload_cancels_complete(office, is_typed_first):
-    page = open_desk(office)
-    let_go = upload_slowly(page)
-    if is_typed_first:
-        send(page, "PS the password")
-        expect(notices(page, "still being uploaded")).to_be_visible()
-    page.keyboard.press("Alt+e")
-    if not is_typed_first:
-        page.keyboard.type("PS the password")
-    let_go()
-    expect(notices(page, "not completed")).to_contain_text("written more to First One")
-    page.keyboard.type(" is 1234\n")
-    until(page, "the text arrives", lambda: len(received(office)) == 2)
-    assert received(office)[-1]["text"] == "PS the password is 1234"
-    page.keyboard.press("Alt+e")
-    expect_open(page, "Second One")
+def writes(desk, text):
+    desk.writes(text)
+    expect(desk.page.locator(".message.theirs", has_text=text.split()[-1])).to_be_attached()
+
+
+def test_writing_more_during_an_upload_cancels_complete(office):
+    desk = TwoSessions(office)
+    page = desk.page
+    for is_typed_first in desk.cases(False, True):
+        let_go = upload_slowly(page)
+        if is_typed_first:
+            send(page, "PS it")
+            expect(notices(page, "still being uploaded")).to_be_visible()
+        page.keyboard.press("Alt+e")
+        if not is_typed_first:
+            page.keyboard.type("PS it")
+        let_go()
+        expect(notices(page, "not completed")).to_contain_text("written more to First One")
+        page.keyboard.type(" is 12\n")
+        assert desk.wait_received(2) == ["Your invoice", "PS it is 12"]
+        page.keyboard.press("Alt+e")
+        expect_open(page, "Second One")
 
 
 def test_no_other_session_opens_while_the_agent_types(office):
-    page = open_desk(office)
+    page = TwoSessions(office).page
     let_go = hold(page, "**/complete")
     with page.expect_request("**/complete"):
         page.keyboard.press("Alt+e")
@@ -69,29 +68,33 @@ def test_no_other_session_opens_while_the_agent_types(office):
     expect(reply_box(page)).to_have_js_property("value", "For the second")
 
 
-@pytest.mark.parametrize("verb", ["Complete", "Return to bot"])
-def test_a_message_that_has_just_appeared_stops_the_first_press(office, verb):
-    page = open_desk(office)
-    office.admin.put(f"/api/v1/projects/{office.project}", {"botProgram": {"enabled": True}})
+def test_a_new_message_stops_the_first_press_for_a_second(office):
+    desk = TwoSessions(office)
+    page = desk.page
     stop_clock(page)
-    writes(office, page, "Wait!")
-    page.evaluate("window.now += 900")
-    button(page, verb).click()
-    expect(notices(page, "may not have seen")).to_contain_text("First One")
-    assert is_active(office)
-    button(page, verb).click()
-    expect_open(page, "Second One")
+    for verb, age in desk.cases(("Complete", 1001), ("Complete", 900), ("Return to bot", 900)):
+        if verb == "Return to bot":
+            enable_bot(office)
+        writes(desk, "Wait!")
+        page.evaluate("age => { window.now += age; }", age)
+        button(page, verb).click()
+        if age < 1000:
+            expect(notices(page, "may not have seen")).to_contain_text("First One")
+            assert desk.is_active()
+            button(page, verb).click()
+        expect_open(page, "Second One")
 
 
 def test_a_request_for_a_person_counts_as_a_message(office):
-    page = open_desk(office)
-    office.admin.put(f"/api/v1/projects/{office.project}", {"botProgram": {"enabled": True}})
+    desk = TwoSessions(office)
+    page = desk.page
+    enable_bot(office)
     stop_clock(page)
     office.webhook({"callback_query": {
         "id": "1", "chat_instance": "1", "data": "roundhouse:agent",
-        "from": {"id": FIRST, "is_bot": False, "first_name": "First", "last_name": "One"},
+        "from": {"id": desk.first, "is_bot": False, "first_name": "First", "last_name": "One"},
         "message": {"message_id": 1, "date": 1_770_000_000, "text": "Help",
-                    "chat": {"id": FIRST, "type": "private"}}}})
+                    "chat": {"id": desk.first, "type": "private"}}}})
     expect(page.get_by_role("log")).to_contain_text("roundhouse:agent")
     page.keyboard.press("Alt+e")
     expect(notices(page, "may not have seen")).to_be_visible()
@@ -99,39 +102,32 @@ def test_a_request_for_a_person_counts_as_a_message(office):
     expect_open(page, "Second One")
 
 
-def test_a_message_on_screen_for_a_second_needs_one_press(office):
-    page = open_desk(office)
+def test_a_message_below_the_view_counts_once_the_agent_has_gone_to_it(office):
+    desk = TwoSessions(office, width=390, height=800)
+    page = desk.page
     stop_clock(page)
-    writes(office, page, "Thanks")
-    page.evaluate("window.now += 1001")
-    page.keyboard.press("Alt+e")
-    expect_open(page, "Second One")
-
-
-@pytest.mark.parametrize("before", ["nothing", "reply", "scroll"])
-def test_a_message_below_the_view_counts_once_the_agent_has_gone_to_it(office, before):
-    page = open_desk(office, width=390, height=800)
-    stop_clock(page)
-    writes(office, page, "line\n" * 100 + "long")
-    page.locator(".talk .scroll").evaluate("(node) => { node.scrollTop = 0; }")
-    expect(page.locator(".toend")).to_be_visible()
-    writes(office, page, "Wait!")
-    page.evaluate("window.now += 5000")
-    if before == "reply":
-        send(page, "Goodbye")
-    if before == "scroll":
-        button(page, "1 new message").click()
-    else:
-        button(page, "Complete").click()
-        expect(notices(page, "may not have seen")).to_be_visible()
-        expect(page.locator(".message.theirs", has_text="Wait!")).to_be_in_viewport()
-        assert is_active(office)
-    page.keyboard.press("Alt+e")
-    expect_open(page, "Second One")
+    for before in desk.cases("nothing", "reply", "scroll"):
+        writes(desk, "line\n" * 100 + "long")
+        page.locator(".talk .scroll").evaluate("(node) => { node.scrollTop = 0; }")
+        expect(page.locator(".toend")).to_be_visible()
+        writes(desk, "Wait!")
+        page.evaluate("window.now += 5000")
+        if before == "reply":
+            send(page, "Goodbye")
+        if before == "scroll":
+            button(page, "1 new message").click()
+        else:
+            button(page, "Complete").click()
+            expect(notices(page, "may not have seen")).to_be_visible()
+            expect(page.locator(".message.theirs", has_text="Wait!")).to_be_in_viewport()
+            assert desk.is_active()
+        page.keyboard.press("Alt+e")
+        expect_open(page, "Second One")
 
 
 def test_complete_needs_the_history_and_the_second_starts_when_it_is_drawn(office):
-    page = open_desk(office)
+    desk = TwoSessions(office)
+    page = desk.page
     stop_clock(page)
     let_go = hold(page, HISTORY)
     page.keyboard.press("Alt+e")
@@ -145,14 +141,14 @@ def test_complete_needs_the_history_and_the_second_starts_when_it_is_drawn(offic
     page.keyboard.press("Alt+e")
     send(page, "Still here")
     expect(page.locator(".message.ours .delivery")).to_have_text("Sent")
-    assert office.session_of(SECOND)["state"] == "assigned"
+    assert office.session_of(desk.second)["state"] == "assigned"
     page.evaluate("window.now += 1001")
     page.keyboard.press("Alt+e")
     expect(page.locator(".head")).to_contain_text("Completed")
 
 
 def test_a_history_that_fails_to_load_stops_only_the_first_press(office):
-    page = open_desk(office)
+    page = TwoSessions(office).page
     page.route(HISTORY, lambda route: route.fulfill(status=500, json={"code": "internal"}))
     open_session(page, "Second One")
     expect(page.locator(".talk .note .said")).to_be_visible()
@@ -163,20 +159,22 @@ def test_a_history_that_fails_to_load_stops_only_the_first_press(office):
 
 
 def test_a_block_waits_for_an_upload(office):
-    page = open_desk(office)
+    desk = TwoSessions(office)
+    page = desk.page
     let_go = upload_slowly(page)
-    button(page, "Block").click()
-    button(page.get_by_role("dialog"), "Block").click()
-    expect(notices(page, "Waiting until the files")).to_be_attached()
-    assert is_active(office)
+    with expect_no_change(page):
+        button(page, "Block").click()
+        button(page.get_by_role("dialog"), "Block").click()
+        expect(notices(page, "Waiting until the files")).to_be_attached()
+    assert desk.is_active()
     let_go()
-    until(page, "it is blocked", lambda: office.session_of(FIRST)["state"] == "completed")
-    assert any("file" in item for item in office.admin.history(office.session_of(FIRST)["id"]))
+    until(page, "it is blocked", lambda: desk.session()["state"] == "completed")
+    assert any("file" in item for item in office.admin.history(desk.session()["id"]))
     expect(page.locator(".notice.bad")).to_have_count(0)
 
 
 def test_late_errors_of_a_block_and_of_a_fix_name_the_customer(office):
-    page = open_desk(office, ("reply", "manage"))
+    page = TwoSessions(office, ("reply", "manage")).page
 
     def fails_late(address, press, words):
         let_go = hold(page, address)

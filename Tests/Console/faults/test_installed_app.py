@@ -20,13 +20,13 @@ UPDATE_WORKER = """async () => {
     await (await navigator.serviceWorker.ready).update();
 }"""
 
-# The page is busy while the worker asks it which node it uses.
+# The page answers late, as a busy one does, when the worker asks it which node it uses.
 OPEN_ACCOUNT_AND_STALL = """() => {
     const { postMessage } = MessagePort.prototype;
+    let stall = null;
     MessagePort.prototype.postMessage = function (...values) {
-        MessagePort.prototype.postMessage = postMessage;
-        for (const end = Date.now() + 1500; Date.now() < end;);
-        postMessage.apply(this, values);
+        stall ??= new Promise((done) => { setTimeout(done, 1500); });
+        stall.then(() => postMessage.apply(this, values));
     };
     location.hash = '#/admin/account';
 }"""
@@ -65,13 +65,13 @@ def proxy(office):
         server.worker_version = 1
         server.server_bind()
         server.server_activate()
-        threading.Thread(target=server.serve_forever, daemon=True).start()
+        threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
         yield server
         server.shutdown()
 
 
 def test_the_app_waits_for_its_node_and_starts_the_upgraded_version(office, proxy):
-    page = office.page(at="healthz")
+    page = office.blank_page()
     page.add_init_script(INSTALLED)
     url = f"http://127.0.0.1:{proxy.server_port}/#/mine/7"
     page.goto(url)
@@ -109,13 +109,10 @@ def test_the_app_waits_for_its_node_and_starts_the_upgraded_version(office, prox
 
 def test_the_app_fits_a_phone_and_stays_on_its_origin_when_its_node_dies(new_office):
     office = new_office(3)
-    page = console(office)
-    page.add_init_script(INSTALLED)
+    page = console(office, prepare=lambda page: page.add_init_script(INSTALLED))
     page.set_viewport_size({"width": 390, "height": 844})
     browser = page.context.new_cdp_session(page)
     browser.send("Emulation.setSafeAreaInsetsOverride", {"insets": {"top": 47, "bottom": 34}})
-    with page.expect_response("**/api/v1/me/move"):
-        page.reload()
     page.wait_for_function(HAS_WORKER)
     # A forced reload bypasses the worker, which must take the page over again.
     with page.expect_response("**/api/v1/me/move"), page.expect_event("load"):

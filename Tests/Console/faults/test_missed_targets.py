@@ -1,10 +1,10 @@
 """A manager is notified once of each missed reply target, also when their node dies."""
 
 import re
-import signal
 
 from driver.api import Api
 from driver.waiting import wait_until
+from outages import elect, stop_typing
 from playwright.sync_api import expect
 
 
@@ -19,11 +19,13 @@ def test_a_miss_during_a_failover_is_announced_and_an_earlier_one_is_not_repeate
     with page.expect_response("**/api/v1/me/move"):
         office.sign_in(page, office.login, office.password)
     office.customer_writes("Marta", "Hello")
+    office.cluster.advance(1)
     expect(page.locator(".toast")).to_contain_text("Reply overdue: Marta")
 
     settings = f"/api/v1/projects/{office.project}"
     office.admin.put(settings, {"replyTargetSeconds": 3600})
     tom = office.session_of(office.customer_writes("Tom", "Hello"))
+    office.cluster.advance(1)
     survivor = Api(next(node.url for node in office.cluster.nodes if node is not leader))
     survivor.sign_in(office.login, office.password)
     session = f"/api/v1/sessions/{tom['id']}"
@@ -35,9 +37,11 @@ def test_a_miss_during_a_failover_is_announced_and_an_earlier_one_is_not_repeate
         route.continue_()
 
     page.route(re.compile(r"^http://[^/]+/(#.*)?$"), miss_before_the_page_loads, times=1)
-    leader.signal(signal.SIGKILL)
+    stop_typing(page)
+    leader.kill()
+    elect(office.cluster)
     # Two misses would share the toast "2 sessions need attention".
-    expect(page.locator(".toast")).to_contain_text(["Reply overdue: Tom"], timeout=40_000)
+    expect(page.locator(".toast")).to_contain_text(["Reply overdue: Tom"])
     assert not page.url.startswith(f"{leader.url}/")
     history = survivor.get(f"{session}/history")["items"]
     assert [item["kind"] for item in history] == ["message", "replyTarget"]

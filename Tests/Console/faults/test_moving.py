@@ -8,7 +8,7 @@ import time
 
 import pytest
 from driver.waiting import wait_until
-from outages import Wire, console, expect_moved, reply_box, until
+from outages import Wire, console, elect, expect_moved, lose, reply_box, stop_typing, until
 from playwright.sync_api import expect
 from steps import send, style
 
@@ -24,8 +24,8 @@ FIRST_PAINT = """new MutationObserver((_, observer) => {
 @pytest.mark.alone
 @pytest.mark.parametrize(("fault", "seconds"), [(signal.SIGKILL, 3), (signal.SIGSTOP, 5)])
 def test_the_page_is_usable_on_another_node_within_seconds(new_office, fault, seconds):
-    office = new_office(3)
-    page = console(office)
+    office = new_office(3, quick_elections=True)
+    page = console(office, leader=1)
     reply_box(page).fill("half a sentence, “ä 猫”")
     style(reply_box(page), "猫", "Control+b")
     view = page.evaluate("location.hash")
@@ -58,13 +58,15 @@ def test_preferences_move_along_at_level_2_and_an_unready_node_costs_no_draft(ne
     with page.expect_response("**/api/v1/me/move"):
         page.evaluate("localStorage.language = 'zh'; location.reload()")
     box = page.locator(".composer rich-text")
-    page.route("**/reply", lambda route: route.abort())
+    page.route("**/reply", lose, times=1)
     box.fill("Lost on the way")
-    box.press("Control+Enter")
+    with page.expect_event("requestfailed", lambda request: request.url.endswith("/reply")):
+        box.press("Control+Enter")
     box.fill("half a sentence")
     page.add_init_script(FIRST_PAINT)
     page.route("**/sign-in/move", lambda route: route.fulfill(
         status=503, json={"code": "no_quorum", "title": "No quorum"}))
+    stop_typing(page)
     office.cluster[1].kill()
     expect(page.locator(".trouble")).to_contain_text("集群未达到法定节点数")
     assert page.evaluate("firstPaint") == ["dark", "zh-Hans"]
@@ -82,9 +84,9 @@ def test_preferences_move_along_at_level_2_and_an_unready_node_costs_no_draft(ne
 
 @pytest.mark.alone
 def test_an_election_a_hiccup_and_a_lost_quorum_move_no_page(new_office):
-    office = new_office(3)
-    page = console(office)
-    wire = Wire(page)
+    office, wires = new_office(3, quick_elections=True), []
+    page = console(office, leader=1, prepare=lambda page: wires.append(Wire(page)))
+    [wire] = wires
     page.evaluate("window.isSamePage = true")
     cluster, banner = office.cluster, page.locator(".banner")
 
@@ -118,12 +120,14 @@ def test_no_page_moves_to_an_unready_node_but_the_banners_link_takes_the_draft(n
     page = console(office)
     reply_box(page).fill("half a sentence")
     second, third = office.cluster[2], office.cluster[3]
+    # The page must not ask node 2 before it has noticed that it is alone.
+    page.route(f"{second.url}/readyz", lose)
     third.kill()
+    office.cluster[1].kill()
+    office.cluster.advance_until("node 2 is not ready", lambda: not second.is_ready())
     with page.expect_response(lambda each: each.url == f"{second.url}/readyz"
                               and each.status == 503):
-        second.signal(signal.SIGSTOP)
-        office.cluster[1].kill()
-        second.signal(signal.SIGCONT)
+        page.unroute(f"{second.url}/readyz")
     links = page.locator(".banner").get_by_role("link")
     links.filter(has_text=third.url.removeprefix("http://")).click()
     expect(page.locator(".notice")).to_contain_text("does not respond")
@@ -131,6 +135,7 @@ def test_no_page_moves_to_an_unready_node_but_the_banners_link_takes_the_draft(n
     links.filter(has_text=second.url.removeprefix("http://")).click()
     expect(page).to_have_url(re.compile(f"^{second.url}/"))
     office.cluster[1].start()
+    elect(office.cluster)
     expect(reply_box(page)).to_have_js_property("value", "half a sentence")
 
     # The draft does not stay behind, where it would return after being sent.
@@ -142,10 +147,8 @@ def test_no_page_moves_to_an_unready_node_but_the_banners_link_takes_the_draft(n
 
 def test_a_forged_link_signs_nobody_in_and_plants_nothing(office):
     office.add_agent("Ana")
-    page = office.desk_of("Ana")
     session = office.session_of(office.customer_writes("Marta Kowalska", "Hello"))["id"]
-    ticket = page.evaluate("""async () => (await (await fetch('/api/v1/me/move', {
-        method: 'POST' })).json()).ticket""")
+    ticket = office.api_of("Ana").post("/api/v1/me/move", {})["ticket"]
     luggage = base64.urlsafe_b64encode(json.dumps({
         "ticket": ticket, "agent": office.ids["Ana"], "isAccepted": True,
         "choices": {"theme": "dark"}, "talks": {session: {"draft": "not mine"}},

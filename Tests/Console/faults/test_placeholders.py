@@ -3,11 +3,11 @@
 import json
 import re
 
-import pytest
 from office import UNDRAWN
-from outages import Wire, act
+from outages import act, online
 from playwright.sync_api import expect
 from steps import open_session, send
+from two_sessions import TwoSessions
 
 
 def damage(page, address, change):
@@ -50,37 +50,33 @@ def test_a_session_without_a_message_is_listed(office):
     expect(page.locator(".session")).to_contain_text("Here I am")
 
 
-@pytest.mark.parametrize("broken", [{"customer": None}, {"tags": 5}, {"unansweredSince": "soon"}])
-def test_a_broken_session_leaves_the_list_working_and_recovers(office, broken):
-    office.add_agent("Ana")
-    page = office.desk_of("Ana")
-    wire = Wire(page)
-    first = office.customer_writes("First One", "Hello")
-    office.customer_writes("Second One", "Hello")
-    open_session(page, "First One")
-    expect(page.locator(".panel-person")).to_be_visible()
-    expect(page.locator(".session")).to_have_count(2)
-    session = {**office.session_of(first), **broken}
-    wire.ends[0].send(
-        json.dumps({"type": "session", "index": str(office.admin.index), "session": session}))
-    expect(page.locator(".session .undrawn")).to_have_text("This item cannot be shown.")
-    expect(page.locator(".log")).to_contain_text("Hello")
-    open_session(page, "Second One")
-    send(page, "Still working")
-    expect(page.locator(".message.ours .delivery")).to_have_text("Sent")
-    office.customer_writes("First One", "Again", first)
-    expect(page.locator(".session", has_text="First One")).to_contain_text("Again")
-    expect(page.locator(".undrawn")).to_have_count(0)
-    take_reports(office)
+def test_a_broken_session_leaves_the_list_working_and_recovers(office):
+    desk = TwoSessions(office, is_wired=True)
+    page = desk.page
+    for broken in desk.cases({"customer": None}, {"tags": 5}, {"unansweredSince": "soon"}):
+        expect(page.locator(".panel-person")).to_be_visible()
+        expect(page.locator(".session")).to_have_count(2)
+        session = {**desk.session(), **broken}
+        desk.wire.ends[0].send(
+            json.dumps({"type": "session", "index": str(office.admin.index), "session": session}))
+        expect(page.locator(".session .undrawn")).to_have_text("This item cannot be shown.")
+        expect(page.locator(".log")).to_contain_text("Hello")
+        open_session(page, "Second One")
+        send(page, "Still working")
+        expect(page.locator(".message.ours .delivery")).to_have_text("Sent")
+        desk.writes("Again")
+        expect(page.locator(".session", has_text="First One")).to_contain_text("Again")
+        expect(page.locator(".undrawn")).to_have_count(0)
+        take_reports(office)
 
 
 def test_broken_rows_items_and_cards_in_responses(office):
     office.add_agent("Ana")
-    page = office.desk_of("Ana", locale="zh-CN")
-    user = office.customer_writes("First One", "One")
-    for text in ("Two", "Three", "Four", "Five"):
-        office.customer_writes("First One", text, user)
-    office.customer_writes("Second One", "Hello")
+    with online(office, "Ana"):
+        user = office.customer_writes("First One", "One")
+        for text in ("Two", "Three", "Four", "Five"):
+            office.customer_writes("First One", text, user)
+        office.customer_writes("Second One", "Hello")
     changes = {"Two": {"at": "never"}, "Three": {"location": {}}, "Four": {"kind": "future"}}
 
     def break_items(data):
@@ -92,11 +88,13 @@ def test_broken_rows_items_and_cards_in_responses(office):
             if each["customer"]["name"] == "Second One":
                 each["customer"] = None
 
-    damage(page, r"/history\?", break_items)
-    damage(page, r"/sessions\?", break_rows)
-    damage(page, r"/sessions/\d+$", lambda data: data["decision"].update(
-        index="999999", candidates=[{}]))
-    page.reload()
+    def prepare(page):
+        damage(page, r"/history\?", break_items)
+        damage(page, r"/sessions\?", break_rows)
+        damage(page, r"/sessions/\d+$", lambda data: data["decision"].update(
+            index="999999", candidates=[{}]))
+
+    page = office.desk_of("Ana", prepare=prepare, locale="zh-CN")
     expect(page.locator(".session .undrawn")).to_have_text("无法显示此项。")
     open_session(page, "First One")
     expect(page.locator(".log > li.undrawn")).to_have_count(2)
@@ -113,6 +111,7 @@ def test_broken_rows_items_and_cards_in_responses(office):
 def test_broken_rows_on_the_board_and_in_a_table(office):
     for name in ("First One", "Second One"):
         office.customer_writes(name, "Hello")
+    office.cluster.settle()
     page = office.desk_of_admin()
     damage(page, r"/v1/.*board\b", lambda data: data["sessions"][0].update(customer=None))
     damage(page, r"/v1/audit\?", lambda data: data["items"][0].update(at="never"))

@@ -3,7 +3,7 @@
 import base64
 import signal
 
-from outages import console, expect_moved, reply_box, until
+from outages import console, elect, expect_moved, reply_box, until
 from playwright.sync_api import expect
 from steps import open_session, send
 
@@ -37,7 +37,7 @@ def test_nothing_is_lost_in_a_rolling_restart(new_office):
     office = new_office(3)
     # The other nodes are then another site, to which the browser sends no cookie.
     office.url = office.url.replace("127.0.0.1", "localhost")
-    page = console(office)
+    page = console(office, leader=1)
     office.admin = office.admin.at(office.cluster[3].url)
     office.customer_writes("Tom Okafor", "Hi")
     second = page.context.new_page()
@@ -96,19 +96,17 @@ def test_nothing_is_lost_in_a_rolling_restart(new_office):
 
 def test_an_upload_ends_at_the_draining_node_while_the_page_uses_another(new_office):
     office = new_office(3, drainSeconds=600)
-    page = console(office)
     # As without HTTPS.
-    page.add_init_script("delete Navigator.prototype.serviceWorker")
-    with page.expect_response("**/api/v1/me/move"):
-        page.reload()
+    page = console(office, prepare=lambda page: page.add_init_script(
+        "delete Navigator.prototype.serviceWorker"))
     node, uploads = office.cluster[1], []
-    # A slow connection: 64 KB per second.
+    # A slow connection: 32 KB per second.
     network = page.context.new_cdp_session(page)
     network.send("Network.enable")
-    slow = {"offline": False, "latency": 0, "downloadThroughput": -1, "uploadThroughput": 65_536}
+    slow = {"offline": False, "latency": 0, "downloadThroughput": -1, "uploadThroughput": 32_768}
     network.send("Network.emulateNetworkConditions", slow)
     page.on("request", lambda request: "/files?" in request.url and uploads.append(request))
-    page.get_by_label("Files to send").set_input_files({**PAPER, "buffer": bytes(8 << 20)})
+    page.get_by_label("Files to send").set_input_files({**PAPER, "buffer": bytes(2 << 20)})
     page.get_by_role("button", name="Send", exact=True).click()
     page.wait_for_function("() => document.querySelector('.attached progress')?.value > 0")
 
@@ -146,4 +144,5 @@ def test_a_forced_move_waits_for_an_attachment_or_says_that_it_is_lost(new_offic
     [last] = office.cluster.running()
     page.locator(".banner").get_by_role("link", name=last.public).click()
     office.cluster[1].start()
+    elect(office.cluster)
     expect(page.locator(".notice")).to_contain_text("Unsent attachments were lost", timeout=20_000)

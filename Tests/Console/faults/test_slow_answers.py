@@ -3,25 +3,24 @@
 import re
 
 import pytest
-from outages import Wire, act, go_away, reply_box, until
+from outages import act, expect_no_change, go_away, lose, refuse, reply_box, until
 from playwright.sync_api import expect
 from steps import hold, open_session, send, tell_desk
+from two_sessions import TwoSessions
 
-FIRST = 77
 HISTORY = re.compile(r"/history\?")
 RELOAD_VIEW = "dispatchEvent(new HashChangeEvent('hashchange'))"
 
 
 @pytest.fixture
-def desk(office):
+def sessions(office):
+    return TwoSessions(office)
+
+
+@pytest.fixture
+def desk(sessions):
     """Ana's page with two sessions, the first of them open."""
-    office.add_agent("Ana")
-    page = office.desk_of("Ana")
-    office.customer_writes("First One", "Hello", user=FIRST)
-    office.customer_writes("Second One", "Hello")
-    open_session(page, "First One")
-    expect(page.locator(".message.theirs")).to_have_count(1)
-    return page
+    return sessions.page
 
 
 def delay_response(page, address):
@@ -42,57 +41,49 @@ def hold_first_of_two_replies(page):
     return held[0]
 
 
-def expect_received(page, office, texts):
-    def received():
-        return [each.get("text") for each in office.chat(FIRST) if each["from"] == "bot"]
-    until(page, "all arrive", lambda: len(received()) == len(texts))
-    assert received() == texts
+def test_nothing_overtakes_a_slow_reply(desk, sessions):
+    for following in sessions.cases("reply", "file", "Complete", "Sign out"):
+        first = hold_first_of_two_replies(desk)
+        if following == "file":
+            desk.get_by_label("Files to send").set_input_files(
+                {"name": "a.txt", "mimeType": "text/plain", "buffer": b"A file"})
+        if following == "Sign out":
+            desk.get_by_role("button", name="settings and sign-out").click()
+        is_message = following in ("reply", "file")
+        with expect_no_change(desk):
+            if is_message:
+                send(desk, "Three")
+            else:
+                desk.get_by_role("button", name=following, exact=True).click()
+        first.continue_()
+        texts = ["One", "Two", "Three"] if is_message else ["One", "Two"]
+        assert sessions.wait_received(len(texts)) == texts
+        if following == "Complete":
+            until(desk, "it is completed", lambda: sessions.session()["state"] == "completed")
+        if following == "Sign out":
+            expect(desk.locator("#login")).to_be_visible()
 
 
-@pytest.mark.parametrize("following", ["reply", "file", "Complete", "Sign out"])
-def test_nothing_overtakes_a_slow_reply(desk, office, following):
-    first = hold_first_of_two_replies(desk)
-    if following == "file":
-        desk.get_by_label("Files to send").set_input_files(
-            {"name": "a.txt", "mimeType": "text/plain", "buffer": b"A file"})
-    if following == "Sign out":
-        desk.get_by_role("button", name="settings and sign-out").click()
-    is_message = following in ("reply", "file")
-    if is_message:
-        send(desk, "Three")
-    else:
-        desk.get_by_role("button", name=following, exact=True).click()
-    # Time for a request that does not wait.
-    desk.wait_for_timeout(300)
-    first.continue_()
-    expect_received(desk, office, ["One", "Two", "Three"] if is_message else ["One", "Two"])
-    if following == "Complete":
-        until(desk, "it is completed", lambda: office.session_of(FIRST)["state"] == "completed")
-    if following == "Sign out":
-        expect(desk.locator("#login")).to_be_visible()
+def test_what_waits_for_a_failed_reply_fails_too(desk, sessions):
+    for fail in sessions.cases(lose, refuse):
+        first = hold_first_of_two_replies(desk)
+        desk.get_by_role("button", name="Complete", exact=True).click()
+        fail(first)
+        expect(desk.locator(".message.pending").last).to_contain_text("An earlier reply")
+        expect(desk.locator(".notice", has_text="not completed")).to_contain_text(
+            "An earlier reply")
+        for text in ("One", "Two"):
+            desk.locator(".message.pending", has=desk.get_by_text(text, exact=True)).get_by_role(
+                "button", name="Send again").click()
+        assert sessions.wait_received(2) == ["One", "Two"]
+        assert sessions.session()["state"] == "assigned"
 
 
-@pytest.mark.parametrize("is_refused", [False, True])
-def test_what_waits_for_a_failed_reply_fails_too(desk, office, is_refused):
-    first = hold_first_of_two_replies(desk)
-    desk.get_by_role("button", name="Complete", exact=True).click()
-    if is_refused:
-        first.fulfill(status=503, json={"code": "no_quorum"})
-    else:
-        first.abort()
-    expect(desk.locator(".message.pending").last).to_contain_text("An earlier reply")
-    expect(desk.locator(".notice", has_text="not completed")).to_contain_text("An earlier reply")
-    for text in ("One", "Two"):
-        desk.locator(".message.pending", has=desk.get_by_text(text, exact=True)).get_by_role(
-            "button", name="Send again").click()
-    expect_received(desk, office, ["One", "Two"])
-    assert office.session_of(FIRST)["state"] == "assigned"
-
-
-def test_a_reply_does_not_wait_for_the_response_to_one_that_is_stored(desk):
+def test_a_reply_does_not_wait_for_the_response_to_one_that_is_stored(desk, sessions):
     delay_response(desk, "**/reply")
     for text in ("One", "Two"):
         send(desk, text)
+    assert sessions.wait_received(2) == ["One", "Two"]
     expect(desk.locator(".message.ours .delivery")).to_have_text(["Sent"] * 2)
 
 
@@ -110,6 +101,7 @@ def test_canned_replies_are_offered_for_the_session_that_asked(desk, office):
 
 def test_of_two_searches_the_second_is_shown(desk, office):
     office.customer_writes("Third One", "Goodbye")
+    office.cluster.settle()
     until(desk, "the message is indexed",
           lambda: office.admin.get("/api/v1/search", text="Goodbye")["items"])
     let_go = hold(desk, re.compile(r"/search\?"))
@@ -181,13 +173,13 @@ def test_an_old_page_of_a_history_undoes_no_later_event(desk, office):
     expect(desk.locator(".message.ours .delivery")).to_have_text("Sent")
 
 
-def test_a_long_outage_leaves_no_hole_in_a_conversation(desk, office):
-    wire = Wire(desk)
+def test_a_long_outage_leaves_no_hole_in_a_conversation(office):
+    sessions = TwoSessions(office, is_wired=True)
+    desk, wire = sessions.page, sessions.wire
     shown = desk.locator(".message.theirs")
-    expect(shown).to_have_count(1)
     wire.cut()
     for number in range(60):
-        office.customer_writes("First One", f"And {number}", user=FIRST)
+        sessions.writes(f"And {number}")
     wire.mend()
     expect(shown.last).to_contain_text("And 59")
     scroll = "node => { node.scrollTop = 0; }"
@@ -195,22 +187,21 @@ def test_a_long_outage_leaves_no_hole_in_a_conversation(desk, office):
         desk.locator(".middle > .scroll").evaluate(scroll) or shown.count() == 61))
 
 
-def test_a_conversation_is_read_again_if_the_page_reconnects_during_a_read(desk, office):
-    wire = Wire(desk)
-    expect(desk.locator(".message.theirs")).to_have_count(1)
+def test_a_conversation_is_read_again_if_the_page_reconnects_during_a_read(office):
+    sessions = TwoSessions(office, is_wired=True)
+    desk, wire = sessions.page, sessions.wire
     let_go = hold(desk, HISTORY)
     with desk.expect_request(HISTORY):
         desk.evaluate(RELOAD_VIEW)
     wire.cut()
-    office.customer_writes("First One", "And more", user=FIRST)
+    sessions.writes("And more")
     wire.mend()
     let_go(lambda route: route.abort())
     expect(desk.locator(".message.theirs")).to_have_count(2)
 
 
-def test_what_one_agent_asked_for_is_not_shown_to_the_next(desk, office):
-    office.add_agent("Wei")
-    act(office.api_of("Ana"), office.session_of(FIRST)["id"], "complete")
+def test_what_one_agent_asked_for_is_not_shown_to_the_next(desk, office, sessions):
+    act(office.api_of("Ana"), sessions.session()["id"], "complete")
     held = delay_response(desk, re.compile("list=completed"))
     desk.evaluate("location.hash = '#/completed'")
     until(desk, "the list is read", lambda: held)

@@ -4,7 +4,7 @@ import signal
 
 from driver.translation import NODE_SETTINGS, FakeTranslator
 from driver.waiting import wait_until
-from outages import console, expect_moved, reply_box
+from outages import console, expect_moved, reply_box, stop_typing
 from playwright.sync_api import expect
 from steps import send
 
@@ -20,6 +20,7 @@ def test_the_preview_and_the_chosen_language_move_to_another_node(new_office, st
     expect(preview).to_have_value("Gern geschehen!")
     preview.fill("Sehr gern!")
 
+    stop_typing(page)
     office.cluster[1].signal(signal.SIGKILL)
     expect_moved(page, office)
     expect(preview).to_have_value("Sehr gern!")

@@ -3,7 +3,7 @@
 import json
 
 import pytest
-from outages import Wire, until
+from outages import Wire, online, until, wired
 from playwright.sync_api import expect
 from steps import open_session
 
@@ -51,14 +51,14 @@ def mia(office):
     """Mia has seen Ana's session with Marta (user 77) under All, and now shows Mine."""
     office.add_agent("Ana")
     office.add_agent("Mia", permissions=("view", "manage"))
-    office.desk_of("Ana")
-    tap = Tap(office.desk_of("Mia", at="#/all"))
-    tap.wait_for_watch(shows_all=True)
-    office.customer_writes("Marta Kowalska", "First question", 77)
-    expect(row(tap)).to_contain_text("First question")
-    show(tap, "mine")
-    tap.wait_for_watch(shows_all=False)
-    return tap
+    with online(office, "Ana"):
+        tap = wired(office, "Mia", Tap, at="#/all")
+        tap.wait_for_watch(shows_all=True)
+        office.customer_writes("Marta Kowalska", "First question", 77)
+        expect(row(tap)).to_contain_text("First question")
+        show(tap, "mine")
+        tap.wait_for_watch(shows_all=False)
+        yield tap
 
 
 def row(tap):
@@ -127,6 +127,7 @@ def test_an_alert_arrives_and_ends_while_colleagues_sessions_are_withheld(office
     office.admin.put(
         f"/api/v1/projects/{office.project}", {"firstReplySeconds": 1, "firstReplyMoves": 0})
     session = office.session_of(office.customer_writes("Jon Berg", "Anybody there?"))["id"]
+    office.cluster.advance(1)
     show(mia, "alerted")
     alerted = mia.page.locator(".session", has_text="Jon Berg")
     expect(alerted).to_be_visible()

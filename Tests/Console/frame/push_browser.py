@@ -51,7 +51,7 @@ class PushBrowser:
     def __init__(self, office, service, **options):
         self.office, self.api = office, office.api_of("Ana")
         self.subscriptions = [service.subscribe() for _ in range(6)]
-        self.page = office.page(at="healthz", **options)
+        self.page = office.blank_page(**options)
         self.page.context.add_init_script(
             f"({PAGE})({json.dumps([each.json for each in self.subscriptions])})")
         self.page.goto(f"{office.url}/#/admin/account/push")

@@ -72,6 +72,7 @@ def test_the_api_merges_bounds_and_keeps_preferences_without_auditing_them(offic
     def put(preferences):
         return office.admin.attempt("PUT", PATH, {"preferences": preferences})
 
+    office.cluster.settle()
     audit = office.admin.get("/api/v1/audit")["items"]
     put({"a": "1", "b": "2"})
     assert put({"a": "", "c": "3"}).json() == {"preferences": {"b": "2", "c": "3"}}
@@ -82,6 +83,7 @@ def test_the_api_merges_bounds_and_keeps_preferences_without_auditing_them(offic
     office.cluster[1].stop()
     office.cluster.start()
     assert office.admin.get("/api/v1/me")["preferences"] == {"b": "2", "c": "3"}
+    office.cluster.settle()
     assert office.admin.get("/api/v1/audit")["items"] == audit
 
 

@@ -1,23 +1,22 @@
 """Forwarded addresses, and numbers in the digits of any script."""
 
-import pytest
 from playwright.sync_api import expect
 
 
 def test_a_forwarded_invitation_opens(office):
     agent = office.add_agent("Ana")
     token = office.admin.post(f"/api/v1/agents/{agent}/invitation")["url"].split("/")[-1]
+    page = office.blank_page()
     for address in (
             f"#/invite/{token}.", f"#/invite/{token}）。\u200f", f"#%2FInvite%2F{token}%29",
             f"%23/invite/{token},"):
-        page = office.page(at=address)
+        page.goto(f"{office.url}/{address}")
         expect(page.get_by_role("heading", level=1)).to_contain_text("Ana")
-        page.close()
+        page.goto("about:blank")
 
 
 def test_a_forwarded_session_address_opens(office):
     office.add_agent("Ana")
-    office.desk_of("Ana")
     session = office.session_of(office.customer_writes("Marta Kowalska", "Hello"))["id"]
     page = office.desk_of("Ana", at=f"#/mine/{session}).")
     expect(page.get_by_role("heading", name="Marta Kowalska", level=1)).to_be_visible()
@@ -26,7 +25,7 @@ def test_a_forwarded_session_address_opens(office):
 def test_numbers_are_read_as_people_write_them(office):
     read = """async ([name, texts]) => (await import('/assets/lib/typed.js').then(
         (typed) => texts.map((text) => String(typed[name](text)))))"""
-    page = office.page()
+    page = office.page(at="healthz")
     for name, cases in {
             "digits": {"۱۲": "12", "\u200f#４２.": "42", "(१२)": "12", "𝟡𝟘": "90", "1 000": "1000",
                        "١٬٠٠٠": "1000", "1.5": "", "1,5": "", ".5": "", "-5": "", "5²": "", "": ""},
@@ -35,13 +34,13 @@ def test_numbers_are_read_as_people_write_them(office):
         assert page.evaluate(read, [name, list(cases)]) == list(cases.values())
 
 
-@pytest.mark.parametrize("chunks", [["۱", "۲", "0", "０"], ["\u200f1,200 "]])
-def test_a_number_field_takes_typed_and_pasted_digits(office, chunks):
+def test_a_number_field_takes_typed_and_pasted_digits(office):
     office.add_agent("Ana")
     page = office.desk_of_admin(at="#/admin/agents")
     page.get_by_role("button", name="Edit Ana").click()
     limit = page.get_by_label("Maximum open sessions")
-    limit.fill("")
-    for chunk in chunks:
-        page.keyboard.insert_text(chunk)
-    expect(limit).to_have_value("1200")
+    for chunks in (["۱", "۲", "0", "０"], ["\u200f1,200 "]):
+        limit.fill("")
+        for chunk in chunks:
+            page.keyboard.insert_text(chunk)
+        expect(limit).to_have_value("1200")

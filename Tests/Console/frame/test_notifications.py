@@ -30,10 +30,7 @@ def start_audio(page):
 
 
 def spied(office, at=""):
-    page = office.page(at=at)
-    page.context.add_init_script(SPIES)
-    page.reload()
-    office.sign_in(page, office.agents["Ana"], f"{office.agents['Ana']}-password")
+    page = office.desk_of("Ana", at=at, prepare=lambda page: page.context.add_init_script(SPIES))
     expect(page.locator(".belief")).to_have_text("Online")
     start_audio(page)
     return page
@@ -105,7 +102,7 @@ def test_channels_can_be_tested_and_switched_off(office):
 
 def test_a_browser_that_blocks_sound_or_notifications_is_reported(office):
     office.add_agent("Ana")
-    page = office.desk_of("Ana")
+    page = office.blank_page()
     # Automation counts as a user's gesture, so the browser's autoplay policy is imitated.
     page.add_init_script("""
         let isClicked = false;
@@ -113,7 +110,9 @@ def test_a_browser_that_blocks_sound_or_notifications_is_reported(office):
         Object.defineProperty(navigator, 'userActivation', { value: {} });
         Object.defineProperty(AudioContext.prototype, 'state', {
             get: () => (isClicked ? 'running' : 'suspended') });""")
-    page.reload()
+    page.request.post(f"{office.url}/api/v1/sign-in", headers={"Origin": office.url}, data={
+        "login": office.agents["Ana"], "password": f"{office.agents['Ana']}-password"})
+    page.goto(office.url)
     warning = page.locator(".barwarning")
     expect(warning).to_have_text("Sound and notifications are off")
     warning.click()

@@ -81,6 +81,7 @@ def test_an_agent_takes_sessions_with_the_console_closed(new_office):
             f"/api/v1/agents/{ana}")["presence"] == "offline")
         office.api_of("Ana").put("/api/v1/me/phone-availability", {"seconds": 3600})
         missed, _ = (office.customer_writes(name, "Hello") for name in ("Vera", "Yuki"))
+        office.cluster.advance(1)
         wait_until("two misses", lambda: "phoneUntil" not in office.admin.get(
             f"/api/v1/agents/{ana}"))
         page.goto(f"{office.url}/#/waiting/{office.session_of(missed)['id']}")
@@ -112,6 +113,7 @@ def test_an_open_console_warns_of_an_end_that_the_agent_did_not_choose(new_offic
         expect(alerts).to_be_empty()
         turn_on()
         office.api_of("Ana").put("/api/v1/me/phone-availability", {"seconds": 1})
+        office.cluster.advance(1)
         expect(alerts).to_contain_text("The period has ended.")
         turn_on()
         office.admin.put(project, {"phoneAvailabilitySeconds": 0})
@@ -127,15 +129,13 @@ def test_only_what_the_page_did_not_receive_is_pushed_when_it_is_hidden(new_offi
         phone, ana, link = service.subscribe(), office.api_of("Ana"), {"receives": True}
         ana.post("/api/v1/me/push/devices", phone.json)
         ana.put("/api/v1/me/phone-availability", {"seconds": 3600})
-        page = office.desk_of("Ana")
 
         def relay(socket):
             socket.connect_to_server().on_message(
                 lambda message: link["receives"] and socket.send(message))
 
-        page.route_web_socket("**/api/v1/live*", relay)
-        page.reload()
-        expect(page.locator(".belief")).to_have_attribute("data-seen", "receiving")
+        page = office.desk_of(
+            "Ana", prepare=lambda page: page.route_web_socket("**/api/v1/live*", relay))
         seen = office.customer_writes("Olga", "Hello")
         expect(page.locator("main").get_by_text("Olga")).to_be_visible()
         link["receives"] = False

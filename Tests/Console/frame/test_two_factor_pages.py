@@ -9,6 +9,9 @@ from driver.authenticator import Authenticator, code_at, current_step
 from playwright.sync_api import expect
 from steps import open_session
 
+# Builds the current page again, with fresh data.
+REOPEN = "dispatchEvent(new HashChangeEvent('hashchange'))"
+
 
 def check(page, name):
     assert accessibility.violations(page) == []
@@ -66,7 +69,7 @@ def test_an_agent_enrols_signs_in_with_codes_and_ends_a_sign_in(office):
     phone.get_by_role("button", name="退出其他所有登录").scroll_into_view_if_needed()
     check(phone, "account-phone")
 
-    page.reload()
+    page.evaluate(REOPEN)
     page.get_by_role("button", name="End all other sign-ins").scroll_into_view_if_needed()
     check(page, "account")
     page.get_by_role("button", name=re.compile("End the sign-in of Chrome on Linux")).click()
@@ -132,7 +135,7 @@ def test_an_administrator_requires_it_while_an_agent_is_writing(office):
     press(ana, "Set password and sign in")
     expect(ana.locator(".belief")).to_have_attribute("data-seen", "receiving")
 
-    admin.reload()
+    admin.evaluate(REOPEN)
     row = admin.get_by_role("row").filter(has_text=office.agents["Ana"])
     expect(row).to_contain_text("Two-factor")
     expect(switch).to_be_checked()
