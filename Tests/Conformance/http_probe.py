@@ -2,6 +2,7 @@
 
 import json
 import random
+import select
 import subprocess
 import threading
 
@@ -24,20 +25,27 @@ class Probe:
 
     def run(self, *commands):
         """Runs commands and gives the events that they led to."""
-        # Written beside the reading, or two full pipes would wait for each other.
-        writer = threading.Thread(target=self._write, args=(commands,))
-        writer.start()
+        text = "".join(command + "\n" for command in commands) + "sync\n"
+        # A text that may not fit into the pipe is written by a thread, or two full pipes would
+        # wait for each other.
+        writer = None
+        if len(text) > select.PIPE_BUF:
+            writer = threading.Thread(target=self._write, args=(text,))
+            writer.start()
+        else:
+            self._write(text)
         events = []
         for line in self.process.stdout:
             event = json.loads(line)
             if event["event"] == "sync":
-                writer.join()
+                if writer:
+                    writer.join()
                 return events
             events.append(event)
         raise AssertionError("the probe died")
 
-    def _write(self, commands):
-        self.process.stdin.write("".join(command + "\n" for command in commands) + "sync\n")
+    def _write(self, text):
+        self.process.stdin.write(text)
         self.process.stdin.flush()
 
     def written(self, command):

@@ -4,16 +4,22 @@ import contextlib
 import http.client
 import http.server
 import json
+import os
 import queue
 import subprocess
+import tempfile
 import threading
 import urllib.parse
 
-from driver.processes import binary
+from clusters import shim_library
+from driver.processes import binary, bound_to_parent
+from storm.shim import Shim
 
 TOKEN = "123456:AAAA-the_secret_of_the_test_bot_0000"
 OTHER_TOKEN = "654321:BBBB-the_secret_of_another_bot_000"
 WAIT = 20
+# How often a server's thread looks whether it should end, in seconds.
+SHUTDOWN_POLL = 0.01
 
 
 class StandIn:
@@ -21,16 +27,22 @@ class StandIn:
 
     def __init__(
             self, *arguments, bots=((TOKEN, "test_bot"),), unlimited=True, strict=False,
-            listeners=1):
-        command = [binary("telegram-standin"), "--listen", "127.0.0.1:0"]
+            listeners=1, scale=1):
+        """One of Telegram's seconds takes `scale` real ones."""
+        command = [
+            binary("telegram-standin"), "--listen", "127.0.0.1:0", "--time-scale", str(scale)]
         if not strict:
             command.append("--allow-http-webhooks")
         for token, username in bots:
             command += ["--bot", f"{token}:{username}"]
         if unlimited:
             command += ["--chat-rate", "0", "--bot-rate", "0"]
+        self.scale = scale
+        self.folder = tempfile.TemporaryDirectory()
+        self.shim = Shim(shim_library(), f"{self.folder.name}/control")
         self.process = subprocess.Popen(
-            command + [str(argument) for argument in arguments],
+            bound_to_parent(command + [str(argument) for argument in arguments]),
+            env={**os.environ, **self.shim.environment},
             stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
         self.urls = []
         for _ in range(listeners):
@@ -54,7 +66,14 @@ class StandIn:
             self.process.kill()
             self.process.stdout.close()
             self.process.stderr.close()
+            self.folder.cleanup()
         assert self.process.returncode == 0, "the stand-in ended badly"
+
+    def skip(self, seconds):
+        """Skips this many of Telegram's seconds."""
+        self.shim.hurry(seconds * self.scale)
+        # The request ends the event loop's wait, so that the due timers fire.
+        self.control("GET", "bots")
 
     def connection(self):
         """A fresh connection for HTTP."""
@@ -141,6 +160,7 @@ class Webhook:
 
         class Handler(http.server.BaseHTTPRequestHandler):
             protocol_version = "HTTP/1.1"
+            disable_nagle_algorithm = True
 
             def setup(self):
                 super().setup()
@@ -184,7 +204,8 @@ class Webhook:
         self.port = self.server.server_address[1]
         scheme = "https" if tls else "http"
         self.url = f"{scheme}://127.0.0.1:{self.port}/hook?a=b"
-        self.thread = threading.Thread(target=self.server.serve_forever, daemon=True)
+        self.thread = threading.Thread(
+            target=self.server.serve_forever, args=(SHUTDOWN_POLL,), daemon=True)
         self.thread.start()
 
     def __enter__(self):

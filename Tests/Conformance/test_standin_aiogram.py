@@ -1,20 +1,13 @@
-"""aiogram drives the stand-in: its models must understand all that is sent, nothing left over."""
+"""aiogram drives the stand-in: its models must understand all that is sent, nothing left over.
+
+Importing aiogram takes seconds, and every worker collects this file, so the tests import it.
+"""
 
 import asyncio
 import contextlib
 import struct
 
-import pydantic
 import pytest
-from aiogram import Bot, Dispatcher, F
-from aiogram.client.session.aiohttp import AiohttpSession
-from aiogram.client.telegram import TelegramAPIServer
-from aiogram.exceptions import (
-    TelegramBadRequest, TelegramConflictError, TelegramForbiddenError, TelegramNotFound,
-    TelegramRetryAfter, TelegramUnauthorizedError)
-from aiogram.types import BufferedInputFile, Message, Update
-from aiogram.webhook.aiohttp_server import SimpleRequestHandler, setup_application
-from aiohttp import web
 
 from standin_process import TOKEN, WAIT, StandIn
 
@@ -25,6 +18,10 @@ OTHER = 5_000_000_018
 @contextlib.asynccontextmanager
 async def client(standin, token=TOKEN):
     """An aiogram bot that talks to the stand-in."""
+    from aiogram import Bot
+    from aiogram.client.session.aiohttp import AiohttpSession
+    from aiogram.client.telegram import TelegramAPIServer
+
     session = AiohttpSession(api=TelegramAPIServer.from_base(standin.url))
     async with Bot(token, session=session) as bot:
         yield bot
@@ -38,7 +35,7 @@ def standin():
 
 def assert_known(value, path="value"):
     """Fails when a model, or one anywhere inside it, has a field that aiogram does not know."""
-    if isinstance(value, pydantic.BaseModel):
+    if hasattr(value, "model_extra"):
         assert not value.model_extra, f"{path} has {sorted(value.model_extra)}"
         for name in type(value).model_fields:
             assert_known(getattr(value, name), f"{path}.{name}")
@@ -145,6 +142,8 @@ def test_places_people_and_albums_and_their_changes(standin):
 
 
 def test_edits_blocks_and_buttons(standin):
+    from aiogram.exceptions import TelegramBadRequest
+
     async def run():
         async with client(standin) as bot:
             sent = standin.send(CUSTOMER, text="fisrt")
@@ -181,6 +180,22 @@ def test_edits_blocks_and_buttons(standin):
     asyncio.run(run())
 
 
+def test_a_press_on_a_deleted_message_has_an_inaccessible_message(standin):
+    async def run():
+        standin.send(CUSTOMER, text="hello")
+        keyboard = {"inline_keyboard": [[{"text": "Tea", "callback_data": "t"}]]}
+        message = standin.result(
+            "sendMessage", chat_id=CUSTOMER, text="Choose", reply_markup=keyboard)["message_id"]
+        standin.result("deleteMessage", chat_id=CUSTOMER, message_id=message)
+        press = standin.control(
+            "POST", f"customers/{CUSTOMER}/press", {"message_id": message, "data": "t"})
+        async with client(standin) as bot:
+            query = (await newest_update(bot, press["update_id"])).callback_query
+            assert (query.data, type(query.message).__name__) == ("t", "InaccessibleMessage")
+
+    asyncio.run(run())
+
+
 def test_writing_to_a_customer(standin):
     async def run():
         standin.send(CUSTOMER, text="hello")
@@ -212,6 +227,8 @@ def test_writing_to_a_customer(standin):
 
 
 def test_files_both_ways(standin):
+    from aiogram.types import BufferedInputFile
+
     async def run():
         content = bytes(range(256)) * 50
         standin.send(CUSTOMER, text="hello")
@@ -246,6 +263,9 @@ def png(width, height):
 
 
 def test_photos_have_sizes_and_captions_that_change(standin):
+    from aiogram.exceptions import TelegramBadRequest
+    from aiogram.types import BufferedInputFile
+
     async def run():
         standin.send(OTHER, text="hello")
         async with client(standin) as bot:
@@ -285,6 +305,8 @@ def test_photos_have_sizes_and_captions_that_change(standin):
 
 
 def test_a_customers_photo_is_downloaded(standin):
+    from aiogram.exceptions import TelegramBadRequest
+
     async def run():
         sent = standin.send(CUSTOMER, kind="photo", bytes="3q2-7w", caption="c")
         async with client(standin) as bot:
@@ -302,6 +324,10 @@ def test_a_customers_photo_is_downloaded(standin):
 
 
 def test_errors_are_told_as_telegram_tells_them():
+    from aiogram.exceptions import (
+        TelegramBadRequest, TelegramForbiddenError, TelegramNotFound, TelegramRetryAfter,
+        TelegramUnauthorizedError)
+
     async def run(standin):
         standin.send(1, text="hello")
         standin.send(2, text="hello")
@@ -342,6 +368,17 @@ def test_errors_are_told_as_telegram_tells_them():
 
 
 def test_long_polling_waits_for_updates():
+    from aiogram.exceptions import TelegramConflictError
+
+    async def displace(standin, calls, seconds):
+        """Of two waiting calls, the later one ends the earlier, and then waits for its timeout."""
+        [earlier], [later] = await asyncio.wait(
+            map(asyncio.create_task, calls), timeout=WAIT, return_when=asyncio.FIRST_COMPLETED)
+        with pytest.raises(TelegramConflictError, match="terminated by other getUpdates"):
+            await earlier
+        standin.skip(seconds)
+        assert await asyncio.wait_for(later, WAIT) == []
+
     async def run(standin):
         async with client(standin) as bot, client(standin) as other:
             assert await bot.get_updates() == []
@@ -355,19 +392,19 @@ def test_long_polling_waits_for_updates():
             assert again == updates
             assert await bot.get_updates(offset=updates[0].update_id + 1) == []
 
-            waiting = asyncio.create_task(bot.get_updates(timeout=30))
-            answer = []
-            while not waiting.done():
-                answer = await other.get_updates()
-            assert answer == []
-            with pytest.raises(TelegramConflictError, match="terminated by other getUpdates"):
-                await waiting
+            await displace(standin, [each.get_updates(timeout=4) for each in (bot, other)], 4)
 
-    with StandIn() as standin:
+            # A call that repeats an offset is made to wait, so it ends a waiting one too.
+            assert await bot.get_updates(offset=1) == []
+            await displace(standin, [each.get_updates(offset=1) for each in (bot, other)], 3)
+
+    with StandIn(scale=5) as standin:
         asyncio.run(run(standin))
 
 
 def test_webhook_info_and_getupdates_beside_it():
+    from aiogram.exceptions import TelegramConflictError
+
     async def run(standin):
         async with client(standin) as bot:
             info = await bot.get_webhook_info()
@@ -397,6 +434,11 @@ def test_webhook_info_and_getupdates_beside_it():
 
 def test_an_aiogram_bot_lives_behind_the_webhook():
     """The whole way: a customer writes, aiogram's own webhook server answers in both manners."""
+    from aiogram import Bot, Dispatcher, F
+    from aiogram.types import Message, Update
+    from aiogram.webhook.aiohttp_server import SimpleRequestHandler, setup_application
+    from aiohttp import web
+
     async def run(standin):
         dispatcher = Dispatcher()
         raw = []

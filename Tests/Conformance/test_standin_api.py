@@ -2,6 +2,7 @@
 
 import http.server
 import json
+import math
 import queue
 import subprocess
 import threading
@@ -12,7 +13,7 @@ import pytest
 
 from driver.processes import binary
 from standin_process import (
-    OTHER_TOKEN, TOKEN, WAIT, StandIn, Webhook, form, multipart)
+    OTHER_TOKEN, SHUTDOWN_POLL, TOKEN, WAIT, StandIn, Webhook, form, multipart)
 
 JSON = {"Content-Type": "application/json"}
 FORM = {"Content-Type": "application/x-www-form-urlencoded"}
@@ -21,7 +22,7 @@ FORM = {"Content-Type": "application/x-www-form-urlencoded"}
 @pytest.fixture(scope="module")
 def standin():
     bots = ((TOKEN, "test_bot"), (OTHER_TOKEN, "Other_Bot"))
-    with StandIn("--time-scale", "0.01", bots=bots) as process:
+    with StandIn(bots=bots) as process:
         process.send(7, text="hello")
         yield process
 
@@ -153,30 +154,23 @@ def test_bots_know_nothing_of_each_other(standin):
 
 
 def test_a_file_link_is_valid_for_an_hour():
-    with StandIn("--time-scale", "0.0001") as standin:
+    with StandIn(scale=100) as standin:
         sent = standin.send(7, kind="document", bytes="AAEC", file_name="a.bin")
-        begun = time.monotonic()
         file = standin.result("getFile", file_id=sent["message"]["file_id"])
         path = f"/file/bot{TOKEN}/{file['file_path']}"
+        standin.skip(3599)
         status, headers, body = standin.request("GET", path)
-        if status == 200:
-            assert body == bytes([0, 1, 2]) and headers["Content-Length"] == "3"
-        else:
-            assert time.monotonic() - begun > 0.3
-        end = time.monotonic() + WAIT
-        while standin.request("GET", path)[0] == 200:
-            assert time.monotonic() < end
+        assert (status, body, headers["Content-Length"]) == (200, bytes([0, 1, 2]), "3")
+        standin.skip(1)
         assert standin.request("GET", path)[0] == 404
 
 
 def test_set_webhook_words():
-    with StandIn("--time-scale", "0.0001") as standin, Webhook() as webhook:
+    with StandIn() as standin, Webhook() as webhook:
         def words(name, **arguments):
-            end = time.monotonic() + WAIT
-            while True:
-                status, answer = standin.call(name, **arguments)
-                if status != 429 or time.monotonic() > end:
-                    return status, answer["description"]
+            standin.skip(1)
+            status, answer = standin.call(name, **arguments)
+            return status, answer["description"]
 
         assert words("deleteWebhook") == (200, "Webhook is already deleted")
         assert words("setWebhook", url="") == (200, "Webhook is already deleted")
@@ -197,7 +191,7 @@ def test_set_webhook_words():
 
 
 def test_set_webhook_is_limited():
-    with StandIn("--time-scale", "100") as standin, Webhook() as webhook:
+    with StandIn(scale=100) as standin, Webhook() as webhook:
         assert standin.call("setWebhook", url=webhook.url)[0] == 200
         path = f"/bot{TOKEN}/setWebhook?url={urllib.parse.quote(webhook.url)}"
         status, headers, body = standin.request("GET", path)
@@ -217,22 +211,22 @@ def test_a_webhook_must_be_https_on_four_ports(url, words):
 
 
 def test_rates():
-    with StandIn("--chat-rate", "1/3", "--bot-rate", "30/5", unlimited=False) as standin:
+    with StandIn("--chat-rate", "0.01/3", "--bot-rate", "0.01/5", unlimited=False) as standin:
         for customer in (7, 8, 9):
             standin.send(customer, text="hello")
+        begun = time.monotonic()
         for _ in range(3):
             standin.result("sendMessage", chat_id=7, text="x")
         path = f"/bot{TOKEN}/sendMessage?chat_id=7&text=x"
         status, headers, body = standin.request("GET", path)
-        assert (status, headers["Retry-After"]) == (429, "1")
-        assert json.loads(body) == error(
-            429, "Too Many Requests: retry after 1", retry_after=1)
+        pause = int(headers["Retry-After"])
+        assert math.ceil(100 - (time.monotonic() - begun)) <= pause <= 100
+        assert (status, json.loads(body)) == (429, error(
+            429, f"Too Many Requests: retry after {pause}", retry_after=pause))
         # Another chat is not concerned; then the bot's own limit holds for all.
-        standin.result("sendMessage", chat_id=8, text="x")
         answers = [
-            standin.call("sendMessage", chat_id=chat, text="x")[0]
-            for chat in (8, 9, 8, 9, 9, 8, 9)]
-        assert 429 in answers
+            standin.call("sendMessage", chat_id=chat, text="x")[0] for chat in (8, 9, 8, 9)]
+        assert answers == [200, 200, 429, 429]
         assert len([m for m in standin.chat(7)["messages"] if m["from"] == "bot"]) == 3
 
 
@@ -316,7 +310,8 @@ class LinkServer:
 
         self.server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
         self.url = f"http://127.0.0.1:{self.server.server_address[1]}"
-        threading.Thread(target=self.server.serve_forever, daemon=True).start()
+        threading.Thread(
+            target=self.server.serve_forever, args=(SHUTDOWN_POLL,), daemon=True).start()
 
     def __enter__(self):
         return self
@@ -348,6 +343,8 @@ def test_demo_customers_come_click_start_and_write():
                 text = webhook.next().text or ""
                 if text.startswith("/start t"):
                     starts.add(text)
+                    # The first question comes two to six seconds after the start.
+                    standin.skip(0.5)
                 else:
                     questions += 1
             assert {links.clicks.get(timeout=WAIT)[0] for _ in range(4)} == {"/a", "/b"}

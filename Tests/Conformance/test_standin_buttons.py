@@ -1,7 +1,6 @@
-"""The stand-in's keyboards, presses and command lists, as aiogram's models read them."""
+"""The stand-in's keyboards and command lists."""
 
 import pytest
-from aiogram.types import Update
 from standin_process import StandIn
 
 
@@ -19,14 +18,6 @@ def send(standin, **markup):
 def test_an_inline_button_needs_an_action(standin):
     refusal = send(standin, inline_keyboard=[[{"text": "Tea", "callback_data": ""}]])
     assert refusal["description"].endswith("Text buttons are unallowed in the inline keyboard")
-
-
-def test_a_press_on_a_deleted_message_has_an_inaccessible_message(standin):
-    sent = send(standin, inline_keyboard=[[{"text": "Tea", "callback_data": "t"}]])["result"]
-    standin.result("deleteMessage", chat_id=7, message_id=sent["message_id"])
-    standin.control("POST", "customers/7/press", {"message_id": sent["message_id"], "data": "t"})
-    query = Update.model_validate(standin.result("getUpdates", offset=-1)[0]).callback_query
-    assert (query.data, type(query.message).__name__) == ("t", "InaccessibleMessage")
 
 
 def test_a_forced_reply_lasts_until_the_customer_writes(standin):

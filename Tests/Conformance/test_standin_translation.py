@@ -1,14 +1,12 @@
 """The stand-in's translation service, as the `deepl` and `openai` packages see it.
 
-Tests/EndToEnd/api/test_translation_services.py compares a node's requests with theirs.
+Tests/EndToEnd/api/test_translation_services.py compares a node's requests with theirs. The
+packages are imported in the tests, because every worker collects this file.
 """
 
 import json
 
-import deepl
-import openai
 import pytest
-import requests
 from driver.standin import StandIn
 from driver.translation import KEY, FakeTranslator
 from driver.waiting import free_ports
@@ -28,6 +26,8 @@ def fake(standin):
 
 
 def test_the_deepl_package_reads_translations_and_errors(fake):
+    import deepl
+
     def translate(key=KEY):
         client = deepl.DeepLClient(key, server_url=fake.url + "/")
         return client.translate_text(
@@ -43,6 +43,8 @@ def test_the_deepl_package_reads_translations_and_errors(fake):
 
 
 def test_the_openai_package_reads_completions_and_errors(fake):
+    import openai
+
     def translate(key=KEY):
         with openai.OpenAI(api_key=key, base_url=fake.url + "/v1", max_retries=0,
                            http_client=openai.DefaultHttpxClient(trust_env=False)) as client:
@@ -63,6 +65,8 @@ def test_the_openai_package_reads_completions_and_errors(fake):
 
 def test_libretranslate_detects_one_language_for_a_list(fake):
     """The shapes are those of `translate` in LibreTranslate 1.9.6's app.py."""
+    import requests
+
     def translate(q, key=KEY):
         body = {"q": q, "source": "auto", "target": "en", "api_key": key}
         response = requests.post(fake.url + "/translate", json=body, timeout=10)

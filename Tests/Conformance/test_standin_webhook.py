@@ -8,20 +8,23 @@ import ssl
 import struct
 import subprocess
 import threading
-import time
 
 import pytest
+from driver import waiting
 
 from standin_process import TOKEN, WAIT, StandIn, Webhook, form, multipart
 
 OK = (200, {}, b"")
-# Real seconds per second of Telegram's. Its timeout of a minute must outlast a stall.
-SCALE = 0.04
+# Real seconds per second of Telegram's, whose time then passes almost only when a test skips it.
+SLOW = 100
+# The most of Telegram's seconds that pass by themselves during one wait at that scale.
+DRIFT = WAIT / SLOW
+HOUR = 3600
 
 
 @pytest.fixture
 def standin():
-    with StandIn("--time-scale", str(SCALE)) as process:
+    with StandIn(scale=SLOW) as process:
         yield process
 
 
@@ -32,14 +35,29 @@ def set_webhook(standin, webhook, **arguments):
     return answer["description"]
 
 
-def wait_until(standin, condition):
-    """Asks for the bot's counters until they satisfy the condition."""
-    end = time.monotonic() + WAIT
-    while True:
+def wait_until(standin, condition, step=0):
+    """Asks for the bot's counters until they satisfy the condition.
+
+    Between two polls it skips `step` seconds, unless an attempt is under way that could time out.
+    """
+    def poll():
         bot = standin.bot()
         if condition(bot):
             return bot
-        assert time.monotonic() < end, bot
+        if step and all("ended_at" in attempt for attempt in standin.deliveries()):
+            standin.skip(step)
+        return None
+
+    return waiting.wait_until("the bot's counters", poll, WAIT, every=0.005)
+
+
+def skip_pause(standin, failures):
+    """Waits for a failure, and skips the pause after it. A retry that comes early is recorded."""
+    wait_until(standin, lambda bot: bot["failed_attempts"] >= failures)
+    pause = standin.deliveries()[failures - 1]["retry_in"]
+    if pause:
+        standin.skip(pause - 0.5)
+        standin.skip(0.5)
 
 
 def test_fields_and_body_of_a_delivery(standin):
@@ -111,7 +129,8 @@ def test_the_retry_schedule(standin):
     with Webhook(script) as webhook:
         set_webhook(standin, webhook)
         standin.send(7, text="a")
-        webhook.take(failures + 1)
+        for failure in range(1, failures + 1):
+            skip_pause(standin, failure)
         wait_until(standin, lambda bot: bot["pending"] == 0)
         attempts = standin.deliveries()
         assert len(set(seen)) == 1
@@ -125,7 +144,7 @@ def test_the_retry_schedule(standin):
         for before, after in zip(attempts, attempts[1:]):
             waited = after["at"] - before["ended_at"]
             assert before["retry_in"] <= waited + 1e-6, (before, after)
-            assert waited < before["retry_in"] + 60, (before, after)
+            assert waited < before["retry_in"] + DRIFT, (before, after)
         info = standin.result("getWebhookInfo")
         assert info["last_error_message"] == (
             "Wrong response from the webhook: 500 Internal Server Error")
@@ -147,8 +166,8 @@ def test_retry_after_replaces_the_pause(standin, told, used):
         webhook.next()
         wait_until(standin, lambda bot: bot["failed_attempts"] == 1)
         assert standin.deliveries()[0]["retry_in"] == used
-        if used < 100:
-            webhook.next()
+        skip_pause(standin, 1)
+        webhook.next()
 
 
 @pytest.mark.parametrize("answer, message", [
@@ -201,7 +220,7 @@ def test_what_is_no_answer_is_a_failure(standin, bytes_sent, message):
     good = b"HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"
     server, thread = raw_webhook(standin, [bytes_sent, good])
     standin.send(7, text="a")
-    wait_until(standin, lambda bot: bot["delivered"] == 1)
+    wait_until(standin, lambda bot: bot["delivered"] == 1, step=1)
     first, second = standin.deliveries()
     assert first["error"] and first["update_id"] == second["update_id"]
     if message:
@@ -212,25 +231,26 @@ def test_what_is_no_answer_is_a_failure(standin, bytes_sent, message):
 
 
 def test_no_answer_for_a_minute_is_a_failure(standin):
-    waiting = threading.Event()
+    released = threading.Event()
 
     def script(delivery):
         if webhook.connections == 1:
-            waiting.wait(WAIT)
+            released.wait(WAIT)
         return OK
 
     with Webhook(script) as webhook:
         set_webhook(standin, webhook)
-        begun = time.monotonic()
         standin.send(7, text="a")
-        first, second = webhook.take(2)
-        assert time.monotonic() - begun >= 60 * SCALE
-        waiting.set()
+        first = webhook.next()
+        standin.skip(59.5)
+        standin.skip(0.5)
+        second = webhook.next()
+        released.set()
         assert first.id == second.id and second.connection == 2
         wait_until(standin, lambda bot: bot["delivered"] == 1)
         attempt = standin.deliveries()[0]
         assert attempt["error"] == "Read timeout expired"
-        assert attempt["ended_at"] - attempt["at"] < 100
+        assert abs(attempt["ended_at"] - attempt["at"] - 60) < DRIFT
 
 
 def test_a_chat_is_served_in_order_through_failures(standin):
@@ -254,7 +274,7 @@ def test_a_chat_is_served_in_order_through_failures(standin):
         for number in range(count):
             for customer in taken:
                 ids.append(standin.send(customer, text=str(number))["update_id"])
-        wait_until(standin, lambda bot: bot["pending"] == 0)
+        wait_until(standin, lambda bot: bot["pending"] == 0, step=2)
         assert ids == list(range(ids[0], ids[0] + len(ids)))
         assert all(texts == [str(n) for n in range(count)] for texts in taken.values())
         assert webhook.most_at_once <= 3
@@ -289,6 +309,7 @@ def test_updates_that_are_always_refused_stall_everything(standin):
         first = standin.send(1, text="poison")["update_id"]
         second = standin.send(2, text="poison too")["update_id"]
         standin.send(3, text="innocent")
+        wait_until(standin, lambda bot: bot["failed_attempts"] >= 14, step=4)
         seen = {delivery.id for delivery in webhook.take(14)}
         assert seen == {first, second}
         assert standin.bot()["pending"] == 3
@@ -363,35 +384,33 @@ def test_updates_wait_for_a_webhook_and_can_be_dropped(standin):
         wait_until(standin, lambda bot: bot["pending"] == 0)
         standin.result("deleteWebhook")
         standin.send(7, text="dropped")
-        while True:
-            status, _ = standin.call("setWebhook", url=webhook.url, drop_pending_updates=True)
-            if status == 200:
-                break
-            assert status == 429
+        standin.skip(1)
+        set_webhook(standin, webhook, drop_pending_updates=True)
         standin.send(7, text="late")
         assert webhook.next().text == "late"
 
 
-def test_old_updates_are_given_up():
-    with StandIn("--time-scale", "0.00001") as standin, \
-            Webhook(lambda delivery: (500, {}, b"")) as webhook:
+def test_old_updates_are_given_up(standin):
+    with Webhook(lambda delivery: (500, {}, b"")) as webhook:
         set_webhook(standin, webhook)
         standin.send(7, text="a")
+        wait_until(standin, lambda bot: bot["failed_attempts"] == 2)
+        standin.skip(23 * HOUR)
+        assert wait_until(standin, lambda bot: bot["failed_attempts"] == 3)["dropped"] == 0
+        standin.skip(HOUR)
         bot = wait_until(standin, lambda bot: bot["dropped"] == 1)
         assert (bot["pending"], bot["delivered"]) == (0, 0)
 
 
-def test_a_webhook_that_is_gone_for_a_day_is_deleted():
-    with StandIn("--time-scale", "0.00005") as standin, \
-            Webhook(lambda delivery: (410, {}, b"")) as webhook:
+def test_a_webhook_that_is_gone_for_a_day_is_deleted(standin):
+    with Webhook(lambda delivery: (410, {}, b"")) as webhook:
         set_webhook(standin, webhook)
-
-        def is_deleted(bot):
-            if bot["pending"] == 0 and bot["webhook"]:
-                standin.send(7, text="an update lives for a day")
-            return bot["webhook"] == ""
-
-        wait_until(standin, is_deleted)
+        standin.send(7, text="a")
+        wait_until(standin, lambda bot: bot["failed_attempts"] == 2)
+        standin.skip(23 * HOUR - 60)
+        assert wait_until(standin, lambda bot: bot["failed_attempts"] == 3)["webhook"]
+        standin.skip(61)
+        wait_until(standin, lambda bot: bot["webhook"] == "")
 
 
 @pytest.fixture(scope="module")
@@ -429,12 +448,11 @@ def test_a_registration_without_the_certificate_drops_it(standin, certificate):
     def register(url, content=None):
         files = {"certificate": ("cert.pem", "text/plain", content)} if content else {}
         body, kind = multipart({"url": url}, files)
-        end = time.monotonic() + WAIT
-        while True:
-            status, _, answer = standin.request(
-                "POST", f"/bot{TOKEN}/setWebhook", body, {"Content-Type": kind})
-            if status != 429 or time.monotonic() > end:
-                return json.loads(answer)["description"]
+        # Telegram accepts one registration per second.
+        standin.skip(1)
+        _, _, answer = standin.request(
+            "POST", f"/bot{TOKEN}/setWebhook", body, {"Content-Type": kind})
+        return json.loads(answer)["description"]
 
     with Webhook(tls=context) as webhook:
         assert register(webhook.url, b"no certificate") == (
