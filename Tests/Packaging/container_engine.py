@@ -6,6 +6,7 @@ as the image's user. The caller must be root of a new network namespace.
 
 import contextlib
 import dataclasses
+import functools
 import itertools
 import json
 import re
@@ -20,6 +21,12 @@ IMAGE = last_stage()
 ENTRYPOINT = json.loads(IMAGE["ENTRYPOINT"][0])
 NETWORK = "10.88.0"
 GATEWAY = f"{NETWORK}.1"
+
+
+@functools.cache
+def swift_libraries(program: str) -> list[str]:
+    """The Swift libraries that a program loads. Only the release build contains the runtime."""
+    return re.findall(r"=> (/\S*swift\S*)", output_of("ldd", program))
 
 
 @dataclasses.dataclass
@@ -70,8 +77,7 @@ class Engine:
             "--ro-bind", "/usr", "/usr", "--symlink", "usr/lib", "/lib",
             "--symlink", "usr/lib64", "/lib64", "--tmpfs", "/usr/local",
             "--ro-bind", program, IMAGE["COPY"][0].split()[-1], "--dir", IMAGE["WORKDIR"][0]]
-        # Only the release build contains the Swift runtime.
-        for library in re.findall(r"=> (/\S*swift\S*)", output_of("ldd", program)):
+        for library in swift_libraries(program):
             command += ["--ro-bind", library, library]
         files = [(path, f"/etc/{path.name}", True) for path in self.etc.iterdir()]
         for source, target, is_read_only in files + container.mounts:

@@ -1,7 +1,7 @@
 """container_scenarios.py image|compose|kubernetes FOLDER: follows the manual's container sections.
 
-test_containers.py runs this program in new namespaces. The only addition to the files' settings is
-the URL of the fake Telegram server.
+test_containers.py runs this program in new namespaces. The only additions to the files' settings
+are the URL of the fake Telegram server, and limits that suit a small and busy machine.
 """
 
 import contextlib
@@ -24,7 +24,10 @@ from driver.waiting import wait_until
 from install_page import FIRST_SECTION, commands, output_of, route_a_customer, wait_for_the_customer
 from manual_reader import BOT, BOT_TOKEN
 
-TELEGRAM = {"ROUNDHOUSE_TELEGRAM_API_URL": f"http://{GATEWAY}:8000"}
+TELEGRAM_URL = f"http://{GATEWAY}:8000"
+ADDITIONS = {
+    "ROUNDHOUSE_TELEGRAM_API_URL": TELEGRAM_URL, "ROUNDHOUSE_LIMITS_PASSWORD_COST": "10",
+    "ROUNDHOUSE_LIMITS_DISK_RESERVE_MIB": "16"}
 # The last two commands of the manual's first section create a project and list the sessions.
 CREATE, LOOK = (
     re.sub(r"^sudo | --config \S+", "", command) for command in commands(FIRST_SECTION)[-2:])
@@ -53,7 +56,7 @@ def client(engine: Engine, container: Container):
 def image(engine: Engine, folder: Path, _: StandIn) -> None:
     """The default command runs a single node that other machines can reach."""
     volume = (new_folder(folder / "volume"), IMAGE["VOLUME"][0], False)
-    node = Container("node", json.loads(IMAGE["CMD"][0]), TELEGRAM, [volume])
+    node = Container("node", json.loads(IMAGE["CMD"][0]), ADDITIONS, [volume])
     engine.start(node)
     wait_until("the container is healthy", lambda: engine.is_healthy(node), every=0.25)
     wait_for_url(node, IMAGE["EXPOSE"][0].split()[0])
@@ -65,7 +68,7 @@ def image(engine: Engine, folder: Path, _: StandIn) -> None:
 def compose(engine: Engine, folder: Path, telegram: StandIn) -> None:
     services = yaml.safe_load((CONTAINERS / "compose.yaml").read_text())["services"]
     containers = {
-        name: Container(name, service["command"], service.get("environment", {}) | TELEGRAM, [
+        name: Container(name, service["command"], service.get("environment", {}) | ADDITIONS, [
             (new_folder(folder / mount["source"]) / mount.get("volume", {}).get("subpath", ""),
              mount["target"], mount.get("read_only", False))
             for mount in service["volumes"]])
@@ -110,7 +113,7 @@ def pod(stateful_set: dict, ordinal: int, folder: Path) -> Container:
     name, spec = f"{stateful_set['metadata']['name']}-{ordinal}", stateful_set["spec"]
     [container] = spec["template"]["spec"]["containers"]
     fields = {"metadata.labels['apps.kubernetes.io/pod-index']": str(ordinal)}
-    environment = dict(TELEGRAM)
+    environment = dict(ADDITIONS)
     for variable in container["env"]:
         value = variable.get("value") or fields[variable["valueFrom"]["fieldRef"]["fieldPath"]]
         environment[variable["name"]] = re.sub(
@@ -176,7 +179,7 @@ def main(name: str, folder: Path) -> None:
         engine = Engine(folder, cleanup)
         telegram = StandIn(8000, folder / "telegram.log", bots=[(BOT_TOKEN, BOT)])
         telegram.command = [str(word).replace("127.0.0.1", GATEWAY) for word in telegram.command]
-        telegram.url = TELEGRAM["ROUNDHOUSE_TELEGRAM_API_URL"]
+        telegram.url = TELEGRAM_URL
         scenario = {"image": image, "compose": compose, "kubernetes": kubernetes}[name]
         scenario(engine, folder, cleanup.enter_context(telegram))
 

@@ -7,6 +7,7 @@ import contextlib
 import json
 import os
 import re
+import select
 import shlex
 import socket
 import subprocess
@@ -22,6 +23,8 @@ from manual_reader import BOT, BOT_TOKEN
 UNITS = ["roundhouse.service", "roundhouse@.service"]
 # How long a node may take to report that it has started.
 START_SECONDS = 60
+FAST_COMPRESSION = {
+    "GZIP": "-1", "DPKG_DEB_COMPRESSOR_TYPE": "gzip", "DPKG_DEB_COMPRESSOR_LEVEL": "1"}
 
 
 @pytest.fixture(scope="module")
@@ -29,7 +32,7 @@ def dist(tmp_path_factory) -> Path:
     folder = tmp_path_factory.mktemp("dist")
     (folder / "roundhouse_0.0.1_amd64.deb").touch()
     output_of(ROOT / "cluster/package/build", folder, umask=0o077,
-              env=dict(os.environ, DPKG_DEB_COMPRESSOR_TYPE="gzip", DPKG_DEB_COMPRESSOR_LEVEL="1"))
+              env=dict(os.environ, **FAST_COMPRESSION))
     return folder
 
 
@@ -99,7 +102,7 @@ def test_the_example_configuration_is_valid_and_drains(usr, tmp_path):
 
 
 def test_make_install_gives_units_that_systemd_accepts_and_rates_as_hardened(tmp_path):
-    assert make("install", f"PREFIX={tmp_path}").returncode == 0
+    output_of("make", "-C", ROOT, "install", f"PREFIX={tmp_path}")
     for unit in UNITS:
         path = tmp_path / "lib/systemd/system" / unit
         assert f"\nExecStart={tmp_path}/bin/roundhouse serve " in path.read_text()
@@ -109,14 +112,15 @@ def test_make_install_gives_units_that_systemd_accepts_and_rates_as_hardened(tmp
         output_of("systemd-analyze", "security", "--offline=yes", "--threshold=20", path)
 
 
-def test_uninstall_removes_what_install_staged_and_nothing_else(tmp_path):
+def test_uninstall_removes_what_install_staged_and_nothing_else(tmp_path, monkeypatch):
+    monkeypatch.delenv("PREFIX", raising=False)
     stage = tmp_path / "a stage"
     (stage / "usr/local/bin").mkdir(parents=True)
     (stage / "usr/local/bin/other").touch()
-    assert make("install", f"DESTDIR={stage}").returncode == 0
+    output_of("make", "-C", ROOT, "install", f"DESTDIR={stage}")
     unit = (stage / "usr/local/lib/systemd/system/roundhouse.service").read_text()
     assert "\nExecStart=/usr/local/bin/roundhouse serve " in unit
-    assert make("uninstall", f"DESTDIR={stage}").returncode == 0
+    output_of("make", "-C", ROOT, "uninstall", f"DESTDIR={stage}")
     assert files_in(stage) == {"usr/local/bin/other"}
 
 
@@ -180,15 +184,18 @@ class Unprivileged:
             name, address = unit.removeprefix("roundhouse@"), f"roundhouse-{os.getpid()}-{unit}"
             listener = self.cleanup.enter_context(socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM))
             listener.bind("\0" + address)
-            listener.settimeout(START_SECONDS)
             listeners.append(listener)
             node = self.cleanup.enter_context(subprocess.Popen(
                 bound_to_parent(shlex.split(command.replace("%i", name))),
                 env=dict(self.environment, NOTIFY_SOCKET="@" + address)))
             self.cleanup.callback(node.kill)
-        for listener in listeners:
-            while b"READY=1" not in listener.recv(4096):
-                pass
+        # A node drops its message if the queue is full, so all queues are read at the same time.
+        while listeners:
+            readable, _, _ = select.select(listeners, [], [], START_SECONDS)
+            assert readable, "a node has not sent READY=1"
+            for listener in readable:
+                if b"READY=1" in listener.recv(4096):
+                    listeners.remove(listener)
 
     def use_free_ports(self) -> None:
         ports = {}
