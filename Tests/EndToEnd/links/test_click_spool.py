@@ -8,7 +8,7 @@ from desk import Desk
 from driver.api import request
 from driver.waiting import wait_until
 from keep_alive import Connection
-from restarts import restart
+from node_control import restart
 
 BROWSER = {"User-Agent": "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0"}
 KEPT_BYTES = 1024

@@ -9,7 +9,7 @@ from desk import Desk, new_user
 from driver.api import request
 from driver.menus import buttons, handover, publish
 from driver.waiting import wait_until
-from restarts import wait_for_leader
+from node_control import next_leader
 
 # Longer than a start value, and with characters that a URL must encode.
 CLICK_ID = "a/b+c&" + "x" * 200
@@ -68,7 +68,7 @@ def test_an_ad_click_becomes_revenue_a_postback_and_a_broadcast(new_cluster, sta
         wait_until("the postback fails", lambda: [call for call in tracker.calls if call.status])
         leader.kill()
         tracker.answer = lambda _: (200, {})
-        wait_for_leader(cluster)
+        next_leader(cluster)
         assert admin.post(f"{project}/customers/{buyer}/outcomes", SALE)["id"] == sale["id"]
         cluster.advance_until(
             "the postback is accepted", lambda: tracker.calls[-1].status == 200, within=5)

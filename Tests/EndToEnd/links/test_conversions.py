@@ -14,7 +14,7 @@ from desk import Desk, new_user
 from driver import outcomes
 from driver.api import request
 from driver.waiting import wait_until
-from restarts import wait_for_leader
+from node_control import next_leader
 
 USER_AGENT = "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0"
 KEY, TOKEN = "k3ySECRET", "EAAB" + "t0kenSECRET" * 20
@@ -219,7 +219,7 @@ def test_the_event_id_outlasts_a_retry_and_the_leader(new_cluster, standin, plat
     platform.wait(shop.prefix, 2)
     leader.kill()
     is_killed.set()
-    wait_for_leader(cluster)
+    next_leader(cluster)
     assert len({call.target for call in platform.wait(shop.prefix, 3, seconds=30)}) == 1
     assert [(each["attempt"], each["outcome"]) for each in shop.history(destination, 2)] == [
         (1, "failed"), (2, "delivered")]

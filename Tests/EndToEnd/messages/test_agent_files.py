@@ -10,7 +10,8 @@ from desk import Desk
 from driver.api import request
 from driver.processes import binary
 from driver.waiting import wait_until
-from hurrying import follower, hurry_until, lose_leader
+from hurrying import hurry_until
+from node_control import follower, lose_leader
 from test_edits import ALL, answer, begin, call_times, fault, history, hold_back, path
 from test_files import PNG
 

@@ -5,7 +5,7 @@ import urllib.parse
 
 import pytest
 from driver.api import request
-from hurrying import follower
+from node_control import follower
 from test_agent_files import arrived, headers_of, sends, target, wait_delivery
 from test_edits import ALL, begin, fault, history, path
 from test_files import PNG

@@ -8,7 +8,8 @@ import pytest
 from desk import Desk, new_user
 from driver.processes import binary
 from driver.waiting import wait_until
-from hurrying import follower, hurry_until, lose_leader, next_leader
+from hurrying import hurry_until
+from node_control import follower, lose_leader, next_leader
 from test_edits import call_times
 
 ALL = ("view", "reply", "transfer")

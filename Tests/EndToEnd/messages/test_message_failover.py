@@ -5,8 +5,9 @@ from desk import Desk
 from driver.menus import buttons, end, store_picture
 from driver.seeding import SECRET
 from driver.waiting import wait_until
-from hurrying import button, follower, hurried, hurry_until, lose_leader, next_leader
+from hurrying import button, hurried, hurry_until
 from intake import Intake
+from node_control import follower, lose_leader, next_leader
 from test_broadcast_sending import EVICTING, Mailing
 from test_buttons import HELP, Shop, help_command
 from test_edits import ALL, answer, begin, call_times, hold_back, item

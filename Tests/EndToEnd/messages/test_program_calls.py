@@ -13,7 +13,7 @@ from desk import Desk, new_user
 from driver.api import Answer, request
 from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.waiting import wait_until
-from hurrying import follower
+from node_control import follower
 
 FORM = "application/x-www-form-urlencoded"
 MULTIPART = "multipart/form-data; boundary=Edge"

@@ -4,7 +4,8 @@ import pytest
 from desk import Desk, new_user
 from driver.seeding import SECRET
 from driver.waiting import wait_until
-from hurrying import follower, hurry_until
+from hurrying import hurry_until
+from node_control import follower
 from test_agent_files import sends
 from test_inbound import ALL, answer, arrive, does, of_kind, sent
 

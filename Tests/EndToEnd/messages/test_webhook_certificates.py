@@ -12,8 +12,9 @@ from driver.configuration import peer_section, write_secret
 from driver.processes import binary
 from driver.seeding import SECRET
 from driver.waiting import free_ports, wait_until
-from hurrying import follower, hurried, hurry_until
+from hurrying import hurried, hurry_until
 from intake import NEEDED, Intake
+from node_control import follower
 from proxies import SlowLink
 
 

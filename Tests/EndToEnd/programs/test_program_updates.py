@@ -13,8 +13,9 @@ from driver import telegram
 from driver.api import request
 from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.waiting import free_ports, pause, wait_until
-from hurrying import hurried, hurry_until, next_leader
+from hurrying import hurried, hurry_until
 from markers import assert_removed, new_marker, on_disk
+from node_control import next_leader
 
 SETTINGS = {"hooks": {"allowPrivate": True},
             "limits": {"erasureMinutes": 0, "clickSweepSeconds": 1}}

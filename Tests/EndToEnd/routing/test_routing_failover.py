@@ -4,7 +4,8 @@ import pytest
 from desk import Desk, new_user
 from driver.api import ApiError
 from driver.waiting import wait_until
-from hurrying import follower, hurry_until, log_time, lose_leader, press, prompt
+from hurrying import hurry_until, log_time, press, prompt
+from node_control import follower, lose_leader
 from push_service import SETTINGS, PushService
 from test_menus import Customer, path_of, with_menu
 from test_phones import ALLOWED, codes, take_phone, write

@@ -9,7 +9,7 @@ import subprocess
 import pytest
 from driver.processes import binary
 from driver.waiting import wait_until
-from restarts import restart
+from node_control import restart
 from test_peer_tls import expire, says
 
 KEY_TYPES = {

@@ -16,7 +16,7 @@ from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.translation import FakeTranslator
 from driver.waiting import wait_until
 from markers import assert_removed, in_backups, new_marker, on_disk, user_bytes
-from restarts import restart, wait_for_leader
+from node_control import next_leader, restart
 from setup_folders import roundhouse
 
 # The shortest times that the settings allow. The trail keeps its default length.
@@ -350,7 +350,7 @@ def test_every_kind_of_customer_data_leaves_every_file(new_cluster, standin, rem
     # One node misses the removal, and another crashes in the middle of it.
     cluster.wait_level()
     cluster[3].kill()
-    wait_for_leader(cluster)
+    next_leader(cluster)
     remove(customer)
     wait_unknown(customer)
     cluster[2].kill()

@@ -4,7 +4,7 @@ import pytest
 from desk import Desk, new_user
 from driver.api import request
 from driver.waiting import wait_until
-from restarts import restart
+from node_control import restart
 
 # A short log that is cut behind an erasure at once.
 AT_ONCE = {"limits": {"trailingEntries": 100, "erasureMinutes": 0}}

@@ -8,7 +8,7 @@ from driver.api import request
 from driver.waiting import wait_until
 from driver.websocket import LiveFeed
 from markers import assert_removed, back_up, new_marker, user_bytes
-from restarts import restart
+from node_control import restart
 from test_customer_data import AT_ONCE, Customer, erase, expire, make_desk
 
 EAGER = {"limits": {**AT_ONCE["limits"], "evictionSeconds": 1, "commandSeconds": 3}}

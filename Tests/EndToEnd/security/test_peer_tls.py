@@ -15,7 +15,7 @@ from desk import Desk, new_user
 from driver.configuration import make_certificates
 from driver.processes import ROOT, Cluster
 from driver.waiting import wait_until
-from restarts import wait_for_leader
+from node_control import next_leader
 
 CERTS = ROOT / "cluster" / "certs"
 
@@ -129,7 +129,7 @@ def test_a_cluster_over_tls_serves_and_fails_over(guarded, standin):
         assert metric(node, "roundhouse_peer_authority_days_left") > 3600
     desk.write(new_user(), "Sealed", node=others[0].number)
     leader.kill()
-    wait_for_leader(guarded)
+    next_leader(guarded)
     desk.write(new_user(), "Sealed again", node=others[1].number)
     leader.start()
     leader.wait_ready()

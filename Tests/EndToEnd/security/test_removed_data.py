@@ -7,7 +7,7 @@ from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.waiting import wait_until
 from hook_receiver import Receiver
 from markers import assert_removed, in_backups, new_marker, on_disk
-from restarts import wait_for_leader
+from node_control import next_leader
 from test_customer_data import AT_ONCE, Customer, assert_stored, erase, make_desk
 from test_eviction import EAGER, wait_evicted
 
@@ -127,7 +127,7 @@ def test_a_snapshot_that_was_sent_leaves_the_senders_disk(new_cluster):
     cluster.wait_level()
     missed = int(cluster[3].status()["last"])
     cluster[3].kill()
-    leader = wait_for_leader(cluster)
+    leader = next_leader(cluster)
     # Compaction begins a quarter above the trail.
     while int(leader.status()["last"]) <= missed + 140:
         for _ in range(10):

@@ -47,23 +47,3 @@ def log_time(desk, **later):
     """The cluster's present time, moved by the arguments of a `timedelta`."""
     now = datetime.fromisoformat(desk.admin.get("/api/v1/cluster")["logTime"])
     return now + timedelta(**later)
-
-
-def lose_leader(cluster):
-    """Kills the leader and skips the election timeout. Returns the next leader."""
-    cluster.wait_leader().kill()
-    return next_leader(cluster)
-
-
-def next_leader(cluster):
-    """Skips time until the running nodes have a leader, and returns it."""
-    leader = cluster.advance_until("a leader", cluster.leader)
-    for node in cluster.running():
-        node.wait_ready()
-    return leader
-
-
-def follower(cluster):
-    """A running node that does not lead."""
-    leader = cluster.wait_leader()
-    return next(node for node in reversed(cluster.running()) if node is not leader)

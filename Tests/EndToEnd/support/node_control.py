@@ -27,6 +27,47 @@ def elect(cluster: LocalCluster) -> Node:
     return leader
 
 
+def next_leader(cluster: LocalCluster) -> Node:
+    """Like `elect`, but also waits until all running nodes follow the leader and are ready."""
+    def agreed() -> Node | None:
+        leader = cluster.leader()
+        is_known = leader and all(
+            node.status()["leader"] == leader.number for node in cluster.running())
+        return leader if is_known else None
+
+    leader: Node = cluster.advance_until("a leader", agreed)
+    for node in cluster.running():
+        node.wait_ready()
+    return leader
+
+
+def lose_leader(cluster: LocalCluster) -> Node:
+    """Kills the leader, and returns the next one."""
+    cluster.wait_leader().kill()
+    return next_leader(cluster)
+
+
+def follower(cluster: LocalCluster) -> Node:
+    """A running node that does not lead."""
+    leader = cluster.wait_leader()
+    return next(node for node in reversed(cluster.running()) if node is not leader)
+
+
+def wait_connected(cluster: LocalCluster) -> None:
+    """Waits until the running nodes reach each other. Skipped time would end their handshakes."""
+    nodes = cluster.running()
+    wait_until("the nodes are connected", lambda: all(
+        len(node.status()["reachablePeers"]) >= len(nodes) - 1 for node in nodes))
+
+
+def restart(cluster: LocalCluster, *numbers: int) -> None:
+    """Starts these stopped nodes, and waits until all running nodes are connected and ready."""
+    for number in numbers:
+        cluster[number].start()
+    wait_connected(cluster)
+    next_leader(cluster)
+
+
 def start_nodes(cluster: LocalCluster, *nodes: Node) -> None:
     """Starts these nodes, or all. Skips the election timeout, and waits until they are ready."""
     for node in nodes or cluster.nodes:
@@ -56,8 +97,7 @@ def heal(cluster: LocalCluster) -> None:
         node.signal(signal.SIGCONT)
         node.shim.set_clock(0)
     start_nodes(cluster)
-    wait_until("all nodes are connected", lambda: all(
-        len(node.status()["reachablePeers"]) == len(cluster.nodes) - 1 for node in cluster.nodes))
+    wait_connected(cluster)
 
 
 def new_joiner(cluster: LocalCluster, number: int, *through: str) -> Node:
