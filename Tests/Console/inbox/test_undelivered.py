@@ -70,7 +70,8 @@ def test_a_manager_dismisses_the_reply_from_the_live_board(inbox, action):
     ana.post(f"{path}/reply", {"text": REPLY})
     # The failure usually arrives in the same burst of notifications as the assignment.
     ana.post(f"{path}/{action}", {"version": session["version"]})
-    expect(desk.locator(".toast", has_text=f"Reply not delivered: {MARTA}")).to_be_visible()
+    # A failure that precedes the action is announced again when the session ends.
+    expect(desk.locator(".toast", has_text=f"Reply not delivered: {MARTA}").first).to_be_visible()
     tab(desk).click()
     expect(desk.locator(".session")).to_contain_text(MARTA)
 
