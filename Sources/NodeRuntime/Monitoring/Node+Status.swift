@@ -91,6 +91,8 @@ extension Node {
         stores.state.flush(through: appliedIndex) { _ in }
         stores.indexer.hurry()
         stores.reportIndexer.hurry()
+        // After a start or a snapshot, the keeper knows no index until the next entry.
+        stores.keeper.applied(appliedIndex.rawValue)
         stores.keeper.hurry()
     }
 
