@@ -1,7 +1,7 @@
 """The requests of the fuzz test. They depend only on docs/openapi.yaml and the pinned packages.
 
-Drawing them takes several times as long as sending them, so they are kept in .build/fuzz-cases. Run as
-a program, this module draws all that are missing, which needs no node and no build.
+Drawing them takes several times as long as sending them, so they are kept in .build/fuzz-cases. Run
+as a program, this module draws all that are missing, which needs no node and no build.
 """
 
 import copy
