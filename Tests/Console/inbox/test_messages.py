@@ -2,7 +2,7 @@
 
 import re
 
-from chatting import PHOTO, requested_urls
+from chatting import PHOTO, reply_box, requested_urls
 from driver.waiting import wait_until
 from playwright.sync_api import expect
 from steps import open_session, send, style
@@ -97,12 +97,18 @@ def test_a_message_that_failed_is_taken_back(chat):
     expect(bubble.locator(".delivery")).to_have_text("Withdrawn")
 
 
-def test_the_customer_is_told_that_somebody_types_now_and_then(chat):
-    page = chat.page
+def test_each_customer_is_told_that_somebody_types_now_and_then(chat):
+    page, other = chat.page, chat.office.customer_writes("Omar Haddad", "Hello")
+    expect(page.locator(".session", has_text="Omar Haddad")).to_be_visible()
     with page.expect_response("**/typing"):
-        page.get_by_role("textbox", name="Reply", exact=True).press_sequentially("typing away")
-    path = f"/standin/chats/{chat.bot}/{chat.user}"
-    assert wait_until("the indicator", lambda: chat.standin.get(path)["actions"]) == ["typing"]
+        reply_box(page).press_sequentially("typing away")
+    open_session(page, "Omar Haddad")
+    with page.expect_response("**/typing"):
+        reply_box(page).press_sequentially("at once")
+    for user in (chat.user, other):
+        path = f"/standin/chats/{chat.bot}/{user}"
+        actions = wait_until("the indicator", lambda: chat.standin.get(path)["actions"])
+        assert actions == ["typing"]
 
 
 def test_kinds_of_items_from_a_newer_node_are_shown_as_plain_lines(inbox):

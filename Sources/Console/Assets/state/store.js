@@ -411,7 +411,7 @@ export function talk(id) {
             id, items: new Map(), next: null, isLoaded: false, isLoading: false, isGone: false,
             problem: null, decision: null, blockers: null, pending: [], draft: '', about: '',
             draftEntities: [], notes: [], files: [], stepsIn: false, replyTo: null,
-            profileEdits: new Map(), preview: null, edits: 0,
+            profileEdits: new Map(), preview: null, edits: 0, typingSentAt: 0,
         });
     }
     return state.talks.get(id);

@@ -55,7 +55,6 @@ export function openComposer({ onSent }) {
     text.setAttribute('aria-describedby', 'composer-hint');
     let id = null;
     let stamp = null;
-    let toldAt = 0;
     /** Sessions whose files are on their way to the node. */
     const sending = new Set();
     /** The language menu and the translation's preview, once a project needs them. */
@@ -219,8 +218,8 @@ export function openComposer({ onSent }) {
         drawTranslation();
         const each = session(id);
         if (!text.value || !each || !isMine(each) || !isWritable()) return;
-        if (Date.now() - toldAt < TYPING) return;
-        toldAt = Date.now();
+        if (Date.now() - talk(id).typingSentAt < TYPING) return;
+        talk(id).typingSentAt = Date.now();
         // Nothing depends on it: what fails is told anew with a later letter.
         post(`/sessions/${id}/typing`).catch(() => {});
     }
