@@ -5,6 +5,7 @@ import functools
 import hashlib
 import os
 import pathlib
+import shutil
 import tempfile
 from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, Any
@@ -23,6 +24,8 @@ if TYPE_CHECKING:
 # acknowledged, so a test that counts on luck there fails every time.
 LAGGING_NODE = int(os.environ.get("LAGGING_NODE", "0"))
 LAG_SECONDS = 0.06
+# A run's data directories take gigabytes, and pytest would need minutes to delete them at once.
+KEEP_DATA = bool(os.environ.get("ROUNDHOUSE_KEEP_DATA"))
 # Every node allocates a quarter of the reserve. At their usual cost, passwords would be most of
 # the tests' work.
 LIMITS = {"diskReserveMiB": 16, "passwordCost": 10}
@@ -199,7 +202,7 @@ def _standin_on_clock_of(node: Node, port: int) -> StandIn:
 def cluster_maker(
     tmp_path_factory: "TempPathFactory",
 ) -> Iterator[Callable[..., LocalCluster]]:
-    """Yields a function that makes clusters, and kills them afterwards."""
+    """Yields a function that makes clusters. Afterwards it kills them and deletes their data."""
     made, standins = [], contextlib.ExitStack()
 
     def make(
@@ -234,3 +237,6 @@ def cluster_maker(
         for cluster in made:
             cluster.kill()
         standins.close()
+        for cluster in () if KEEP_DATA else made:
+            for folder in cluster.directory.glob("node*/"):
+                shutil.rmtree(folder, ignore_errors=True)
