@@ -48,6 +48,10 @@ def running(package, command, directory, variables=None, **options):
     if not shutil.which(command[0]):
         raise NeedsRoot(f"to install {package} (cluster/prepare test)")
     environment = {"PATH": os.environ["PATH"], "HOME": str(directory), "LANG": "C.UTF-8"}
+    # `make test MIDNIGHT=...` fakes the clock with these.
+    environment |= {
+        name: value for name, value in os.environ.items()
+        if name in ("LD_PRELOAD", "STORM_WALL_SECONDS")}
     with (directory / f"{package}.log").open("wb") as log:
         # Threads that do not preempt each other use less processor time.
         process = subprocess.Popen(
