@@ -60,6 +60,13 @@ def bound_to_parent(command):
     return [setpriv, "--pdeathsig", "KILL", "sh", "-c", check, "sh", *command]
 
 
+def faked_clock() -> dict[str, str]:
+    """The variables that give a program with an environment of its own this process's clock."""
+    if "STORM_WALL_SECONDS" not in os.environ:
+        return {}
+    return {name: os.environ[name] for name in ("LD_PRELOAD", "STORM_WALL_SECONDS")}
+
+
 def get_json(address, path, timeout=2):
     """GETs JSON of an operations listener."""
     with urllib.request.urlopen(f"http://{address}{path}", timeout=timeout) as answer:

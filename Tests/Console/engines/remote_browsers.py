@@ -14,6 +14,7 @@ import socket
 import subprocess
 
 from driver.privileges import NeedsRoot
+from driver.processes import faked_clock
 from driver.waiting import free_ports, wait_until
 from firefox_push import FirefoxPush
 
@@ -48,10 +49,7 @@ def running(package, command, directory, variables=None, **options):
     if not shutil.which(command[0]):
         raise NeedsRoot(f"to install {package} (cluster/prepare test)")
     environment = {"PATH": os.environ["PATH"], "HOME": str(directory), "LANG": "C.UTF-8"}
-    # `make test MIDNIGHT=...` fakes the clock with these.
-    environment |= {
-        name: value for name, value in os.environ.items()
-        if name in ("LD_PRELOAD", "STORM_WALL_SECONDS")}
+    environment |= faked_clock()
     with (directory / f"{package}.log").open("wb") as log:
         # Threads that do not preempt each other use less processor time.
         process = subprocess.Popen(

@@ -16,7 +16,7 @@ import sys
 from pathlib import Path
 
 from driver.api import Api
-from driver.processes import binary
+from driver.processes import binary, faked_clock
 from driver.standin import StandIn
 from driver.waiting import free_ports, wait_until
 from driver.websocket import LiveFeed
@@ -70,7 +70,8 @@ class Shell:
         (tools / "make").chmod(0o755)
         self.process = subprocess.Popen(
             ["bash", "--noprofile", "--norc"], cwd=home, text=True, start_new_session=True,
-            env={"HOME": str(home), "PATH": f"{tools}:{os.environ['PATH']}", "LANG": "C.UTF-8"},
+            env={"HOME": str(home), "PATH": f"{tools}:{os.environ['PATH']}", "LANG": "C.UTF-8",
+                 **faked_clock()},
             stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         # The trap ends the background jobs even if pytest is killed. The shell has its own group.
         self.process.stdin.write("set -euo pipefail; trap 'kill -KILL 0' EXIT\n")

@@ -9,7 +9,7 @@ import ssl
 import subprocess
 from typing import Self
 
-from driver.processes import Node, binary
+from driver.processes import Node, binary, faked_clock
 from driver.waiting import free_ports
 
 
@@ -17,7 +17,8 @@ def roundhouse(*words: object, code: int = 0, cwd: pathlib.Path | None = None,
                **variables: str) -> subprocess.CompletedProcess[str]:
     """Runs a command that must end with this exit code. No other program is on its PATH."""
     done = subprocess.run(
-        [binary("roundhouse"), *map(str, words)], env={"PATH": "/nonexistent", **variables},
+        [binary("roundhouse"), *map(str, words)],
+        env={"PATH": "/nonexistent", **faked_clock(), **variables},
         cwd=cwd, capture_output=True, text=True, timeout=90, check=False)
     assert done.returncode == code, done
     return done
