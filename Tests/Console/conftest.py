@@ -9,6 +9,7 @@ import pytest
 
 HERE = pathlib.Path(__file__).parent
 sys.path[:0] = [str(HERE), str(HERE.parent)]
+sys.path.append(str(HERE.parent / "EndToEnd" / "support"))
 
 import builds  # noqa: E402
 from clusters import cluster_maker  # noqa: E402

@@ -151,13 +151,6 @@ def stop_typing(page):
     page.evaluate(STOP_TYPING)
 
 
-def elect(cluster):
-    """Skips time until the running nodes have a leader."""
-    for node in cluster.running():
-        wait_until(f"node {node.number} responds", node.status)
-    cluster.advance_until("a leader", cluster.leader)
-
-
 def console(office, leader=2, prepare=None):
     """Ana's page at node 1 of three, with a ticket and an open session.
 

@@ -4,7 +4,8 @@ import re
 
 from driver.api import Api
 from driver.waiting import wait_until
-from outages import elect, stop_typing
+from node_control import elect
+from outages import stop_typing
 from playwright.sync_api import expect
 
 

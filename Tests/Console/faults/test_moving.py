@@ -8,7 +8,8 @@ import time
 
 import pytest
 from driver.waiting import wait_until
-from outages import Wire, console, elect, expect_moved, lose, reply_box, stop_typing, until
+from node_control import elect
+from outages import Wire, console, expect_moved, lose, reply_box, stop_typing, until
 from playwright.sync_api import expect
 from steps import send, style
 

@@ -3,7 +3,8 @@
 import base64
 import signal
 
-from outages import console, elect, expect_moved, reply_box, until
+from node_control import elect
+from outages import console, expect_moved, reply_box, until
 from playwright.sync_api import expect
 from steps import open_session, send
 

@@ -1,14 +1,8 @@
 """An agent becomes available on their phone, and opens the sessions that arrive there."""
 
-import pathlib
-import sys
-
 from accessibility import violations
 from driver.waiting import wait_until
 from playwright.sync_api import expect
-
-sys.path.append(str(pathlib.Path(__file__).parents[2] / "EndToEnd" / "support"))
-
 from push_service import SETTINGS, PushService
 
 HIDE = """hidden => {
