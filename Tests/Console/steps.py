@@ -1,5 +1,6 @@
 """Test steps that several test files share."""
 
+from driver.waiting import wait_until
 from playwright.sync_api import expect
 
 
@@ -54,6 +55,21 @@ def shows(office, text, **fields):
 def tell_desk(office, **changes):
     """Changes the project's automatic messages, canned replies or tags."""
     office.admin.put(f"/api/v1/projects/{office.project}/desk", changes)
+
+
+def enable_program(office, **settings):
+    """Turns the bot program on, and waits until the node has checked the bot's webhook.
+
+    The node registers the webhook of a project that has received updates. The `/start` that
+    `customer_writes` queued for each earlier customer would then arrive at any moment, so it is
+    dropped first.
+    """
+    bot, path = f"/bot{office.tokens[office.project]}", f"/api/v1/projects/{office.project}"
+    if not office.standin.get(f"{bot}/getWebhookInfo")["result"]["url"]:
+        office.standin.post(f"{bot}/deleteWebhook", {"drop_pending_updates": True})
+    office.admin.put(path, {"botProgram": {"enabled": True, **settings}})
+    wait_until("the webhook is checked",
+               lambda: not office.admin.get(f"{path}/webhook")["syncPending"])
 
 
 def hold(page, address):

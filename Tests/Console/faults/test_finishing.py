@@ -5,7 +5,7 @@ import contextlib
 import pytest
 from outages import expect_no_change, lose, online, refuse, reply_box, until
 from playwright.sync_api import expect
-from steps import hold, open_session, send
+from steps import enable_program, hold, open_session, send
 from two_sessions import TwoSessions
 
 UPLOAD = "**/files?*"
@@ -133,7 +133,7 @@ def test_the_api_checks_seen_only_if_it_is_given(office):
     office.add_agent("Ana")
     with online(office, "Ana"):
         first = office.customer_writes("First One", "Hello")
-    office.admin.put(f"/api/v1/projects/{office.project}", {"botProgram": {"enabled": True}})
+    enable_program(office)
     ana, session = office.api_of("Ana"), office.session_of(first)
     path, old = f"/api/v1/sessions/{session['id']}", str(office.admin.index)
     office.customer_writes("First One", "Wait!", user=first)

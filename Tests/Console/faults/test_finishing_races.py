@@ -2,7 +2,7 @@
 
 from outages import expect_no_change, reply_box, until
 from playwright.sync_api import expect
-from steps import hold, open_session, read_session, send
+from steps import enable_program, hold, open_session, read_session, send
 from test_finishing import button, stop_clock, upload_slowly
 from two_sessions import TwoSessions
 
@@ -15,10 +15,6 @@ def notices(page, text):
 
 def expect_open(page, name):
     expect(page.locator(".head h1")).to_have_text(name)
-
-
-def enable_bot(office):
-    office.admin.put(f"/api/v1/projects/{office.project}", {"botProgram": {"enabled": True}})
 
 
 def writes(desk, text):
@@ -74,7 +70,7 @@ def test_a_new_message_stops_the_first_press_for_a_second(office):
     stop_clock(page)
     for verb, age in desk.cases(("Complete", 1001), ("Complete", 900), ("Return to bot", 900)):
         if verb == "Return to bot":
-            enable_bot(office)
+            enable_program(office)
         writes(desk, "Wait!")
         page.evaluate("age => { window.now += age; }", age)
         button(page, verb).click()
@@ -88,7 +84,7 @@ def test_a_new_message_stops_the_first_press_for_a_second(office):
 def test_a_request_for_a_person_counts_as_a_message(office):
     desk = TwoSessions(office)
     page = desk.page
-    enable_bot(office)
+    enable_program(office)
     stop_clock(page)
     office.webhook({"callback_query": {
         "id": "1", "chat_instance": "1", "data": "roundhouse:agent",

@@ -6,7 +6,7 @@ import re
 from office import UNDRAWN
 from outages import act, online
 from playwright.sync_api import expect
-from steps import open_session, send
+from steps import enable_program, open_session, send
 from two_sessions import TwoSessions
 
 
@@ -28,7 +28,7 @@ def take_reports(office):
 
 def test_a_session_without_a_message_is_listed(office):
     office.add_agent("Ana")
-    office.admin.put(f"/api/v1/projects/{office.project}", {"botProgram": {"enabled": True}})
+    enable_program(office)
     page = office.desk_of("Ana")
     user = office.customer_writes("Marta", "Hello")
     chat = {"id": user, "type": "private"}

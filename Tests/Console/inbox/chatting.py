@@ -39,18 +39,6 @@ def set_rules(office, *rules):
         for text, direction, action in rules]})
 
 
-def enable_program(office, **settings):
-    """Turns the bot program on. Call it before any customer writes.
-
-    The node registers the webhook of a project that has received updates, and the `/start` of
-    each earlier customer would then arrive at any moment.
-    """
-    path = f"/api/v1/projects/{office.project}"
-    office.admin.put(path, {"botProgram": {"enabled": True, **settings}})
-    wait_until("the webhook is checked",
-               lambda: not office.admin.get(f"{path}/webhook")["syncPending"])
-
-
 def silent_customer(office):
     """A Telegram ID for which the fake Bot API sends no `/start`, and accepts no replies."""
     user = next(office.numbers)

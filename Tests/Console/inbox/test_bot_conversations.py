@@ -4,11 +4,11 @@ import re
 
 import pytest
 from accessibility import check_both_themes
-from chatting import enable_program, silent_customer
+from chatting import silent_customer
 from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.waiting import wait_until
 from playwright.sync_api import expect
-from steps import open_session, send
+from steps import enable_program, open_session, send
 
 MARTA = "Marta Kowalska"
 MARKUP = "<img src=x onerror=alert(1)>"

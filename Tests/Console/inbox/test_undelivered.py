@@ -1,13 +1,13 @@
 """Replies that do not arrive after the agent has finished with the session."""
 
 import pytest
-from chatting import enable_program
 from driver.waiting import wait_until
 from playwright.sync_api import expect
-from steps import open_session, read_session, send
+from steps import enable_program, open_session, read_session, send
 
 MARTA = "Marta Kowalska"
 REPLY = "Your refund is on its way"
+CLEAR_NOTICES = "async () => (await import('/assets/lib/notice.js')).clearNotices()"
 
 
 def telegram_fails(office):
@@ -69,9 +69,12 @@ def test_a_manager_dismisses_the_reply_from_the_live_board(inbox, action):
     ana, path = inbox.api_of("Ana"), f"/api/v1/sessions/{session['id']}"
     ana.post(f"{path}/reply", {"text": REPLY})
     # The failure usually arrives in the same burst of notifications as the assignment.
-    ana.post(f"{path}/{action}", {"version": session["version"]})
-    # A failure that precedes the action is announced again when the session ends.
-    expect(desk.locator(".toast", has_text=f"Reply not delivered: {MARTA}").first).to_be_visible()
+    toasts = desk.locator(".toast", has_text=f"Reply not delivered: {MARTA}")
+    expect(toasts).to_be_visible()
+    desk.evaluate(CLEAR_NOTICES)
+    # It is announced once more when the session ends.
+    ana.post(f"{path}/{action}", {"version": ana.get(path)["version"]})
+    expect(toasts).to_be_visible()
     tab(desk).click()
     expect(desk.locator(".session")).to_contain_text(MARTA)
 
