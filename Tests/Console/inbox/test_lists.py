@@ -243,7 +243,9 @@ def test_who_joins_a_project_or_leaves_it_sees_that_without_a_reload(inbox):
 RAISE_COUNT_WHEN_PRESSED = """async () => {
     const { state, listChanged } = await import('/assets/state/store.js');
     addEventListener('mousedown', () => {
-        state.counts.items = [{ all: 7 }];
+        // Only drawing the tabs reads this count, and the index keeps a response from replacing it.
+        const counts = { project: state.project, get all() { window.isRedrawn = true; return 7; } };
+        Object.assign(state.counts, { items: [counts], index: Infinity });
         listChanged();
     }, { once: true });
 }"""
@@ -260,6 +262,9 @@ def test_a_tab_whose_count_changes_while_it_is_pressed_still_opens(office):
     page.clock.pause_at(now)
     page.mouse.down()
     page.clock.run_for(100)
+    page.wait_for_function("() => window.isRedrawn")
+    # Without the protection, a new element would show the count.
+    expect(tab(page, "All").locator(".count")).to_have_count(0)
     page.mouse.up()
     page.clock.resume()
     expect(tab(page, "All")).to_have_attribute("aria-current", "page")

@@ -13,6 +13,8 @@ def test_a_manager_is_told_who_gets_no_first_reply_and_finds_the_session(office)
     office.add_agent("Mia", permissions=("view", "manage"))
     configure(office, firstReplySeconds=1, firstReplyMoves=0)
     ana, mia = office.desk_of("Ana"), office.desk_of("Mia")
+    # Most tests reduce motion. This toast must be usable after its animation too.
+    mia.emulate_media(reduced_motion="no-preference")
     session = office.session_of(office.customer_writes("Marta Kowalska", "Hello?"))["id"]
     notice = mia.locator(".toast", has_text="No first reply: Marta Kowalska")
     # A toast stays while the pointer is over it.

@@ -1,6 +1,6 @@
 """Outcome types, and how agents record, correct and void a customer's outcomes."""
 
-from accessibility import check_both_themes, violations
+from accessibility import check_both_themes
 from playwright.sync_api import expect
 from steps import open_session
 
@@ -125,7 +125,7 @@ def test_an_outcome_is_recorded_once_through_lost_responses_and_a_failover(new_o
 
     record("1", lambda route: route.abort())
     expect(dialog.get_by_role("alert")).not_to_be_empty()
-    assert violations(page) == []
+    check_both_themes(page, "outcome-dialog-phone")
     button(dialog, "记录").click()
     expect(rows).to_have_count(1)
 
@@ -140,4 +140,4 @@ def test_an_outcome_is_recorded_once_through_lost_responses_and_a_failover(new_o
     assert stored(office, user) == [
         ("sale", "2.000000", "USDT", False), ("sale", "1.000000", "USDT", False)]
     expect(rows.first).to_contain_text("2.00 USDT")
-    assert violations(page) == []
+    check_both_themes(page, "outcome-panel-phone")
