@@ -7,6 +7,8 @@ from hurrying import hurry_until
 
 ALL = ("view", "reply", "transfer")
 SECOND = 1000
+# A bot sends this many messages at once, and then at most one per interval, in milliseconds.
+BURST, INTERVAL = 5, 36
 
 
 @pytest.fixture(scope="module")
@@ -44,6 +46,12 @@ def calls(desk):
             if call["method"] == "sendmessage"]
 
 
+def present(desk, user):
+    """The stand-in's time, from a call of the test's own. A reply's call may arrive late."""
+    desk.standin.post(f"/bot{desk.token}/sendChatAction", {"chat_id": user, "action": "typing"})
+    return desk.standin.get(f"/standin/bots/{desk.bot}/calls")[-1]["milliseconds"]
+
+
 def most_in_a_second(times):
     times = sorted(times)
     return max(sum(start <= each < start + SECOND for each in times) for start in times)
@@ -52,20 +60,21 @@ def most_in_a_second(times):
 @pytest.mark.alone
 def test_a_bot_calls_30_times_a_second_at_most_also_in_the_first(desk):
     pairs = begin(desk, 75)
+    start = present(desk, pairs[0][0])
     for place, (_, session) in enumerate(pairs):
         reply(desk, session, "Hello", place % 3 + 1)
     wait_until("all came", lambda: len(calls(desk)) >= len(pairs), 30)
     found = calls(desk)
     assert len(found) == len(pairs), "none was refused by the rate of the stand-in"
     assert most_in_a_second([at for _, at in found]) <= 30
+    # The calls are spread out, so that few are in doubt when Telegram or the leader fails.
+    times = sorted(at - start for _, at in found)
+    assert all(at >= (place - BURST) * INTERVAL for place, at in enumerate(times)), times
 
 
 def test_a_chat_gets_a_call_a_second_at_most(desk):
     pairs = begin(desk, 3)
-    # No reply can be sent before this call, whereas a reply's own call may arrive late.
-    desk.standin.post(
-        f"/bot{desk.token}/sendChatAction", {"chat_id": pairs[0][0], "action": "typing"})
-    [start] = desk.standin.get(f"/standin/bots/{desk.bot}/calls")
+    start = present(desk, pairs[0][0])
     for number in range(4):
         for _, session in pairs:
             reply(desk, session, f"Part {number}", number % 3 + 1)
@@ -75,7 +84,7 @@ def test_a_chat_gets_a_call_a_second_at_most(desk):
         desk.cluster.advance(0.75)
     wait_until("all came", lambda: len(calls(desk)) >= 12)
     for user, _ in pairs:
-        times = [at - start["milliseconds"] for chat, at in calls(desk) if chat == user]
+        times = [at - start for chat, at in calls(desk) if chat == user]
         assert len(times) == 4
         assert all(at >= place * SECOND for place, at in enumerate(times)), times
 

@@ -29,7 +29,9 @@ def commands(manual):
     names = re.findall(r"^\.SS ((?:[a-z]\S*\s)+)", manual.replace("\\-", "-"), re.MULTILINE)
     paths = [tuple(name.split()) for name in names]
     found = {path[:length] for path in paths for length in range(1, len(path) + 1)}
-    parents = {path[:-1] for path in found} | {("members", "add")}
+    # Every top-level command is asked too, in case the man page omits all its subcommands.
+    top_level = {path[:1] for path in found} - {("help",)}
+    parents = {path[:-1] for path in found} | top_level | {("members", "add")}
     assert {(*parent, word) for parent in parents for word in completions(parent)} == found
     return sorted(found)
 
