@@ -54,8 +54,9 @@ def texts(desk, user, node):
 
 @pytest.mark.parametrize("victim_leads", [False, True], ids=["a follower", "the leader"])
 def test_the_webhooks_node_dies_and_intake_goes_on_within_15_seconds(
-        new_cluster, standin, victim_leads):
-    cluster = new_cluster(nodes=3, telegram=standin.url)
+        new_cluster, victim_leads):
+    cluster = new_cluster(nodes=3, own_telegram=True)
+    standin = cluster.standin
     desk = Desk(cluster, standin, ["Ana"], permissions=WATCHING)
     foreign = Desk(cluster, standin, ["Ana"], permissions=WATCHING)
     leader = cluster.wait_leader().number
@@ -73,11 +74,11 @@ def test_the_webhooks_node_dies_and_intake_goes_on_within_15_seconds(
     wait_until("the first message", lambda: texts(desk, user, rest[0]) == ["before"])
     wait_until("Telegram has its answer", lambda: info(desk)["pending_update_count"] == 0)
 
-    killed = time.monotonic() + cluster.skipped
+    killed, skipped = time.monotonic(), cluster.skipped
     cluster[victim].kill()
 
     def elapsed():
-        return time.monotonic() + cluster.skipped - killed
+        return time.monotonic() - killed + cluster.skipped - skipped
 
     written = ["before"]
     for number in range(8):
@@ -85,12 +86,19 @@ def test_the_webhooks_node_dies_and_intake_goes_on_within_15_seconds(
         standin.customer_writes(desk.bot, user, written[-1])
     assert info(desk)["pending_update_count"] == 8
     elect(cluster)
-    cluster.advance_until("the move is due", lambda: (
-        info(desk)["url"] != cluster[victim].url + desk.path or elapsed() >= 11))
+    while info(desk)["url"] in ("", cluster[victim].url + desk.path):
+        # The upper bound counts only skipped time, which a slow machine cannot use up. It leaves
+        # a second for the deliveries.
+        assert cluster.skipped - skipped < 14, "the webhook has not moved"
+        cluster.advance(0.5)
+        if elapsed() >= 10:
+            cluster.settle()
     # The 10 seconds count from the node's last message, shortly before it was killed.
     assert elapsed() >= 9
     wait_until("intake goes on", lambda: info(desk)["pending_update_count"] == 0)
-    assert elapsed() <= 15
+    # Telegram pauses only after a failure, and the new node has refused no update.
+    attempts = standin.get(f"/standin/bots/{desk.bot}/deliveries")
+    assert {each["status"] for each in attempts if "status" in each} == {200}, attempts
     wait_until("every message is there", lambda: texts(desk, user, rest[0]) == written)
 
     wait_until("the move is counted", lambda: any(moved(cluster[n]) for n in rest))

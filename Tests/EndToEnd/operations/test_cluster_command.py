@@ -2,6 +2,7 @@
 
 import contextlib
 import json
+import math
 import os
 import pathlib
 import re
@@ -33,6 +34,15 @@ def processes_naming(text):
             if text.encode() in path.read_bytes() and int(path.parent.name) != os.getpid():
                 found.append(int(path.parent.name))
     return found
+
+
+def wait_for_start(demo, condition):
+    """Waits until the condition holds or the demo has ended.
+
+    The start is a long computation, whose time says nothing about the demo. The demo limits each
+    step itself, and exits if one hangs.
+    """
+    wait_until("the demo starts", lambda: demo.poll() is not None or condition(), math.inf)
 
 
 @pytest.fixture(autouse=True)
@@ -114,8 +124,7 @@ def test_the_demo_runs_and_ctrl_c_leaves_nothing(tmp_path, prepend):
             [ROOT / "cluster" / "demo", "--directory", directory, "--ports", str(base)],
             stdout=sink, stderr=sink, start_new_session=True)
     try:
-        wait_until("announced", lambda: demo.poll() is not None
-                   or "Ctrl-C" in output.read_text(), 60)
+        wait_for_start(demo, lambda: "Ctrl-C" in output.read_text())
         text = output.read_text()
         assert demo.poll() is None, text
         assert "demo history" in text
@@ -182,15 +191,18 @@ def test_the_demo_runs_and_ctrl_c_leaves_nothing(tmp_path, prepend):
 
 
 def test_a_demo_that_is_killed_leaves_nothing_either(tmp_path, prepend):
-    # It needs no history, and gets no further than starting its nodes.
-    prepend("state-filler", "exit 0")
-    prepend("roundhouse", '[ "$1" != members ] || exec sleep 600')
     directory, base = tmp_path / "demo", base_port()
+    # It needs no history. It stays at the command that adds a member, which here never ends.
+    prepend("state-filler", "exit 0")
+    hang = shlex.join(["tail", "-f", str(directory / "node1.json")])
+    prepend("roundhouse", f'[ "$1" != members ] || exec {hang} >/dev/null 2>&1')
     demo = subprocess.Popen(
         [ROOT / "cluster" / "demo", "--directory", directory, "--ports", str(base)],
         stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True)
     try:
-        wait_until("nodes run", lambda: len(processes_naming(str(directory))) >= 4, 60)
+        # The demo, three nodes and the command.
+        wait_for_start(demo, lambda: len(processes_naming(str(directory))) >= 5)
+        assert demo.poll() is None
     finally:
         demo.kill()
         demo.wait()
