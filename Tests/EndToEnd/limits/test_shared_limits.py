@@ -316,8 +316,8 @@ def test_clicks_do_not_displace_session_events_of_a_busy_outgoing_webhook(new_de
         for _ in range(10):
             desk.write(new_user(), "hello")
         click_in_bulk(desk, 10_000)
-        desk.cluster.settle()
-        assert the_link(desk)["humanClicks"] == 10_000
+        # Not `settle`, which would also wait for the reports to index every click.
+        wait_until("all are counted", lambda: the_link(desk)["humanClicks"] == 10_000)
         receiver.answers = []
         # A change of the hook retries at once.
         assert desk.admin.put(f"/api/v1/hooks/{hook['id']}", {"url": receiver.url})["dropped"] == 10

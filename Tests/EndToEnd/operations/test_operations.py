@@ -265,9 +265,12 @@ def test_a_damaged_log_stops_the_start_and_is_named(new_cluster):
 
 
 def test_serve_alone_needs_nothing(tmp_path):
+    # Like every other node it needs a session of its own, because Linux shares the processors
+    # among sessions. In pytest's, it would hash its password with a tiny fraction of a core.
     child = subprocess.Popen(
         [binary("roundhouse"), "serve"], cwd=tmp_path, stdin=subprocess.DEVNULL,
-        stdout=open(tmp_path / "out", "wb"), stderr=open(tmp_path / "err", "wb"))
+        stdout=open(tmp_path / "out", "wb"), stderr=open(tmp_path / "err", "wb"),
+        start_new_session=True)
     try:
         def printed_password():
             output = (tmp_path / "out").read_text() + (tmp_path / "err").read_text()

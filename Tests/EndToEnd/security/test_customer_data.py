@@ -49,6 +49,13 @@ class Customer:
                    "chat": {"id": self.user, "type": "private"}, "date": int(time.time())}
         self.update(kind, {**message, **fields}, node, times)
 
+    def opens_chat(self):
+        """Lets the bot write to the customer. Telegram's copy of the `/start` is dropped, because
+        it would arrive whenever a node registers the webhook, and reopen a completed session."""
+        self.desk.standin.customer_writes(self.desk.bot, self.user, "/start")
+        self.desk.standin.post(
+            f"/bot{self.desk.token}/deleteWebhook", {"drop_pending_updates": True})
+
     def presses(self, data):
         self.update("callback_query", {"id": "1", "from": self.person(), "data": data})
 
@@ -334,7 +341,7 @@ def test_every_kind_of_customer_data_leaves_every_file(new_cluster, standin, rem
     desk = make_desk(cluster, standin)
     desk.open_console("Ana")
     customer, kept = Customer(desk), {"another project's message": new_marker()}
-    standin.customer_writes(desk.bot, customer.user, "/start")
+    customer.opens_chat()
     customer.sends(text="Hello")
     markers = {name: new_marker() for name in STORED}
     for name, plant in STORED.items():

@@ -62,7 +62,7 @@ class Scenario:
         self.before = {}
         self.before = self.rows()
 
-        standin.customer_writes(desk.bot, customer.user, "/start")
+        customer.opens_chat()
         customer.sends(text="Hello")
         customer.agent("tags", add=[self.markers["tag"]])
         for name, plant in STORED.items():
