@@ -21,6 +21,9 @@ def test_the_console_starts_under_the_worker(desk):
     tab.evaluate("""async () => {
         await (await import(`${location.origin}/assets/state/serviceworker.js`)).startWorker();
     }""")
+    # `ready` resolves while the worker is still activating, and in WebKit a page that begins to
+    # load then can keep reporting that state.
+    tab.wait("async () => (await navigator.serviceWorker.ready).active.state === 'activated'")
     tab.goto(f"{desk.office.url}/?again")
     desk.write_as("Marta Kowalska", "Hello")
     desk.open("Marta Kowalska")
