@@ -49,6 +49,7 @@ ENGINES = "Tests/Console/engines"
 # The Swift tests that only compute: they pass however long they wait for a processor.
 UNTIMED_SWIFT = r"^(Raft|Replica|Routing)Tests\.(?!ModeratorTests)"
 SHOWN_FAILURE_LINES = 60
+RECAP_TESTS, RECAP_LINES = 5, 6
 # `make test-long` adds the tests marked `long`, and more random cases.
 IS_LONG = os.environ.get("ROUNDHOUSE_LONG") == "1"
 SHARED, ALONE = (each if IS_LONG else f"{each} and not long" for each in ("not alone", "alone"))
@@ -70,6 +71,7 @@ class Stage:
         self.passed = 0
         self.failed = 0
         self.failures = []
+        self.problems = []
         self.skips = collections.Counter()
         self.output = ""
 
@@ -108,8 +110,9 @@ class Stage:
             self.failures.append("the report is incomplete: the tests crashed")
             return
         for case in cases:
-            if case.find("failure") is not None or case.find("error") is not None:
+            if problems := [*case.iterfind("failure"), *case.iterfind("error")]:
                 self.failed += 1
+                self.problems += problems
                 self.failures.append(f"{case.get('classname')}: {case.get('name')}")
             elif (skip := case.find("skipped")) is not None:
                 reason = skip.get("message", "")
@@ -150,6 +153,20 @@ def summary(stages: list[Stage]) -> str:
     failed = sum(stage.failed for stage in stages)
     skipped = sum(stage.skips.total() for stage in stages)
     return f"{passed} passed, {failed} failed" + (f", {skipped} skipped" if skipped else "")
+
+
+def recap(stages: list[Stage]) -> list[str]:
+    """What failed, where and why, in few lines: a CI service may show only the end of a log."""
+    lines = []
+    for stage in (each for each in stages if each.failed):
+        lines += [f"failed in {stage.name}: {name}" for name in stage.failures[:RECAP_TESTS]]
+        if not stage.failures:
+            lines.append(f"failed: {stage.name}")
+        for problem in stage.problems[:1]:
+            places = re.findall(r"^(\S+\.py:\d+):", problem.text or "", re.MULTILINE)
+            reason = [*problem.get("message", "").splitlines()[:RECAP_LINES], ", ".join(places)]
+            lines += [f"  | {line}"[:200] for line in reason if line]
+    return lines
 
 
 def pytest_stage(name, options, folders):
@@ -278,7 +295,7 @@ def main():
     print(*durations.record(reports, table), f"all durations: {table.relative_to(ROOT)}", sep="\n")
     minutes, seconds = divmod(int(time.monotonic() - begun), 60)
     print(f"took {minutes} min {seconds} s")
-    print(summary(done), flush=True)
+    print(*recap(done), summary(done), sep="\n", flush=True)
     return 1 if any(stage.failed for stage in done) else 0
 
 
