@@ -64,7 +64,7 @@ class Team:
     def converse(self, number: int) -> None:
         """A new customer writes twice, and the agent replies, files and completes the session."""
         user, url = telegram.FIRST_USER + number, self.urls[number % len(self.urls)]
-        self.standin.customer_writes(self.bot, user, "/start")
+        self.standin.customer_opens(self.bot, user)
         headers = {"Content-Type": "application/json", telegram.SECRET_HEADER: SECRET}
         for part, text in enumerate(("Hello", f"Where is my order {secrets.token_hex(6)}?")):
             body = telegram.message_update(1 + 2 * number + part, user, text, name=f"C{user}")

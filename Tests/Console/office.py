@@ -77,10 +77,9 @@ class Office:
         first, _, last = name.partition(" ")
         if (project, user) not in self.chats:
             self.chats.add((project, user))
-            # If the bot has a webhook, this `/start` arrives too, perhaps after the message.
             request(self.standin.url, "PUT", f"/standin/customers/{user}",
                     body=json.dumps({"first_name": first, "last_name": last}).encode())
-            self.standin.customer_writes(self.bots[project], user, "/start")
+            self.standin.customer_opens(self.bots[project], user)
         self.webhook({"message": {
             "message_id": next(self.numbers), "date": 1_770_000_000,
             "chat": {"id": user, "type": "private", "first_name": first},

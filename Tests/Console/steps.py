@@ -58,15 +58,8 @@ def tell_desk(office, **changes):
 
 
 def enable_program(office, **settings):
-    """Turns the bot program on, and waits until the node has checked the bot's webhook.
-
-    The node registers the webhook of a project that has received updates. The `/start` that
-    `customer_writes` queued for each earlier customer would then arrive at any moment, so it is
-    dropped first.
-    """
-    bot, path = f"/bot{office.tokens[office.project]}", f"/api/v1/projects/{office.project}"
-    if not office.standin.get(f"{bot}/getWebhookInfo")["result"]["url"]:
-        office.standin.post(f"{bot}/deleteWebhook", {"drop_pending_updates": True})
+    """Turns the bot program on, and waits until the node has checked the bot's webhook."""
+    path = f"/api/v1/projects/{office.project}"
     office.admin.put(path, {"botProgram": {"enabled": True, **settings}})
     wait_until("the webhook is checked",
                lambda: not office.admin.get(f"{path}/webhook")["syncPending"])

@@ -72,6 +72,10 @@ class StandIn:
         """A simulated customer sends a text to the bot."""
         return self.post(f"/standin/customers/{customer}/send", {"bot": bot, "text": text})
 
+    def customer_opens(self, bot, customer):
+        """Lets the bot write to a customer. No update is sent, so none can arrive late."""
+        return self.customer_acts(bot, customer, "open")
+
     def customer_acts(self, bot, customer, action, **fields):
         """A simulated customer does `send`, `press`, `pay`, `inline_query`, `edit` and so on."""
         return self.post(f"/standin/customers/{customer}/{action}", {"bot": bot, **fields})

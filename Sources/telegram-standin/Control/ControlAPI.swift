@@ -18,6 +18,7 @@ import Wire
 ///     PUT    /standin/customers/C                       {first_name?, last_name?, username?, ...}
 ///     POST   /standin/customers/C/send|edit|press|block|unblock|deactivate|click
 ///     POST   /standin/customers/C/react|create_topic|delete_topic|pay|inline_query
+///     POST   /standin/customers/C/open                  a `/start` for which no update is sent
 ///     GET    /standin/chats/B/C                         the chat as the customer sees it
 ///     GET    /standin/translation/NAME                  POST {fault}: see `FakeTranslator`
 ///

@@ -30,6 +30,10 @@ struct CustomerControl {
             // On the clock of the bot's `calls`, for measuring round trips.
             let now = JSONValue.int(Int64(world.clock.machineSeconds * 1000))
             return .object((try send(in: chat).members ?? []) + [.init("milliseconds", now)])
+        case "open":
+            let envelope: Conversation.Envelope = .init(makesUpdate: false)
+            let (message, update) = chat.customerSends(.text, text: "/start", envelope: envelope)
+            return Self.result(message, update)
         case "pay":
             guard let message = body["message_id"]?.int, let (query, update) = chat.pay(message)
             else { throw ControlError(400, "message_id (of an invoice) is required") }

@@ -97,6 +97,7 @@ final class Conversation {
         /// When it was written; nil for now.
         var date: Int64?
         var fields: [JSONValue.Member] = []
+        var makesUpdate: Bool = true
     }
 
     /// The customer sends something: the update goes to the bot.
@@ -119,6 +120,7 @@ final class Conversation {
             topics.insert(message.id)
         }
         append(message)
+        guard envelope.makesUpdate else { return (message, nil) }
         let update = bot.push(
             "message", message.json(in: self), queue: queue, lifetime: 86_400)
         return (message, update)

@@ -44,8 +44,6 @@ def test_firefox_decrypts_and_shows_a_push_while_the_console_is_closed(desk):
     tab.goto(f"{office.url}/assets/icon.svg")
     wait_until("Ana is offline", lambda: office.admin.get(
         f"/api/v1/agents/{office.ids['Ana']}")["presence"] == "offline")
-    # This customer sends no `/start`, which could become the last message.
-    office.chats.add((office.project, desk.user))
     session = office.session_of(office.customer_writes("Marta Kowalska", "Zażółć 你好", desk.user))
     office.admin.post(f"/api/v1/sessions/{session['id']}/transfer", {
         "version": session["version"], "to": office.ids["Ana"], "confirm": True})

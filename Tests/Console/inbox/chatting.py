@@ -40,7 +40,7 @@ def set_rules(office, *rules):
 
 
 def silent_customer(office):
-    """A Telegram ID for which the fake Bot API sends no `/start`, and accepts no replies."""
+    """A Telegram ID for which the fake Bot API has no chat, and so accepts no replies."""
     user = next(office.numbers)
     office.chats.add((office.project, user))
     return user

@@ -64,7 +64,7 @@ def test_a_conversation_is_followed_with_and_without_its_text(desk, standin, sub
     full, bare = subscribe(includeContent=True), subscribe()
     old = subscribe(["session.assigned", "session.completed", "link.clicked"])
     user = new_user()
-    standin.customer_writes(desk.bot, user, "/start")
+    standin.customer_opens(desk.bot, user)
     desk.write(user, "Où est ma commande ?", node=2)
     session = desk.session_of(user)
     act(desk, session["id"], "notes", text="A secret note")
@@ -114,7 +114,7 @@ def test_a_conversation_is_followed_from_the_bot_to_a_person_and_back(desk, stan
                          json.dumps({"chat_id": user, **arguments}).encode())
         assert answer.status == 200, answer.body
 
-    standin.customer_writes(desk.bot, user, "/start")
+    standin.customer_opens(desk.bot, user)
     desk.write(user, "A refund, please")
     program_calls("sendMessage", text="One moment")
     session = received(crm, 3)[0]["session"]["id"]

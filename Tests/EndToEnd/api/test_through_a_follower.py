@@ -54,7 +54,7 @@ def test_a_sign_in_and_a_sign_out(desk):
 @covers("sessions")
 def test_a_reply_reaches_the_history_and_telegram(desk, standin):
     user = new_user()
-    standin.customer_writes(desk.bot, user, "/start")
+    standin.customer_opens(desk.bot, user)
     desk.write(user, "Hello")
     session = desk.session_of(user)["id"]
     desk.browser("Ana", desk.writer).post(f"/api/v1/sessions/{session}/reply", {"text": "Welcome"})
@@ -133,7 +133,7 @@ def test_a_bot_program_gets_an_update_and_replies(desk, standin):
     desk.admin.put(f"/api/v1/projects/{desk.id}", {"botProgram": {"enabled": True}})
     desk.wait_known()
     user = new_user()
-    standin.customer_writes(desk.bot, user, "/start")
+    standin.customer_opens(desk.bot, user)
     desk.write(user, "Hello", desk.reader)
     bot = BotApi(desk.cluster[desk.writer].url + PROGRAM_PATH, desk.token)
     assert [update["message"]["text"] for update in bot.poll(timeout=20)] == ["Hello"]

@@ -255,7 +255,7 @@ def test_failures_are_refunded_and_the_budget_stops_calls(shop):
 
 
 def test_a_reply_keeps_the_agents_words_but_sends_and_moderates_the_translation(shop):
-    shop.desk.standin.customer_writes(shop.desk.bot, shop.user, "/start")
+    shop.desk.standin.customer_opens(shop.desk.bot, shop.user)
     shop.writes(GERMAN)
     assert shop.draft().json() == {
         "text": GERMAN, "language": "de", "sourceLanguage": "en", "changed": []}

@@ -39,7 +39,7 @@ def begin_upload(desk, node):
     """Sends the first half of a file to a new customer. Returns the connection and the customer."""
     user = new_user()
     desk.write(user, "Hello", node.number)
-    desk.standin.customer_writes(desk.bot, user, "/start")
+    desk.standin.customer_opens(desk.bot, user)
     session = desk.session_of(user, node.number)["id"]
     upload = http.client.HTTPConnection(node.public, timeout=30)
     upload.request(

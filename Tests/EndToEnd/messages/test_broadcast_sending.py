@@ -24,7 +24,7 @@ class Mailing:
         self.users = [new_user() for _ in range(customers)]
         for user in self.users:
             self.standin.set_language(user, "en")
-            self.standin.customer_writes(desk.bot, user, "/start")
+            self.standin.customer_opens(desk.bot, user)
             self.admin.patch(f"{self.project}/customers/{user}/profile", {"tags": ["buyer"]})
         self.segment = self.admin.post(f"{self.project}/segments", {
             "name": "Buyers", "filter": {"tags": ["buyer"]}})["id"]
@@ -84,7 +84,7 @@ def test_a_reply_overtakes_a_broadcast_that_keeps_the_rate_and_can_be_stopped(de
     assert desk.admin.get(f"{mailing.path}/estimate") == {
         "recipients": 130, "excluded": 0, "seconds": 6}
     asker = new_user()
-    desk.standin.customer_writes(desk.bot, asker, "/start")
+    desk.standin.customer_opens(desk.bot, asker)
     desk.write(asker, "Hello")
     session = desk.session_of(asker)["id"]
     mailing.do("start")

@@ -55,7 +55,7 @@ def arrive(desk, count):
     """New customers write; gives their ids."""
     users = [new_user() for _ in range(count)]
     for user in users:
-        desk.standin.customer_writes(desk.bot, user, "/start")
+        desk.standin.customer_opens(desk.bot, user)
     with ThreadPoolExecutor(8) as pool:
         list(pool.map(lambda user: desk.write(user, "Hello"), users))
     return users

@@ -29,7 +29,7 @@ def begin(desk, count):
     """Customers who can be written to, with their sessions: pairs of user and session id."""
     users = [new_user() for _ in range(count)]
     for user in users:
-        desk.standin.customer_writes(desk.bot, user, "/start")
+        desk.standin.customer_opens(desk.bot, user)
         desk.write(user, "Hello")
     sessions = {each["customer"]["id"]: each["id"] for each in desk.all_sessions()}
     return [(user, sessions[str(user)]) for user in users]

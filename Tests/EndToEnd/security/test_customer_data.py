@@ -50,11 +50,7 @@ class Customer:
         self.update(kind, {**message, **fields}, node, times)
 
     def opens_chat(self):
-        """Lets the bot write to the customer. Telegram's copy of the `/start` is dropped, because
-        it would arrive whenever a node registers the webhook, and reopen a completed session."""
-        self.desk.standin.customer_writes(self.desk.bot, self.user, "/start")
-        self.desk.standin.post(
-            f"/bot{self.desk.token}/deleteWebhook", {"drop_pending_updates": True})
+        self.desk.standin.customer_opens(self.desk.bot, self.user)
 
     def presses(self, data):
         self.update("callback_query", {"id": "1", "from": self.person(), "data": data})

@@ -73,7 +73,7 @@ def test_the_bots_farewell_to_an_erased_customer_brings_no_broadcast(new_cluster
     desk = make_desk(new_cluster(nodes=1, telegram=standin.url), standin)
     program, gone, staying = program_of(desk), Customer(desk), Customer(desk)
     for customer in (gone, staying):
-        standin.customer_writes(desk.bot, customer.user, "/start")
+        standin.customer_opens(desk.bot, customer.user)
         customer.sends(text="Hello")
     gone.presses("roundhouse:u:0:1:0")
     erase(gone)

@@ -131,7 +131,7 @@ def test_undo_and_reply_targets_before_and_after_retention(new_cluster, standin)
     session = begin(desk, user)
     start = session["openedAt"]
     ana, wei = desk.browser("Ana"), desk.browser("Wei")
-    desk.standin.customer_writes(desk.bot, user, "/start")
+    desk.standin.customer_opens(desk.bot, user)
     ana.post(f"/api/v1/sessions/{session['id']}/reply", {"text": "Hi"})
     desk.open_console("Wei")
     act(ana, session, "transfer", to=desk.ids["Wei"])

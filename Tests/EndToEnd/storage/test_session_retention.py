@@ -78,7 +78,7 @@ def words_in_search(node):
 def full_conversation(desk, user):
     """A session with a link, a reply that was edited, a note, a remark and a tag."""
     desk.admin.put(f"/api/v1/projects/{desk.id}/desk", {"tags": ["vip"]})
-    desk.standin.customer_writes(desk.bot, user, "/start")
+    desk.standin.customer_opens(desk.bot, user)
     click = request(desk.cluster[1].url, "GET", f"/{desk.links['ad']}", {"User-Agent": "Firefox"})
     desk.write(user, "/start " + click.headers["Location"].partition("start=")[2])
     session = begin(desk, user, "zanzibar")

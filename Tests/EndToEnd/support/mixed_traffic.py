@@ -51,7 +51,7 @@ class MixedTraffic:
 
     def _begin(self, user: int) -> str:
         self.desk.write(user, "Hello")
-        self.desk.standin.customer_writes(self.desk.bot, user, "/start")
+        self.desk.standin.customer_opens(self.desk.bot, user)
         [session] = [each for each in self.ana.sessions("mine", fresh=1)
                      if each["customer"]["id"] == str(user)]
         return str(session["id"])
