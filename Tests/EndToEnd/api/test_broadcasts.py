@@ -36,7 +36,7 @@ class Shop:
         """A new customer with a completed session."""
         user = new_user()
         self.desk.standin.set_language(user, language)
-        self.desk.standin.customer_opens(self.desk.bot, user)
+        self.desk.standin.customer_writes(self.desk.bot, user, "/start")
         session = wait_until("the session opens", lambda: self.session(user))
         self.admin.post(
             f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
