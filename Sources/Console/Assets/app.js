@@ -166,10 +166,10 @@ function readRoute() {
     const area = parts[0] === 'admin' || LISTS.includes(parts[0]) ? parts[0] : 'mine';
     state.route = area === 'admin'
         ? {
-            area, id: null, part: parts[1] || 'projects', item: parts[2] ?? null,
+            path, area, id: null, part: parts[1] || 'projects', item: parts[2] ?? null,
             tab: parts[3] ?? null, query,
         }
-        : { area, id: parts[1] || null, part: null, query };
+        : { path, area, id: parts[1] || null, part: null, query };
 }
 
 function route() {

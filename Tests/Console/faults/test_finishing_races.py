@@ -64,6 +64,18 @@ def test_no_other_session_opens_while_the_agent_types(office):
     expect(reply_box(page)).to_have_js_property("value", "For the second")
 
 
+def test_no_other_session_opens_once_the_address_has_changed(office):
+    page = TwoSessions(office).page
+    let_go = hold(page, "**/complete")
+    with page.expect_request("**/complete"):
+        page.keyboard.press("Alt+e")
+    # A click on a link changes the address at once, but the response can precede `hashchange`.
+    page.evaluate("history.pushState(null, '', '#/waiting')")
+    let_go()
+    expect(notices(page, "First One")).to_contain_text("Undo")
+    assert page.url.endswith("#/waiting")
+
+
 def test_a_new_message_stops_the_first_press_for_a_second(office):
     desk = TwoSessions(office)
     page = desk.page

@@ -16,6 +16,7 @@ import {
     absorbSession, forgetSession, hasBot, hasWrittenSince, isErased, isInUse, isMine, isWritable,
     listed, LISTS, may, maySee, project, session as latest, state,
 } from '../state/store.js';
+import { fragment } from '../lib/typed.js';
 import { afterSending, isUploading, noteComposing, noteTyping } from '../state/unsent.js';
 import { noteSeen } from './unseen.js';
 
@@ -171,6 +172,9 @@ function refused(problem, verb, session) {
     if (code === 'customer_wrote') showNewest(id);
 }
 
+/** The route, or null if the address has changed and its `hashchange` event is still to come. */
+const settledRoute = () => (fragment().path === state.route.path ? state.route : null);
+
 /** Shows a session, ready for a reply. */
 function show(area, id, { byItself = false } = {}) {
     autoOpened = byItself ? { id, at: performance.now() } : null;
@@ -189,7 +193,7 @@ function showLater(id) {
 /** Goes back to the list from a session that the agent has handed on and can no longer see. */
 function leaveIfHidden(id, result) {
     const isHidden = !result?.id || !maySee(result);
-    if (isHidden && state.route.id === id) location.replace(`#/${state.route.area}`);
+    if (isHidden && settledRoute()?.id === id) location.replace(`#/${state.route.area}`);
 }
 
 /** Claims, takes over or reopens a session. */
@@ -202,7 +206,7 @@ async function take(session, verb) {
         if (!isSure) return;
     }
     await carryOut(session, verb);
-    if (state.route === route) show('mine', session.id);
+    if (settledRoute() === route) show('mine', session.id);
     if (verb !== 'reopen') tell(t('action.taken', { name }));
 }
 
@@ -236,7 +240,7 @@ function moveOnFrom(session) {
     const at = ids.indexOf(session.id);
     const hasTyped = noteTyping();
     return () => {
-        const isOpen = state.route.id === session.id && state.route.area === route.area;
+        const isOpen = settledRoute()?.id === session.id && state.route.area === route.area;
         if (at < 0 || !isOpen || hasTyped()) return false;
         const open = new Set(listed(route.area)
             .filter((each) => each.state !== 'completed' && !deferred(each.id))
@@ -284,7 +288,7 @@ async function wake(session) {
         // It has woken by itself.
         if (problem.code !== 'wrong_state') throw problem;
     });
-    if (isMine(session) && state.route === route) showIt();
+    if (isMine(session) && settledRoute() === route) showIt();
 }
 
 /** Completes the agent's own session at once, because reopening restores it. */
