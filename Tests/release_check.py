@@ -17,6 +17,10 @@ STEPS = [
     "lint", "test-long", "bench-compare", "upgrade-test", "sim", "chaos", "lagging", "package-test",
     "tarball-test", "mutations"]
 SHOWN_FAILURE_LINES = 30
+# These would make a step test other programs, or less, than a release requires.
+IGNORED_VARIABLES = {
+    "ROUNDHOUSE_BIN", "ROUNDHOUSE_PREVIOUS_BIN", "ROUNDHOUSE_BUILT", "MAKEFLAGS", "MINUTES",
+    "SECONDS", "FAULTS", "AGAINST"}
 
 
 def git(*arguments: str) -> str:
@@ -49,10 +53,11 @@ def run_step(step: str, folder: Path) -> bool:
     log = folder / f"{step}.log"
     print(f"{step:<14} ", end="", flush=True)
     begun = time.monotonic()
+    inherited = {name: os.environ[name] for name in os.environ.keys() - IGNORED_VARIABLES}
     with log.open("wb") as output:
         status = subprocess.run(
             ["make", "--no-print-directory", step, *variables(step, folder)], cwd=ROOT, check=False,
-            env={**os.environ, "ROUNDHOUSE_NO_SKIPS": "1"}, stdout=output, stderr=subprocess.STDOUT,
+            env={**inherited, "ROUNDHOUSE_NO_SKIPS": "1"}, stdout=output, stderr=subprocess.STDOUT,
         ).returncode
     print(f"{'FAILED' if status else 'ok':<7} {(time.monotonic() - begun) / 60:4.0f} min")
     if status:

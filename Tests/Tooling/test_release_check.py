@@ -60,6 +60,13 @@ def test_every_step_is_a_target_of_the_project():
     assert {"test-long", "mutations"} <= set(STEPS) <= set(targets)
 
 
+def test_no_step_is_given_other_programs(checkout, monkeypatch):
+    monkeypatch.setenv("ROUNDHOUSE_BIN", "elsewhere")
+    checkout.during("chaos", '[ -z "$ROUNDHOUSE_BIN" ]')
+    done, ran = checkout.check()
+    assert (done.returncode, ran) == (0, STEPS)
+
+
 @pytest.mark.parametrize("trouble", ["echo broken; exit 1", "kill -KILL 0"])
 def test_it_resumes_at_the_step_that_did_not_pass(checkout, trouble):
     at = STEPS.index("sim")
