@@ -29,9 +29,9 @@ Develop
   make check            run the tests whose file, suite or name matches T=<pattern> (debug build)
   make format           format the Swift sources
   make lint             run swift format and TidyTests, plus ruff, mypy and Biome for new files
-  make test             run all tests; the last line gives the totals
+  make test             run all tests except the long ones; the last line gives the totals
   make test MIDNIGHT=5  the same under a faked clock that reaches midnight UTC after 5 minutes
-  make test-long        the same, with more cases in the random tests
+  make test-long        run all tests, with more cases in the random ones
   make release-check    run every check of a release; resumes after an interruption
 
 Test under faults

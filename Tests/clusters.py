@@ -33,6 +33,8 @@ LIMITS = {"diskReserveMiB": 16, "passwordCost": 10}
 STEADY_LEADER = {"electionTimeoutMilliseconds": 1500}
 # Time is skipped in steps. With peers, a step is short enough for heartbeats to keep the leader.
 STEP_SECONDS, SINGLE_NODE_STEP_SECONDS = 0.5, 1
+# The clusters that exist now. A failed test's report shows their logs.
+live: list["LocalCluster"] = []
 
 
 @functools.cache
@@ -112,6 +114,7 @@ class LocalCluster(Cluster):
         calls to other services are not awaited.
         """
         nodes = self._responsive()
+        assert nodes, f"no node is running:\n{self.nodes[0].log_tail()}"
         wait_until("the spools are empty", lambda: all(
             node.status()["spooledClicks"] == 0 for node in nodes))
         index = max(int(node.status()["commit"]) for node in nodes)
@@ -159,7 +162,11 @@ class LocalCluster(Cluster):
                 pause(0.05)
             return None
 
-        return wait_until(what, poll, 30 + within / step * 0.1, every=0.02)
+        try:
+            return wait_until(what, poll, 30 + within / step * 0.1, every=0.02)
+        except TimeoutError as error:
+            skipped = within - (end - self.skipped)
+            raise TimeoutError(f"{error}, after skipping {skipped:g} of {within:g} s") from None
 
     @property
     def _step(self) -> float:
@@ -223,6 +230,7 @@ def cluster_maker(
         make_cluster(directory, [free_ports(3) for _ in range(count)], changes=changes, **settings)
         cluster = LocalCluster(directory, is_any_size=nodes is None)
         made.append(cluster)
+        live.append(cluster)
         if own_telegram:
             cluster.standin = standins.enter_context(_standin_on_clock_of(cluster[1], port))
         if LAGGING_NODE and count >= 3:
@@ -235,6 +243,7 @@ def cluster_maker(
         yield make
     finally:
         for cluster in made:
+            live.remove(cluster)
             cluster.kill()
         standins.close()
         for cluster in () if KEEP_DATA else made:

@@ -6,6 +6,7 @@ Tests talk only to this machine, so the developer's proxy variables are removed.
 import gc
 import os
 
+import clusters
 import pytest
 from driver import waiting
 from driver.privileges import NeedsRoot
@@ -30,4 +31,8 @@ def pytest_runtest_makereport(item, call):
     if call.excinfo and call.excinfo.errisinstance(NeedsRoot) and os.geteuid() != 0:
         report.outcome = "skipped"
         report.longrepr = (str(item.path), item.location[1] + 1, f"needs root {call.excinfo.value}")
+    if report.failed:
+        for node in (node for cluster in clusters.live for node in cluster.nodes):
+            state = "running" if node.pid() else "not running"
+            report.sections.append((f"{node.log} ({state})", node.log_tail()))
     return report

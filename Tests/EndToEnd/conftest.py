@@ -59,12 +59,11 @@ def module_cluster(tmp_path_factory):
 def share_cluster(tmp_path_factory, standin, nodes):
     with cluster_maker(tmp_path_factory) as make:
         shared = make(nodes, telegram=standin.url)
-        skipped = shared.skipped
+        shared.before_step.append(lambda: pytest.fail("A shared clock must not move."))
         yield shared
         # Whatever the tests did: every node still runs, and all agree.
         assert shared.running() == shared.nodes
         assert len({status["digest"] for status in shared.wait_level()}) == 1
-        assert shared.skipped == skipped, "a test moved a shared clock"
 
 
 @pytest.fixture(scope="session")
@@ -84,7 +83,8 @@ def make_desks(request, standin):
     desks = []
 
     def make(*names, on=None, **settings):
-        desk = Desk(on or request.getfixturevalue("cluster"), standin, names, **settings)
+        on = on or request.getfixturevalue("cluster")
+        desk = Desk(on, on.standin or standin, names, **settings)
         desks.append(desk)
         return desk
 

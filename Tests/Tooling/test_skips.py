@@ -35,7 +35,8 @@ def test_for_everybody():
 def test_who_may_skip(tmp_path, monkeypatch, capsys, user, may_skip, counts):
     shutil.copy(run.ROOT / "Tests" / "conftest.py", tmp_path)
     (tmp_path / "test_sample.py").write_text(SAMPLE.format(user=user))
-    monkeypatch.setenv("PYTHONPATH", str(run.ROOT / "cluster"), prepend=os.pathsep)
+    for folder in ("Tests", "cluster", "chaos"):
+        monkeypatch.setenv("PYTHONPATH", str(run.ROOT / folder), prepend=os.pathsep)
     monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
     monkeypatch.setattr(run, "ROOT", tmp_path)
     monkeypatch.setattr(run, "LOGS", tmp_path)
