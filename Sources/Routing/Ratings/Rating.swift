@@ -92,7 +92,8 @@ struct RatingRequest: Hashable, Sendable {
     var prompt: OutboxID?
     /// Telegram's ID of the prompt; 0 while it is unknown.
     var promptID: Int64 = 0
-    /// The version of the rated session when the prompt was queued in it; otherwise 0.
+    /// The version of the rated session when the question was queued. Below level 5, its version
+    /// when the prompt was queued in it, or 0.
     var promptVersion: UInt64 = 0
     /// When the prompt was queued (level 5).
     var promptedAt: LogTime?

@@ -50,8 +50,11 @@ extension RoutingState {
         let text = ratingText(\.commentPrompt, for: holder)
         request.prompt = say(
             Prompt(text: text, keyboard: .forceReply, feature: .rating), in: &holder)
-        if level >= .fifth { request.promptedAt = now.time }
-        if holder.id == request.session { request.promptVersion = holder.version }
+        if level >= .fifth {
+            request.promptedAt = now.time
+        } else if holder.id == request.session {
+            request.promptVersion = holder.version
+        }
     }
 
     private mutating func thank(in session: inout Session) {

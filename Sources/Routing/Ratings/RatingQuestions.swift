@@ -78,10 +78,10 @@ extension RoutingState {
             text: ratingText(\.question, for: session), keyboard: .inline([buttons]),
             feature: .rating)
         guard say(question, in: &session) != nil else { return }
-        session.rating = SessionRating(
-            questions: number,
-            request: RatingRequest(
-                session: session.id, number: number, agent: agent, askedAt: now.time))
+        var request = RatingRequest(
+            session: session.id, number: number, agent: agent, askedAt: now.time)
+        if level >= .fifth { request.promptVersion = session.version }
+        session.rating = SessionRating(questions: number, request: request)
         let link = session.customersLastTouch?.link
         record(.rating(RatingItem(step: .asked, agent: agent, link: link)), in: &session)
     }

@@ -288,6 +288,20 @@ import Wire
         #expect(team.ratings(id).last?.comment == "Fine" && team.state(id) == .completed)
     }
 
+    @Test func `a reply to an agent's message between the question and the score is no comment`()
+        throws
+    {
+        var team = Team()
+        let id = team.finished()
+        #expect(team.answered() == id)
+        team.complete(id)
+        let answer = try #require(team.deliver().last)
+        team.press(id, 4)
+        team.write("My refund never arrived", to: answer)
+        #expect(team.state(id) == .assigned && team.ratings(id).last?.step == .scored)
+        try team.check()
+    }
+
     @Test func `a bot program gets no comment`() throws {
         var team = Team()
         let id = team.finished()
