@@ -138,6 +138,7 @@ import Wire
         #expect(desk.world.done(.eviction(.rebuild(rows))) == 1)
         #expect(desk.world.done(.eviction(.rebuild(rows))) == 0)
         #expect(desk.world.state.sessions.evicted.isEmpty)
+        #expect(desk.world.state.session(id)?.translatedThrough == lost.historyCount)
         #expect(try desk.world.rebuilt() == desk.world.state)
         let next = desk.world.write(desk.project, user: 7)
         let erase = Command.erasure(.eraseCustomer(desk.chat.user, of: desk.project, by: desk.ana))
