@@ -1,0 +1,183 @@
+import Wire
+
+/// What became of an update in a project with a bot.
+struct BotReceipt {
+    var outcome: Outcome
+    /// Whether the bot may see the update: no person has the chat, the customer did not ask for
+    /// one, and no block, moderation rule or flood limit discarded it.
+    var isForBot: Bool
+}
+
+// What customers and the bot say while no person has their chat.
+extension RoutingState {
+    /// Applies an update in a project with a bot. `asks` is `ProjectSettings.handoverCause(of:)`.
+    mutating func receiveForBot(_ update: InboundUpdate, asks: HandoverCause?) -> BotReceipt {
+        if isRatingComment(update, at: now.time) {
+            return BotReceipt(outcome: receive(update), isForBot: false)
+        }
+        let outcome = receive(update, isPayment: update.paymentKind != nil)
+        let withheld = BotReceipt(outcome: outcome, isForBot: false)
+        if level >= .fifth, outcome.isDone, asks == .button, let chat = update.chat {
+            if isWithPerson(chat) {
+                noteRequestForPerson(in: chat)
+            } else if !hasProgram(chat.project) {
+                handOver(chat, HandoverRequest(.button), presser: update.presser)
+            }
+        }
+        guard outcome.isDone, let slot = roomSlots[update.project],
+            rooms[slot].project.settings.botProgram.enabled
+        else { return withheld }
+        let passed = BotReceipt(outcome: outcome, isForBot: true)
+        guard let chat = update.chat else { return passed }
+        if case .blocked = update.content { return passed }
+        if let presser = update.presser, case .callback(_, let data) = update.content,
+            !rooms[slot].barred.contains(chat.user)
+        {
+            introduce(presser, pressing: data, asks: asks, in: chat, slot)
+        }
+        let session = latest[chat].flatMap { sessions[$0] }
+        if var session, session.state == .unassigned || session.state == .assigned {
+            if case .message(let message) = update.content {
+                session.withhold(through: message.messageID)
+                // The program's answer to a purchase is shown, whatever was refused before.
+                if message.isPayment || message.isProgramInput { session.refusedCalls = [] }
+                store(session)
+            }
+            return withheld
+        }
+        guard update.verdict?.action != .block, !rooms[slot].barred.contains(chat.user) else {
+            return withheld
+        }
+        let isForBot: Bool
+        switch update.content {
+        case .message:
+            let limit = rooms[slot].project.settings.messagesPerMinute
+            let isFlooded = limit > 0 && session?.flood.count ?? 0 > limit
+            guard !isFlooded || update.paymentKind != nil else { return withheld }
+            isForBot = true
+        case .edit(let message):
+            isForBot =
+                message.kind == HistoryItem.Edited.reactionKind
+                || session.map { !$0.withholds(editOf: message.messageID) } ?? true
+        case .callback(_, let data):
+            if var session, session.state == .bot {
+                noteActivity(in: &session, slot)
+                store(session)
+            }
+            if level >= .fifth, ButtonPress(data: data) == nil { closeCommentPrompt(of: chat) }
+            isForBot = !BotButton.isReserved(data)
+        case .blocked, .unsupported: isForBot = true
+        }
+        if let asks { handOver(chat, HandoverRequest(asks), presser: update.presser) }
+        return BotReceipt(outcome: outcome, isForBot: isForBot && asks == nil)
+    }
+
+    /// A customer whom a person has asks for one. As with a message, neither a Complete that is on
+    /// its way nor auto-complete or a snooze may bury that.
+    mutating func noteRequestForPerson(in chat: Chat, recordsPress: Bool = false) {
+        var session = sessions[latest[chat]!]!
+        let slot = roomSlots[chat.project]!
+        noteWriting(in: &session)
+        if recordsPress, !isFloodingAside(&session, writtenAt: nil, in: slot) {
+            record(.callback(data: BotButton.agent), in: &session)
+        }
+        awaitNewAnswer(&session, in: slot)
+        wakeForCustomer(&session)
+        store(session)
+    }
+
+    /// A message of a customer without an open session begins a conversation with the bot.
+    mutating func openForBot(
+        _ arrival: Arrival, _ chat: Chat, after previous: Session?, in slot: Int
+    ) -> SessionID {
+        let isContinued = previous.map { mayReopen($0, arrival.touch, in: slot) } ?? false
+        var session = beginWithBot(
+            chat, after: previous, isContinued: isContinued, touch: arrival.touch, in: slot)
+        if previous?.withholdsAllEdits == true { session.withhold(before: arrival.message) }
+        if session.flood == Flood() { _ = isFlooding(&session, arrival.message.extras, in: slot) }
+        if session.historyCount == 0 { session.language = arrival.message.language }
+        if let touch = arrival.touch { apply(touch, arrival.message, to: &session) }
+        take(arrival, opening: .bot, nil, into: &session)
+        store(session)
+        return session.id
+    }
+
+    /// A message joins a session in the state `bot`. A link in it applies to a later handover.
+    mutating func joinBot(_ arrival: Arrival, _ session: inout Session, in slot: Int) {
+        if let touch = arrival.touch { apply(touch, arrival.message, to: &session) }
+        if session.withholdsAllEdits { session.withhold(before: arrival.message) }
+        noteActivity(in: &session, slot)
+        take(arrival, opening: .none, nil, into: &session)
+    }
+
+    /// Returns a session in the state `bot` for a customer without an open one; the caller stores
+    /// it. A continued conversation reopens the previous session if no person had that. Otherwise
+    /// it takes over what a reopening would keep: the pool, the language and the agent.
+    mutating func beginWithBot(
+        _ chat: Chat, after previous: Session?, isContinued: Bool, touch: Touch? = nil,
+        presser: Presser? = nil, in slot: Int
+    ) -> Session {
+        if isContinued, var session = previous, session.hadOnlyBotConversation {
+            unlistCompleted(session, in: slot)
+            giveToBot(&session, in: slot)
+            tellHooks(.reopened, in: session)
+            return session
+        }
+        var session = newBotSession(chat, after: previous, in: slot)
+        if previous == nil { presser?.describe(&session) }
+        if isContinued, let previous {
+            (session.pool, session.prefer) = (previous.pool, previous.prefer)
+            session.routingTag = previous.routingTag
+            session.fixedLanguage = previous.fixedLanguage
+            session.earlierOwner = previous.lastOwner
+        }
+        giveToBot(&session, in: slot)
+        tellHooks(opened: session, by: touch)
+        return session
+    }
+
+    private mutating func newBotSession(
+        _ chat: Chat, after previous: Session?, in slot: Int
+    ) -> Session {
+        var session = Session(
+            id: SessionID(now.index), project: chat.project, user: chat.user,
+            name: previous?.name ?? "", username: previous?.username ?? "",
+            language: previous?.language ?? "", openedAt: now.time, place: now.time)
+        session.isBotOnly = true
+        session.withheldThrough = previous?.withheldThrough ?? 0
+        makeLatest(&session, after: previous)
+        return session
+    }
+
+    /// Adds what the bot did to a chat's latest session, which must not be evicted. A chat without
+    /// one gets a completed session. This affects no routing, so the journal need not have it.
+    /// Returns nil, and records nothing, unless it is a private chat of an active project.
+    @discardableResult mutating func recordForBot(
+        _ what: HistoryItem.What, preview: (text: Text, kind: Text)?, in chat: Chat
+    ) -> SessionID? {
+        guard let slot = roomSlots[chat.project], rooms[slot].project.lifecycle == .active,
+            chat.user.rawValue > 0
+        else { return nil }
+        var session = latest[chat].flatMap { sessions[$0] } ?? newHolder(chat, after: nil, in: slot)
+        // The auto-complete timer of an answered session counts from its preview.
+        if let preview, session.isOfBot, !session.isAnswered {
+            session.last = Session.Preview(
+                of: preview.text, kind: preview.kind, at: now.time, from: .bot, level: level)
+            session.unread = 0
+        }
+        if case .bot(let message) = what { tellHooks(fromBot: message, in: session) }
+        if preview != nil { overtakeCommentPrompt(in: &session) }
+        record(what, in: &session)
+        store(session)
+        return session.id
+    }
+
+    /// Returns a session that is completed from the start; the caller stores it.
+    mutating func newHolder(_ chat: Chat, after previous: Session?, in slot: Int) -> Session {
+        var session = newBotSession(chat, after: previous, in: slot)
+        session.state = .completed
+        session.completedAt = now.time
+        listCompleted(session.id, lastOwner: nil, isBotOnly: true, in: slot)
+        return session
+    }
+}

@@ -1,0 +1,108 @@
+import Wire
+
+/// Gives the user ID that the journal is to have for a customer. `since` is the log index that the
+/// data belongs to: an erasure covers what is no newer than its own entry.
+public typealias CustomerReplacement = (_ chat: Chat, _ since: Int64) -> TelegramID
+
+extension ErasureID {
+    /// Replaces the customer's user ID in the journal. A replay needs a positive number, and
+    /// Telegram's have at most 52 bits.
+    public var journalAlias: TelegramID { TelegramID(TelegramID.firstAlias + rawValue) }
+}
+
+extension Erasure {
+    /// The erasure of a stored row.
+    public init(_ id: ErasureID, row: [UInt8]) throws(WireError) {
+        try self.init(id: id, value: row)
+    }
+}
+
+extension Command {
+    /// The customer whose erasure the command requests.
+    public var erasedChat: Chat? {
+        if case .through(_, let command) = self { return command.erasedChat }
+        guard case .family(let family) = self,
+            case .eraseCustomer(let user, let project, _)? = family.base as? ErasureCommand
+        else { return nil }
+        return Chat(project: project, user: user)
+    }
+
+    /// Replaces every user ID in the journal form of the entry `index`.
+    public func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Command {
+        func replaced(_ user: TelegramID, _ project: ProjectID) -> TelegramID {
+            replace(Chat(project: project, user: user), index)
+        }
+        if case .update(var update) = self {
+            switch update.content {
+            case .message(var message):
+                message.user = replaced(message.user, update.project)
+                update.content = .message(message)
+            case .edit(var message):
+                message.user = replaced(message.user, update.project)
+                update.content = .edit(message)
+            case .blocked(let user, let isBlocked):
+                update.content = .blocked(replaced(user, update.project), isBlocked)
+            case .callback(let user, let data):
+                update.content = .callback(user: replaced(user, update.project), data: data)
+            case .unsupported: break
+            }
+            return .update(update)
+        }
+        if case .bar(let user, let project, let by, let isBarred, let version) = self {
+            return .bar(replaced(user, project), of: project, by: by, isBarred, version: version)
+        }
+        if case .ifUnchanged(let since, let command) = self {
+            return .ifUnchanged(since: since, command.replacingCustomers(at: index, replace))
+        }
+        guard case .family(let family) = self else { return self }
+        if let command = asBot { return .bot(command.replacingCustomers(at: index, replace)) }
+        if case .change(var chat, let by, let change)? = asProfile {
+            chat.user = replace(chat, index)
+            return .profile(.change(chat, by: by, change))
+        }
+        if case .replayHolder(var chat, let by)? = family.base as? OutcomeCommand {
+            chat.user = replace(chat, index)
+            return .outcomes(.replayHolder(chat, by: by))
+        }
+        if case .eraseCustomer(let user, let project, let by)? = family.base as? ErasureCommand {
+            return .erasure(.eraseCustomer(replaced(user, project), of: project, by: by))
+        }
+        guard case .replayRestore(var sessions)? = family.base as? EvictionCommand else {
+            return self
+        }
+        for position in sessions.indices {
+            guard var session = sessions[position].session else { continue }
+            session.user = replace(session.chat, session.id.rawValue)
+            sessions[position].row = session.encoded()
+        }
+        return .eviction(.replayRestore(sessions))
+    }
+}
+
+extension JournalBase {
+    /// Replaces every user ID in a row of the base state at `index`.
+    public static func replaceCustomers(
+        in table: RowTable, major: Int64, minor: inout Int64, value: inout [UInt8],
+        at index: Int64, _ replace: CustomerReplacement
+    ) throws(WireError) {
+        if table == .session {
+            var session = try Session(id: SessionID(major), value: value)
+            let user = replace(session.chat, major)
+            guard user != session.user else { return }
+            session.user = user
+            value = session.encoded()
+        } else if table == .outbox {
+            var message = try OutboxMessage(id: OutboxID(major), value: value)
+            message.chat = replace(message.address, message.session.rawValue)
+            value = message.encoded()
+        } else if table == .customer {
+            let chat = Chat(project: ProjectID(major), user: TelegramID(minor))
+            minor = replace(chat, index).rawValue
+        } else if table == .erasure {
+            var erasure = try Erasure(id: ErasureID(major), value: value)
+            guard let user = erasure.user else { return }
+            erasure.user = replace(Chat(project: erasure.project, user: user), major)
+            value = erasure.encoded()
+        }
+    }
+}

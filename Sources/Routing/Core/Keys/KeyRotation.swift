@@ -1,0 +1,118 @@
+import Wire
+
+/// The latest rotation of the cluster key. It names keys only by fingerprint, and holds earlier
+/// keys encrypted with the active one.
+public struct KeyRotation: Hashable, Sendable {
+    /// An earlier cluster key.
+    public struct Retired: Hashable, Sendable {
+        /// Identifies the key.
+        public var fingerprint: [UInt8]
+        /// The key, encrypted with the active key.
+        public var sealed: [UInt8]
+        /// When the key was replaced.
+        public var at: LogTime
+
+        /// A retired key of these parts.
+        public init(fingerprint: [UInt8], sealed: [UInt8], at: LogTime) {
+            (self.fingerprint, self.sealed, self.at) = (fingerprint, sealed, at)
+        }
+    }
+    /// The most earlier keys that are kept.
+    public static let maxRetired = 4
+
+    /// 1 for the first rotation.
+    public var number: UInt64
+    /// The fingerprint of the active key.
+    public var fingerprint: [UInt8]
+    /// Newest first.
+    public var retired: [Retired]
+
+    /// A rotation of these parts.
+    public init(number: UInt64, fingerprint: [UInt8], retired: [Retired]) {
+        (self.number, self.fingerprint, self.retired) = (number, fingerprint, retired)
+    }
+}
+
+extension RoutingState {
+    /// Nil until the cluster key is rotated.
+    public var keyRotation: KeyRotation? { records.keyRotation }
+
+    /// Applies `Command.rotateKey`. A repeated rotation only replaces secrets.
+    mutating func rotateKey(_ rotation: KeyRotation, _ secrets: [Resealing]) -> Outcome {
+        guard rotation.retired.count <= KeyRotation.maxRetired, secrets.count <= Resealing.maxCount,
+            secrets.allSatisfy({ $0.new.count == $0.old.count })
+        else { return .refused(.invalid("secrets")) }
+        if rotation.fingerprint != keyRotation?.fingerprint {
+            guard rotation.number == (keyRotation?.number ?? 0) + 1 else {
+                return .refused(.invalid("rotation"))
+            }
+            records.keyRotation = rotation
+            draft.applied.write(.keyRotation, 0, as: rotation.encodedAlone())
+        }
+        for secret in secrets { reseal(secret) }
+        return .done(id: 0)
+    }
+
+    private mutating func reseal(_ secret: Resealing) {
+        switch secret.owner {
+        case .project:
+            guard let slot = roomSlots[ProjectID(secret.id)] else { return }
+            var project = rooms[slot].project
+            project.settings.sealedToken = secret.applied(to: project.settings.sealedToken)
+            project.settings.sealedSecret = secret.applied(to: project.settings.sealedSecret)
+            project.intake.oldSecrets = project.intake.oldSecrets.map(secret.applied)
+            rooms[slot].project = project
+            draft.rooms.note(slot)
+        case .hook:
+            let id = HookID(secret.id)
+            guard hooks.all[id]?.sealedSecret == secret.old else { return }
+            hooks.all[id]?.sealedSecret = secret.new
+            draft.hooks.note(id)
+        case .destination:
+            let id = ConversionDestinationID(secret.id)
+            guard conversions.destinations[id]?.sealedSecret == secret.old else { return }
+            conversions.destinations[id]?.sealedSecret = secret.new
+            writeDestination(id)
+        case .translation: resealTranslationKey(secret)
+        case .cluster: _ = setPushKey(secret.new, replacing: secret.old)
+        case .device:
+            guard var device = pushDevice(PushDeviceID(secret.id)),
+                device.registration.sealed == secret.old
+            else { return }
+            device.registration.sealed = secret.new
+            store(device)
+        case .program:
+            let id = ProjectID(secret.id)
+            guard programs[id]?.webhook?.sealed == secret.old else { return }
+            changeProgram(of: id) { $0.webhook?.sealed = secret.new }
+        case .agent:
+            let id = AgentID(secret.id)
+            guard var factor = twoFactor(of: id), factor.sealedSecret == secret.old else { return }
+            factor.sealedSecret = secret.new
+            store(factor, of: id)
+        }
+    }
+}
+
+extension KeyRotation: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(number)
+        writer.blob(fingerprint)
+        writer.put(retired)
+    }
+    init(from reader: inout ByteReader) throws(WireError) {
+        self.init(
+            number: try reader.take(), fingerprint: try reader.blob(), retired: try reader.take())
+    }
+}
+
+extension KeyRotation.Retired: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.blob(fingerprint)
+        writer.blob(sealed)
+        writer.put(at)
+    }
+    init(from reader: inout ByteReader) throws(WireError) {
+        self.init(fingerprint: try reader.blob(), sealed: try reader.blob(), at: try reader.take())
+    }
+}

@@ -1,0 +1,34 @@
+import Wire
+
+extension RoutingState {
+    /// Notes on a session whether its customer can be reached.
+    mutating func mark(_ unreachable: Unreachable?, on session: inout Session, in slot: Int) {
+        guard session.unreachable != unreachable else { return }
+        let (wasBlocked, wasOutOfReach) = (session.isBlocked, session.isOutOfReach)
+        session.unreachable = unreachable
+        if session.isOutOfReach { pauseReply(&session) } else { resumeReply(&session, in: slot) }
+        if session.isOutOfReach, session.state == .unassigned || session.state == .bot {
+            closeOpen(&session, in: slot)
+        }
+        switch unreachable {
+        case .blockedBot: record(.blocked(true), in: &session)
+        case .deactivated?, .chatNotFound?, .notAllowed?:
+            record(.unreachable(unreachable!), in: &session)
+        case nil: if wasBlocked { record(.blocked(false), in: &session) }
+        }
+        // Who is back waits for an answer again, as if they had written: their agent may be gone.
+        if wasOutOfReach, !session.isOutOfReach, session.state == .assigned, !session.isAnswered {
+            wrote(&session, in: slot)
+        }
+    }
+
+    /// A message arrived: what only the desk or Telegram stood against is over. A block may have
+    /// come after the message.
+    mutating func noteArrival(in id: SessionID) {
+        guard var session = sessions[id], let unreachable = session.unreachable,
+            !unreachable.isFinal
+        else { return }
+        session.unreachable = nil
+        store(session)
+    }
+}

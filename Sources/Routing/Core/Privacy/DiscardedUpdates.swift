@@ -1,0 +1,24 @@
+import Wire
+
+extension RoutingState {
+    /// Whether the update would change no session: its project is archived or deleted, or it can
+    /// only join a session and its customer has none.
+    public func discards(_ update: InboundUpdate) -> Bool {
+        guard let chat = update.chat else { return false }
+        return lifecycle(of: .project(update.project)) != .active
+            || (!update.mayOpenSession && !isWorkingMenuPress(update)
+                && latestSession(project: chat.project, user: chat.user) == nil)
+    }
+
+    /// An update that has the same effect on this state, without the parts that are not stored.
+    public func storedPart(of update: InboundUpdate) -> InboundUpdate {
+        var stored = update
+        if discards(update) {
+            (stored.content, stored.verdict, stored.reading) = (.unsupported(kind: ""), nil, nil)
+            (stored.payment, stored.presser) = (nil, nil)
+        } else if update.verdict?.action == .block, let user = update.chat?.user {
+            stored.content = .message(InboundMessage(user: user, name: "", messageID: 0, text: ""))
+        }
+        return stored
+    }
+}

@@ -1,0 +1,278 @@
+import Wire
+
+/// The erasure of what is kept of a project's customer.
+public struct ErasureID: Identifier {
+    /// The log index that began it.
+    public let rawValue: Int64
+    /// The erasure with this number.
+    @inlinable public init(_ rawValue: Int64) { self.rawValue = rawValue }
+}
+
+extension ErasureID: Coded {}
+
+/// How far the erasure of a customer is, in the replicated rows. What is erased is in older entries
+/// of the log until each node has cut them; see `RoutingState.erasedThrough`.
+public struct Erasure: Hashable, Sendable {
+    /// The log index that began it.
+    public let id: ErasureID
+    /// Whose customer it was.
+    public let project: ProjectID
+    /// Who asked for it.
+    public let by: AgentID
+    /// When.
+    public let askedAt: LogTime
+    /// Who it is, while the erasure is under way; nobody knows any more afterwards.
+    public internal(set) var user: TelegramID?
+    /// Sessions that say nothing of the customer any more.
+    public internal(set) var sessions: UInt32 = 0
+    /// When the last row was done; nil while it is under way.
+    public internal(set) var finishedAt: LogTime?
+    /// The log index of that; 0 while it is under way.
+    public internal(set) var finishedIndex: Int64 = 0
+
+    /// Stands for the customer from here on: no number of Telegram's, and made of none.
+    public var pseudonym: TelegramID { TelegramID(-id.rawValue) }
+
+    /// Bounds.
+    public enum Limits {
+        /// Erasures under way at one time.
+        public static let underWay = 100
+        /// Finished ones that are remembered; older ones stay in the audit log alone.
+        public static let finished = 1000
+        /// Nodes that told how far they are, those that left included.
+        public static let nodes = 256
+    }
+}
+
+extension Erasure {
+    func encoded() -> [UInt8] {
+        var writer = ByteWriter(capacity: 48)
+        writer.put(project)
+        writer.put(by)
+        writer.put(askedAt)
+        writer.put(user)
+        writer.put(sessions)
+        writer.put(finishedAt)
+        writer.put(finishedIndex)
+        return writer.bytes
+    }
+
+    init(id: ErasureID, value: [UInt8]) throws(WireError) {
+        var reader = ByteReader(value)
+        self.init(
+            id: id, project: try reader.take(), by: try reader.take(), askedAt: try reader.take(),
+            user: try reader.take())
+        sessions = try reader.take()
+        finishedAt = try reader.take()
+        finishedIndex = try reader.take()
+        try reader.expectEnd()
+    }
+}
+
+/// What the state keeps of erasures.
+struct Erasures: Equatable, Sendable {
+    /// From the oldest on.
+    var list: [Erasure] = []
+    /// The log index of the entry that finished one last; 0: none was.
+    var finished: Int64 = 0
+    /// Up to which log index each node says that nothing erased is in its files any more.
+    var told: [UInt64: Int64] = [:]
+    var sessions = ErasedSessions()
+
+    /// The place of one.
+    func place(of id: ErasureID) -> Int? { list.lastIndex { $0.id == id } }
+
+    /// The first that is under way.
+    var underWay: Erasure? { list.first { $0.finishedAt == nil } }
+
+    /// The key of the only row that says which entry finished an erasure last.
+    static let markKey: Int64 = 1
+}
+
+// What is erased goes in steps, since histories and clicks are on disk alone: the leader's node
+// reads them and puts what may stay of them into the log; here it is seen to that it says nothing.
+extension RoutingState {
+    /// All erasures that are remembered, from the oldest on.
+    public var erasureList: [Erasure] { erasures.list }
+    /// An erasure.
+    public func erasure(_ id: ErasureID) -> Erasure? {
+        erasures.place(of: id).map { erasures.list[$0] }
+    }
+    /// The first erasure that is under way.
+    public var erasureUnderWay: Erasure? { erasures.underWay }
+    /// The log index of the entry that finished an erasure last; 0: none was.
+    public var lastErasure: Int64 { erasures.finished }
+    /// Whether a session's customer was erased or is being erased: nothing new is said in it.
+    public func isForgotten(_ session: Session) -> Bool {
+        session.isErased
+            || erasures.list.contains {
+                $0.user == session.user && $0.project == session.project
+                    && session.id.rawValue < $0.id.rawValue
+            }
+    }
+    /// Whether a session's customer was erased; nil if there is no such session.
+    public func isErased(_ id: SessionID) -> Bool? {
+        sessions[id]?.isErased ?? sessions.evicted.stub(of: id)?.isErased
+    }
+    /// Up to which log index a node has told that what was erased before is in none of its files.
+    public func erasedThrough(at node: UInt64) -> Int64 { erasures.told[node] ?? 0 }
+
+    /// A manager has a customer erased: an open session is completed, nothing more is sent, and
+    /// whatever the customer writes from here on comes from somebody new.
+    mutating func eraseCustomer(
+        _ user: TelegramID, of project: ProjectID, by agent: AgentID
+    ) -> Outcome {
+        guard let slot = roomSlots[project] else { return .refused(.notFound) }
+        guard isManager(agent, of: project) else { return .refused(.forbidden) }
+        let chat = Chat(project: project, user: user)
+        let last = latest[chat].flatMap { sessions[$0] }
+        guard user.rawValue > 0,
+            last != nil || hasProgramUpdates(of: chat) || isUnsubscribed(user, of: project)
+                || isNamedInBacklog(chat) || hasParkedUpdates(of: chat)
+        else {
+            return .refused(.notFound)
+        }
+        guard erasures.list.count(where: { $0.finishedAt == nil }) < Erasure.Limits.underWay else {
+            return .refused(.invalid("too many erasures are under way"))
+        }
+        let erasure = Erasure(
+            id: ErasureID(now.index), project: project, by: agent, askedAt: now.time, user: user)
+        eraseFromBacklog(chat, last)
+        eraseFromParkedUpdates(chat, last)
+        forgetUnsubscribed(chat)
+        guard var session = last else {
+            erasures.list.append(erasure)
+            writeErasure(erasures.list.count - 1)
+            return .done(id: now.index)
+        }
+        unmarkForErasure(latest: &session)
+        if session.state != .completed { complete(&session, by: agent, in: slot) }
+        for message in outgoing.messages(of: chat) {
+            if let id = message.broadcast {
+                changeProgress(of: id) {
+                    if message.state == .queued {
+                        $0.report.skipped += 1
+                    } else {
+                        $0.report.uncertain += 1
+                    }
+                }
+            }
+            outgoing.remove(message.id)
+            draft.messages.note(message.id)
+        }
+        if rooms[slot].barred.contains(user) {
+            rooms[slot].barred.remove(user)
+            draft.applied.write(.customer, project.rawValue, user.rawValue, as: nil)
+        }
+        listSessionsToErase(before: session)
+        _ = latest.removeValue(forKey: chat)
+        latest[Chat(project: project, user: erasure.pseudonym)] = session.id
+        erasures.list.append(erasure)
+        let place = erasures.list.count - 1
+        forgetHead(&session, place)
+        store(session)
+        return .done(id: now.index)
+    }
+
+    /// A session says no more whose it was, and is filed under no tags.
+    private mutating func forgetHead(_ session: inout Session, _ place: Int) {
+        if !session.isErased { erasures.list[place].sessions += 1 }
+        erasures.sessions.remove(session.id, of: session.chat)
+        setRatingDue(nil, of: &session)
+        session.rating = SessionRating(questions: session.rating.questions)
+        forgetTransactions(of: &session)
+        session.forget(erasures.list[place].pseudonym)
+        erasures.sessions.insert(session.id, of: session.chat)
+        removeMentions(in: session.id)
+        removeHookContent(of: session)
+        if records.tags[session.id] != nil {
+            records.tags[session.id] = nil
+            draft.applied.write(.tags, session.id.rawValue, as: nil)
+        }
+        writeErasure(place)
+    }
+
+    /// What may stay of some of a session's history, in place of what is there.
+    mutating func eraseSession(
+        _ id: ErasureID, _ session: SessionID, from: Int64, _ items: [HistoryItem]
+    ) -> Outcome {
+        guard let place = erasures.place(of: id), let user = erasures.list[place].user,
+            var session = sessions[session], session.project == erasures.list[place].project,
+            session.user == user || session.user == erasures.list[place].pseudonym,
+            session.id.rawValue < id.rawValue, session.state == .completed
+        else { return .refused(.notFound) }
+        guard from >= 0, from <= session.historyCount - Int64(items.count),
+            items.allSatisfy({ $0 == $0.withoutWords })
+        else { return .refused(.invalid("items")) }
+        for (number, item) in items.enumerated() {
+            if case .noted(let author) = item.what {
+                draft.applied.write(.note, author.rawValue, item.index, as: nil)
+            }
+            forgetClick(of: item)
+            write(item, session.id, ordinal: from + Int64(number))
+        }
+        forgetHead(&session, place)
+        store(session)
+        return .done(id: session.id.rawValue)
+    }
+
+    /// A link that came when the session kept enough of them started nothing by which its click is
+    /// found (see `attach`): the click goes as a whole.
+    private mutating func forgetClick(of item: HistoryItem) {
+        guard case .inbound(let message) = item.what, let touch = message.touch,
+            touch.via == .own, session(startedBy: touch.key) == nil
+        else { return }
+        draft.applied.write(
+            .click, Int64(bitPattern: touch.key.epoch), Int64(bitPattern: touch.key.sequence),
+            as: nil)
+    }
+
+    /// No row says anything of the customer any more.
+    mutating func finishErasure(_ id: ErasureID) -> Outcome {
+        guard let place = erasures.place(of: id) else { return .refused(.notFound) }
+        guard erasures.list[place].finishedAt == nil else { return .done(id: id.rawValue) }
+        let erasure = erasures.list[place]
+        if level >= .fourth, hasSessionsLeft(erasure) { return .refused(.wrongState) }
+        erasures.list[place].user = nil
+        unlistSessionsLeft(by: erasure)
+        erasures.list[place].finishedAt = now.time
+        erasures.list[place].finishedIndex = now.index
+        erasures.finished = now.index
+        draft.applied.write(.erasureMark, Erasures.markKey, as: now.index.encodedAlone())
+        writeErasure(place)
+        let done = erasures.list.filter { $0.finishedAt != nil }
+        if done.count > Erasure.Limits.finished, let oldest = done.first {
+            erasures.list.removeAll { $0.id == oldest.id }
+            draft.applied.write(.erasure, oldest.id.rawValue, as: nil)
+        }
+        return .done(id: id.rawValue)
+    }
+
+    mutating func writeErasure(_ place: Int) {
+        let erasure = erasures.list[place]
+        draft.applied.write(.erasure, erasure.id.rawValue, as: erasure.encoded())
+    }
+
+    /// A node has nothing any more, in any of its files, of what was erased up to an index.
+    mutating func tellErased(_ node: UInt64, _ index: Int64) -> Outcome {
+        let known = erasures.told[node]
+        guard known != nil || erasures.told.count < Erasure.Limits.nodes, index >= 0 else {
+            return .refused(.invalid("index"))
+        }
+        guard index > known ?? 0 else { return .done(id: known ?? 0) }
+        erasures.told[node] = index
+        draft.applied.write(.erasureTold, Int64(bitPattern: node), as: index.encodedAlone())
+        return .done(id: index)
+    }
+
+    /// After loading: sessions of a customer who is being erased are nobody's latest.
+    mutating func forgetLatestOfErased() {
+        for erasure in erasures.list {
+            guard let user = erasure.user else { continue }
+            let chat = Chat(project: erasure.project, user: user)
+            if let id = latest[chat], id.rawValue < erasure.id.rawValue {
+                _ = latest.removeValue(forKey: chat)
+            }
+        }
+    }
+}

@@ -1,0 +1,418 @@
+import Wire
+
+// What customers do: write, press Start, edit, press buttons, block the bot.
+extension RoutingState {
+    /// A Telegram update. Seen twice, it is applied once.
+    mutating func receive(_ update: InboundUpdate, isPayment: Bool = false) -> Outcome {
+        guard let slot = roomSlots[update.project] else { return .refused(.notFound) }
+        if let refusal = rooms[slot].project.lifecycle.refusal { return .refused(refusal) }
+        if noteSeen(update.updateID, in: slot) { return .duplicate }
+        switch update.content {
+        case .message(let message):
+            if let verdict = update.verdict, verdict.action == .block {
+                return note(.moderated(by: nil, verdict), nil, message.user, in: slot)
+            }
+            if !message.extras.isEmpty, isRatingComment(update, at: now.time) {
+                return takeComment(message, update.verdict, in: slot)
+            }
+            var arrival = Arrival(
+                message: message, verdict: update.verdict, update: update.updateID,
+                isPayment: isPayment, reading: update.reading)
+            if let payment = update.payment {
+                return .done(id: receive(&arrival, paying: payment, in: slot).rawValue)
+            }
+            return .done(id: receive(&arrival, in: slot).rawValue)
+        case .edit(let message):
+            if let verdict = update.verdict, verdict.action == .block {
+                return note(.moderated(by: nil, verdict), nil, message.user, in: slot)
+            }
+            return edit(message, update.verdict, in: slot)
+        case .callback(let user, let data):
+            if level >= .fourth, let press = ButtonPress(data: data) {
+                return .done(id: receive(press, from: user, update.presser, in: slot).rawValue)
+            }
+            return note(.callback(data: data), nil, user, in: slot)
+        case .blocked(let user, let isBlocked):
+            return block(user, isBlocked, update.updateID, in: slot)
+        case .unsupported:
+            return .done(id: 0)
+        }
+    }
+
+    /// A customer's message on its way into a session.
+    struct Arrival {
+        var message: InboundMessage
+        let verdict: Verdict?
+        /// Telegram's number of the update.
+        let update: Int64
+        /// Whether it reports a payment to a bot program, which the flood limit does not count.
+        let isPayment: Bool
+        /// What it means to the project's menu.
+        let reading: MenuReading?
+        /// The link that it came by.
+        var touch: Touch?
+        /// The button of a broadcast that it stands for.
+        var choice: BroadcastChoice?
+    }
+
+    /// All that is kept of a text that carries a token of ours.
+    private static let startWord: Text = "/start"
+
+    /// A message opens a session, opens a completed one again, or joins the open one.
+    mutating func receive(_ arrival: inout Arrival, in slot: Int) -> SessionID {
+        let chat = Chat(project: rooms[slot].project.id, user: arrival.message.user)
+        let isBarred = !rooms[slot].barred.isEmpty && rooms[slot].barred.contains(chat.user)
+        if case .click(let link, let key, let clickedAt, _, _, let project) = arrival.message.start
+        {
+            let touch = self.touch(
+                link: link, key: key, clickedAt: clickedAt, to: project, chat: chat)
+            // A token of our own is for routing, not for reading; a foreign one is a text.
+            if level >= .second, touch.via != .foreignToken,
+                arrival.message.text.utf8.starts(with: Self.startWord.utf8)
+            {
+                arrival.message.text = Self.startWord
+            }
+            if !isBarred { arrival.touch = touch }
+        } else if case .code(let start) = arrival.message.start, !isBarred {
+            arrival.touch = touch(of: start, in: chat.project)
+        }
+        guard let id = latest[chat], var session = sessions[id] else {
+            if isBarred { return keep(arrival, chat, in: slot) }
+            if rooms[slot].project.settings.botProgram.enabled {
+                return openForBot(arrival, chat, after: nil, in: slot)
+            }
+            if let start = menuStart(for: arrival, in: chat.project, isNew: true) {
+                return openInMenu(arrival, at: start, chat, after: nil, in: slot)
+            }
+            return open(arrival, chat, after: nil, in: slot)
+        }
+        if !arrival.isPayment, isFlooding(&session, arrival.message.extras, in: slot) { return id }
+        if isBarred {
+            take(arrival, opening: .none, nil, into: &session)
+            store(session)
+            return id
+        }
+        switch session.state {
+        case .unassigned, .assigned:
+            if session.isAnswered, session.state == .assigned { session.place = now.time }
+            if session.state == .unassigned, let touch = arrival.touch {
+                follow(touch, arrival.message, &session, in: slot)
+            }
+            take(arrival, opening: .none, nil, into: &session)
+            wakeForCustomer(&session)
+            if session.state == .assigned { wrote(&session, in: slot) }
+            if let owner = session.owner { notify(owner, of: .message, in: session) }
+            tellIfClosed(&session)
+        case .bot:
+            joinBot(arrival, &session, in: slot)
+            if hasMenu(chat.project) {
+                continueMenu(arrival, &session, in: slot)
+            } else if rooms[slot].project.settings.botProgram.enabled {
+                setMenuPlace(nil, of: &session)
+            } else {
+                route(&session, Handover(.disabled), in: slot)
+            }
+        case .completed:
+            if rooms[slot].project.settings.botProgram.enabled {
+                return openForBot(arrival, chat, after: session, in: slot)
+            }
+            let isNew = session.isBotOnly || !mayReopen(session, arrival.touch, in: slot)
+            if let start = menuStart(for: arrival, in: chat.project, isNew: isNew) {
+                return openInMenu(arrival, at: start, chat, after: session, in: slot)
+            }
+            if isNew { return open(arrival, chat, after: session, in: slot) }
+            unlistCompleted(session, in: slot)
+            withholdBacklog(chat)
+            session.place = now.time
+            session.isAnswered = false
+            session.forgetNeglect(byHand: false)
+            tellHooks(reopening: session)
+            let decision = arrive(
+                &session, cause: .reopen, lastOwner: session.lastOwner, in: slot)
+            take(arrival, opening: .reopened, decision, into: &session)
+            greet(&session, isNew: false, decision)
+        }
+        store(session)
+        return id
+    }
+
+    /// Whether a message opens a completed session again: soon enough, and not by a new link.
+    func mayReopen(_ session: Session, _ touch: Touch?, in slot: Int) -> Bool {
+        if let touch, touch.via != .foreignToken,
+            !session.touches.contains(where: { $0.key == touch.key })
+        {
+            return false
+        }
+        guard !session.isCrowdedWithOutcomes else { return false }
+        let span = rooms[slot].project.settings.reopenMilliseconds
+        // A session is completed in the future only after `resetTime`; when it really was is lost.
+        return session.completedAt! <= now.time
+            && now.time < session.completedAt!.adding(milliseconds: span)
+    }
+
+    /// Adds a new session to its project, and counts its first message.
+    private mutating func begin(
+        _ session: inout Session, _ extras: MessageExtras, after previous: Session?, in slot: Int
+    ) {
+        makeLatest(&session, after: previous)
+        if session.flood == Flood() { _ = isFlooding(&session, extras, in: slot) }
+        rooms[slot].sessions.insert(session.id)
+    }
+
+    /// Makes a new session the customer's latest, and continues what their previous one counted.
+    mutating func makeLatest(_ session: inout Session, after previous: Session?) {
+        if let previous {
+            session.flood = previous.flood
+            session.hasStaleContactButton = previous.hasStaleContactButton
+            session.toldClosedAt = previous.toldClosedAt
+            session.reportedClickAt = previous.reportedClickAt
+            session.broadcastBox = previous.broadcastBox
+            if previous.hasRating { session.rating.request = previous.rating.request }
+            carryProfile(from: previous, to: &session)
+            if level >= .second {
+                session.earlier = previous.touchesForNext
+                session.previous = previous.id
+            } else {
+                retention.link(session.id, to: previous.id)
+            }
+        }
+        latest[Chat(project: session.project, user: session.user)] = session.id
+    }
+
+    /// A barred customer without any session writes: it is kept in one that is over from the
+    /// start, so that nothing opens and nobody is asked.
+    private mutating func keep(_ arrival: Arrival, _ chat: Chat, in slot: Int) -> SessionID {
+        var session = Session(openedBy: arrival.message, in: chat, at: now)
+        begin(&session, arrival.message.extras, after: nil, in: slot)
+        session.state = .completed
+        session.completedAt = now.time
+        listCompleted(session.id, lastOwner: nil, isBotOnly: false, in: slot)
+        take(arrival, opening: .none, nil, into: &session)
+        store(session)
+        return session.id
+    }
+
+    private mutating func open(
+        _ arrival: Arrival, _ chat: Chat, after previous: Session?, in slot: Int
+    ) -> SessionID {
+        var session = Session(openedBy: arrival.message, in: chat, at: now)
+        begin(&session, arrival.message.extras, after: previous, in: slot)
+        // A backlog outlives the bot's conversation and the setting.
+        withholdBacklog(chat)
+        let id = session.id
+        if let touch = arrival.touch { apply(touch, arrival.message, to: &session) }
+        tellHooks(opened: session, by: arrival.touch)
+        let decision = arrive(&session, cause: .new, in: slot)
+        take(arrival, opening: .opened, decision, into: &session)
+        greet(&session, isNew: true, decision)
+        store(session)
+        return id
+    }
+
+    /// What the link says about who is given the session: its pool or whom it prefers, and the
+    /// language, where the parameters of the click come first.
+    func apply(_ touch: Touch, _ message: InboundMessage, to session: inout Session) {
+        guard touch.via != .foreignToken, let slot = linkSlots[touch.link] else { return }
+        let link = linkList[slot].settings
+        // A parameter rule leads to another project, where the link's agents and pool are not.
+        let isOwn = link.project == session.project
+        session.pool = isOwn ? link.pool : nil
+        session.prefer = isOwn ? link.prefer : MemberRule()
+        session.routingTag = nil
+        // It was fixed when the session opened: a later link that names none leaves it. No link of
+        // the first level names one.
+        if !link.language.isEmpty { session.fixedLanguage = link.language }
+        guard case .click(_, _, _, let language, let pool, let clicked) = message.start else {
+            return
+        }
+        if !language.isEmpty { session.fixedLanguage = language }
+        // What held at the click, if there still is such a pool.
+        if let pool, poolRooms[pool].map({ rooms[$0].project.id }) == session.project {
+            session.pool = pool
+            session.prefer = MemberRule()
+        } else if clicked != nil {
+            // None held, or it is gone: the whole project then.
+            session.pool = nil
+        }
+    }
+
+    /// A waiting session's customer came by a link: it is for the link's pool from here on, at the
+    /// place that it has.
+    private mutating func follow(
+        _ touch: Touch, _ message: InboundMessage, _ session: inout Session, in slot: Int
+    ) {
+        var led = session
+        apply(touch, message, to: &led)
+        followTags(&led)
+        redirect(&session, to: led, in: slot)
+    }
+
+    /// Replaces a waiting session with a copy that has another pool, preference or language.
+    mutating func redirect(_ session: inout Session, to led: Session, in slot: Int) {
+        guard led != session else { return }
+        rooms[slot].queue.remove(session)
+        rooms[slot].queue.insert(led)
+        for pool in [session.pool, led.pool] {
+            if let pool { scheduleRestriction(pool, in: slot) }
+        }
+        session = led
+        noteDrain(slot)
+    }
+
+    /// Adds a customer's message to its session.
+    mutating func take(
+        _ arrival: Arrival, opening: HistoryItem.Inbound.Opening, _ decision: Decision?,
+        into session: inout Session
+    ) {
+        let (message, verdict) = (arrival.message, arrival.verdict)
+        if level >= .second { session.lastUpdate = arrival.update }
+        session.name = message.name
+        session.username = message.username
+        if session.language != message.language, level >= .second { session.fixLanguage() }
+        session.language = message.language
+        session.unreachable = nil
+        let slot = roomSlots[session.project]!
+        resumeReply(&session, in: slot)
+        if session.isAnswered { wake(session, in: slot) }
+        if session.isAnswered || opening == .reopened { beginWait(&session) }
+        session.isAnswered = false
+        session.answer = nil
+        session.unread &+= 1
+        noteWriting(in: &session)
+        session.last = Session.Preview(of: message, verdict, at: now.time, level: level)
+        if level >= .fourth { session.lastKey = message.messageID }
+        if level >= .fifth,
+            rooms[slot].project.settings.botProgram.enabled || !session.deletedMessages.isEmpty
+        {
+            session.deletedMessages.noteMessage(message.messageID)
+        }
+        // Once there is a boundary, it must also advance while the bot is switched off.
+        if session.withheldThrough != 0, session.state != .bot {
+            session.withhold(through: message.messageID)
+        }
+        session.topic = message.extras.topic
+        if let touch = arrival.touch { attach(touch, to: &session) }
+        var payload: Text = ""
+        if case .text(let text) = message.start { payload = text }
+        if case .code(let start) = message.start {
+            payload = start.value
+            if let touch = arrival.touch { recordClick(of: start, touch, in: session.project) }
+        }
+        if session.hasBroadcastMark || arrival.choice != nil {
+            noteBroadcastAnswer(arrival, in: &session)
+        }
+        tellHooks(received: message, verdict, in: session)
+        record(
+            .inbound(
+                HistoryItem.Inbound(
+                    opening: opening, messageID: message.messageID, kind: message.kind,
+                    text: message.text, fileID: message.fileID, touch: arrival.touch,
+                    payload: payload, extras: message.extras)),
+            decision, in: &session)
+        if let verdict { record(.moderated(by: nil, verdict), in: &session) }
+    }
+
+    /// A customer's change of a message joins their latest session, where somebody reads it. A
+    /// place that moves changes its message every few seconds: one item has but the newest.
+    private mutating func edit(
+        _ message: InboundMessage, _ verdict: Verdict?, in slot: Int
+    ) -> Outcome {
+        var edited = HistoryItem.Edited(messageID: message.messageID, text: message.text)
+        guard level >= .second else {
+            return note(.edited(edited), verdict, message.user, in: slot)
+        }
+        edited.kind = message.kind
+        edited.fileID = message.fileID
+        edited.extras = message.extras
+        let writtenAt = message.extras.context?.writtenAt
+        if level >= .fourth, message.isCorrection {
+            let outcome = correct(message, edited, verdict, in: slot)
+            if level >= .fifth { followEditInMenu(by: message.user, in: slot) }
+            return outcome
+        }
+        guard case .location = message.extras.enclosure else {
+            return note(.edited(edited), verdict, message.user, writtenAt: writtenAt, in: slot)
+        }
+        let chat = Chat(project: rooms[slot].project.id, user: message.user)
+        guard let id = latest[chat], var session = sessions[id] else { return .done(id: 0) }
+        if let moving = session.moving, moving.messageID == message.messageID {
+            let item = HistoryItem(
+                index: now.index, at: now.time, what: .edited(edited), decision: nil)
+            write(item, id, ordinal: moving.ordinal)
+            return .done(id: id.rawValue)
+        }
+        guard !isFloodingAside(&session, writtenAt: writtenAt, in: slot) else {
+            return .done(id: id.rawValue)
+        }
+        session.moving = MovingPlace(
+            messageID: message.messageID, ordinal: session.historyCount)
+        record(.edited(edited), in: &session)
+        if let verdict { record(.moderated(by: nil, verdict), in: &session) }
+        store(session)
+        return .done(id: id.rawValue)
+    }
+
+    /// A customer's edit of a text or file, which an agent must see.
+    private mutating func correct(
+        _ message: InboundMessage, _ edited: HistoryItem.Edited, _ verdict: Verdict?, in slot: Int
+    ) -> Outcome {
+        let chat = Chat(project: rooms[slot].project.id, user: message.user)
+        guard let id = latest[chat], var session = sessions[id] else { return .done(id: 0) }
+        let writtenAt = message.extras.context?.writtenAt
+        let isKept = !isFloodingAside(&session, writtenAt: writtenAt, in: slot)
+        // An edit beyond the flood limit still ends the answer: a replay cannot repeat the limit.
+        noteWriting(in: &session)
+        guard isKept || session.isAnswered || session.answer != nil else {
+            if level >= .fifth {
+                // The flood counter in `session` has changed and is not to be stored.
+                var stored = sessions[id]!
+                noteWriting(in: &stored)
+                store(stored)
+            }
+            return .done(id: id.rawValue)
+        }
+        if isKept {
+            record(.edited(edited), in: &session)
+            if let verdict { record(.moderated(by: nil, verdict), in: &session) }
+        }
+        if !rooms[slot].barred.contains(chat.user) {
+            if !session.isOfBot { noteEdit(of: &session, in: slot) }
+            if isKept, session.last?.from != .bot { showEdit(message, verdict, in: &session) }
+            wakeForCustomer(&session)
+        }
+        store(session)
+        return .done(id: id.rawValue)
+    }
+
+    /// Something that joins the customer's latest session and never opens one.
+    private mutating func note(
+        _ what: HistoryItem.What, _ verdict: Verdict?, _ user: TelegramID,
+        writtenAt: LogTime? = nil, in slot: Int
+    ) -> Outcome {
+        let chat = Chat(project: rooms[slot].project.id, user: user)
+        guard let id = latest[chat], var session = sessions[id] else { return .done(id: 0) }
+        if level >= .second, isFloodingAside(&session, writtenAt: writtenAt, in: slot) {
+            return .done(id: id.rawValue)
+        }
+        record(what, in: &session)
+        if let verdict { record(.moderated(by: nil, verdict), in: &session) }
+        store(session)
+        return .done(id: id.rawValue)
+    }
+
+    /// The customer blocked or unblocked the bot. Who blocks leaves the queue: the session ends,
+    /// and their next message opens it again. A block that comes after that message is over.
+    private mutating func block(
+        _ user: TelegramID, _ isBlocked: Bool, _ update: Int64, in slot: Int
+    ) -> Outcome {
+        let chat = Chat(project: rooms[slot].project.id, user: user)
+        guard let id = latest[chat], var session = sessions[id] else { return .done(id: 0) }
+        if isBlocked, session.isOutdated(update) { return .done(id: id.rawValue) }
+        // Who has not blocked the bot may be out of reach for another reason.
+        if isBlocked || session.isBlocked {
+            mark(isBlocked ? .blockedBot : nil, on: &session, in: slot)
+        }
+        store(session)
+        return .done(id: id.rawValue)
+    }
+}

@@ -1,0 +1,165 @@
+import Wire
+
+// A broadcast's messages in the outbox. Each is one automatic message in its customer's latest
+// session, and leaves the outbox with its first result, so that nobody can repeat it.
+extension RoutingState {
+    /// How many of a broadcast's messages are queued or being sent.
+    public func pendingCount(of id: BroadcastID) -> Int { outgoing.count(of: id) }
+
+    /// Whether a customer has unsubscribed or is blocked by the team.
+    public func isExcludedFromBroadcasts(_ user: TelegramID, of project: ProjectID) -> Bool {
+        isUnsubscribed(user, of: project) || isBarred(user, of: project)
+    }
+
+    /// The evicted sessions in which a command would queue messages.
+    func evictedSessions(forBroadcast command: BroadcastCommand) -> [SessionID] {
+        guard let (id, users) = command.addressees, let project = broadcast(id)?.project else {
+            return []
+        }
+        return users.prefix(Broadcast.Limits.batch).compactMap { user in
+            isExcludedFromBroadcasts(user, of: project)
+                ? nil : sessions.evicted.latest(of: Chat(project: project, user: user))
+        }
+    }
+
+    mutating func queueBroadcast(_ id: BroadcastID, from: TelegramID, _ users: [TelegramID])
+        -> Outcome
+    {
+        guard let broadcast = broadcast(id) else { return .refused(.notFound) }
+        guard broadcast.state == .sending, broadcast.progress.next == from,
+            pendingCount(of: id) < Broadcast.Limits.pending
+        else { return .refused(.wrongState) }
+        guard let first = users.first, let last = users.last, first >= from, last.isOfTelegram,
+            users.count <= Broadcast.Limits.batch, zip(users, users.dropFirst()).allSatisfy(<)
+        else { return .refused(.invalid("customers")) }
+        var queued: Int64 = 0
+        for user in users where queue(broadcast, to: user, isTrial: false) != nil { queued += 1 }
+        changeProgress(of: id) {
+            $0.next = TelegramID(last.rawValue + 1)
+            $0.report.skipped += Int64(users.count) - queued
+        }
+        return .done(id: queued)
+    }
+
+    mutating func sendTrial(of id: BroadcastID, by: AgentID?, to user: TelegramID) -> Outcome {
+        if let refusal = refusal(of: id, by: by, unless: [.draft, .scheduled, .sending, .paused]) {
+            return .refused(refusal)
+        }
+        let broadcast = broadcast(id)!
+        if let refusal = refusalToSend(in: broadcast.project) { return .refused(refusal) }
+        guard let session = queue(broadcast, to: user, isTrial: true) else {
+            return .refused(.invalid("telegramId"))
+        }
+        return .done(id: session.rawValue)
+    }
+
+    /// The text of a broadcast for a customer. It is cut if its placeholders make it too long.
+    func text(of broadcast: Broadcast, for session: Session) -> Text {
+        let own = broadcast.content.text.text(for: session.spokenLanguage)
+        let text = automatic(own, for: session).first ?? ""
+        guard broadcast.content.file != nil else { return text.isEmpty ? Self.blankPrompt : text }
+        let starts = text.utf8.indices.filter { text.utf8[$0] & 0xc0 != 0x80 }
+        guard starts.count > Menu.Limits.caption else { return text }
+        return text.characterPrefix(bytes: starts[Menu.Limits.caption])
+    }
+
+    /// The latest session of a customer who may get a broadcast.
+    private func recipientSession(of chat: Chat) -> Session? {
+        guard chat.user.isOfTelegram, !isExcludedFromBroadcasts(chat.user, of: chat.project),
+            let session = latest[chat].flatMap({ sessions[$0] }), session.unreachable == nil
+        else { return nil }
+        return session
+    }
+
+    /// Returns the session that has the message, or nil if the customer is skipped.
+    private mutating func queue(_ broadcast: Broadcast, to user: TelegramID, isTrial: Bool)
+        -> SessionID?
+    {
+        let chat = Chat(project: broadcast.project, user: user)
+        guard var session = recipientSession(of: chat), !outgoing.isFull(chat) else { return nil }
+        if level >= .fifth, !isTrial, session.isKnownOnlyFromBot { return nil }
+        var message = newMessage(
+            text(of: broadcast, for: session), number: usedParts, by: .automatic, in: session)
+        message.origin = BroadcastOrigin(id: broadcast.id, isTrial: isTrial)
+        message.keyboard = broadcast.content.keyboard(of: broadcast.id, in: session.spokenLanguage)
+        message.picture = broadcast.content.file
+        message.isDocument = broadcast.content.file != nil && broadcast.content.isDocument
+        keep(message)
+        record(message.historyWhat, in: &session)
+        overtakeCommentPrompt(in: &session)
+        store(session)
+        return session.id
+    }
+
+    /// Pauses, releases or withdraws a broadcast's messages after its state has changed.
+    mutating func alignMessages(with broadcast: Broadcast) {
+        for var message in outgoing.messages(of: broadcast.id) {
+            if broadcast.state.hasEnded {
+                if message.state == .queued { settle(message.id, .withdrawn) }
+            } else if message.isPaused != (broadcast.state != .sending) {
+                message.isPaused.toggle()
+                keep(message)
+            }
+        }
+    }
+
+    /// Withdraws the queued broadcasts and trials of a customer, in one session or in all.
+    mutating func withdrawBroadcasts(to chat: Chat, in session: SessionID? = nil) {
+        for message in outgoing.messages(of: chat)
+        where message.origin != nil && message.state == .queued
+            && message.session == session ?? message.session
+        {
+            settle(message.id, .withdrawn)
+        }
+    }
+
+    /// Applies the result of the call for a broadcast's message or a trial.
+    mutating func finishSending(ofBroadcast message: OutboxMessage, _ result: DeliveryResult) {
+        switch result {
+        case .sent(let messageID): settle(message.id, .sent(messageID: messageID))
+        case .sentFile(let messageID, let file):
+            settle(message.id, .sent(messageID: messageID), file)
+        case .sentAlbum: settle(message.id, .sent(messageID: 0))
+        case .uncertain(let reason): settle(message.id, .uncertain(reason: reason))
+        case .failed(let reason, let unreachable):
+            settle(message.id, .failed(reason: reason))
+            if let id = message.broadcast {
+                changeProgress(of: id) {
+                    if unreachable?.isFinal == true {
+                        $0.report.blocked += 1
+                    } else {
+                        $0.report.failed += 1
+                    }
+                }
+            }
+            // The mark would change an open session's routing or a due rating, which a replay
+            // could not repeat. Those learn of it from Telegram's update or their next message.
+            guard let unreachable, var session = sessions[message.session],
+                session.state == .completed, session.rating.dueAt == nil
+            else { return }
+            mark(unreachable, on: &session, in: roomSlots[session.project]!)
+            store(session)
+        case .retry(let notBefore, _):
+            guard message.origin.flatMap({ broadcast($0.id) })?.state.hasEnded == false,
+                !isExcludedFromBroadcasts(message.chat, of: message.project)
+            else { return settle(message.id, .withdrawn) }
+            var message = message
+            (message.state, message.notBefore) = (.queued, notBefore)
+            keep(message)
+        }
+    }
+
+    /// A broadcast's message has left the outbox. `finishSending` counts failures, by their cause.
+    mutating func broadcastSettled(_ message: OutboxMessage, of id: BroadcastID) {
+        switch message.state {
+        case .sent: changeProgress(of: id) { $0.report.sent += 1 }
+        case .uncertain: changeProgress(of: id) { $0.report.uncertain += 1 }
+        case .withdrawn: return changeProgress(of: id) { $0.report.skipped += 1 }
+        case .queued, .sending, .failed: return
+        }
+        guard var session = latest[message.address].flatMap({ sessions[$0] }) else { return }
+        session.broadcastMark.receipt = BroadcastReceipt(
+            broadcast: id, at: now.time, session: message.session)
+        store(session)
+    }
+}

@@ -1,0 +1,147 @@
+import Wire
+
+/// A correction of an outcome. Nil leaves a value as it is.
+public struct OutcomeChange: Hashable, Sendable {
+    /// The key of the new type.
+    public var type: Text?
+    /// The new amount, or `.some(nil)` to remove it.
+    public var amount: Money??
+    /// Whether the outcome is cancelled.
+    public var isVoided: Bool?
+
+    /// A change of these parts.
+    public init(type: Text? = nil, amount: Money?? = nil, isVoided: Bool? = nil) {
+        (self.type, self.amount, self.isVoided) = (type, amount, isVoided)
+    }
+}
+
+/// The commands of outcomes. Those that record or correct one return its ID.
+public enum OutcomeCommand: Hashable, Sendable {
+    /// Replaces a project's outcome types.
+    case setTypes(ProjectID, by: AgentID?, OutcomeTypes)
+    /// An agent records an outcome in a session.
+    case record(SessionID, by: AgentID, OutcomeEntry)
+    /// A manager's integration records a customer's outcome, in their latest session or a holder.
+    case recordForCustomer(Chat, by: AgentID, OutcomeEntry)
+    /// The recording agent or a manager corrects an outcome.
+    case correct(OutcomeID, in: SessionID, by: AgentID, OutcomeChange)
+    /// `recordForCustomer` in the journal, which has no outcomes but needs the holder.
+    case replayHolder(Chat, by: AgentID)
+}
+
+extension Command {
+    /// A command of outcomes.
+    public static func outcomes(_ command: OutcomeCommand) -> Command { Command(command) }
+}
+
+extension OutcomeCommand {
+    /// The evicted sessions that the command needs.
+    func evictedSessions(in state: RoutingState) -> [SessionID] {
+        var ids: [SessionID]
+        switch self {
+        case .setTypes, .replayHolder: return []
+        case .correct(_, let id, _, _): ids = [id]
+        case .record(let id, _, let entry):
+            guard let project = state.sessions.project(of: id) else { return [] }
+            ids = state.sessions(withTransaction: entry.transactionID, in: project)
+            ids.note(id)
+        case .recordForCustomer(let chat, _, let entry):
+            ids = state.sessions(withTransaction: entry.transactionID, in: chat.project)
+            if let latest = state.sessions.evicted.latest(of: chat) { ids.note(latest) }
+        }
+        return ids.filter(state.isEvicted)
+    }
+}
+
+extension OutcomeCommand: CommandFamily {
+    var traits: CommandTraits {
+        switch self {
+        case .setTypes(let id, let by, _):
+            CommandTraits(
+                .fourth, by: by, audit: (.changedOutcomeTypes, .project(id)),
+                on: .setting(Setting(.outcomeTypes, of: id)))
+        case .record(_, let by, _), .recordForCustomer(_, let by, _), .replayHolder(_, let by):
+            CommandTraits(.fourth, by: by)
+        case .correct(let id, let session, let by, _):
+            CommandTraits(.fourth, by: by, audit: (.correctedOutcome, .outcome(id, in: session)))
+        }
+    }
+
+    var forJournal: Command {
+        switch self {
+        case .setTypes, .record, .correct: .advance
+        case .recordForCustomer(let chat, let by, _), .replayHolder(let chat, let by):
+            .outcomes(.replayHolder(chat, by: by))
+        }
+    }
+
+    var customerTraces: [CustomerTrace] {
+        switch self {
+        case .record(let id, _, _): [.session(id)]
+        case .recordForCustomer(let chat, _, _), .replayHolder(let chat, _): [.customer(chat)]
+        case .setTypes, .correct: []
+        }
+    }
+
+    func apply(to state: inout RoutingState) -> Outcome {
+        switch self {
+        case .setTypes(let id, let by, let types): state.setOutcomeTypes(id, by: by, types)
+        case .record(let id, let by, let entry): state.recordOutcome(entry, in: id, by: by)
+        case .recordForCustomer(let chat, let by, let entry):
+            state.recordOutcome(entry, of: chat, by: by)
+        case .correct(let id, let session, let by, let change):
+            state.correctOutcome(id, in: session, by: by, change)
+        case .replayHolder(let chat, let by): state.replayHolder(of: chat, by: by)
+        }
+    }
+
+    enum Tag: UInt8, CaseIterable {
+        case setTypes = 36
+        case record = 37
+        case recordForCustomer = 38
+        case correct = 39
+        case replayHolder = 40
+    }
+
+    func encode(into writer: inout ByteWriter) {
+        switch self {
+        case .setTypes(let id, let by, let types): put(.setTypes, id, by, types, into: &writer)
+        case .record(let id, let by, let entry): put(.record, id, by, entry, into: &writer)
+        case .recordForCustomer(let chat, let by, let entry):
+            put(.recordForCustomer, chat.project, chat.user, by, entry, into: &writer)
+        case .correct(let id, let session, let by, let change):
+            put(.correct, id, session, by, change, into: &writer)
+        case .replayHolder(let chat, let by):
+            put(.replayHolder, chat.project, chat.user, by, into: &writer)
+        }
+    }
+
+    init(_ tag: Tag, from r: inout ByteReader) throws(WireError) {
+        switch tag {
+        case .setTypes: self = .setTypes(try r.take(), by: try r.take(), try r.take())
+        case .record: self = .record(try r.take(), by: try r.take(), try r.take())
+        case .recordForCustomer:
+            let chat = Chat(project: try r.take(), user: try r.take())
+            self = .recordForCustomer(chat, by: try r.take(), try r.take())
+        case .correct:
+            self = .correct(try r.take(), in: try r.take(), by: try r.take(), try r.take())
+        case .replayHolder:
+            let chat = Chat(project: try r.take(), user: try r.take())
+            self = .replayHolder(chat, by: try r.take())
+        }
+    }
+}
+
+extension OutcomeChange: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(type)
+        writer.put(amount)
+        writer.put(isVoided)
+    }
+
+    init(from reader: inout ByteReader) throws(WireError) {
+        type = try Text?(from: &reader)
+        amount = try Money??(from: &reader)
+        isVoided = try Bool?(from: &reader)
+    }
+}

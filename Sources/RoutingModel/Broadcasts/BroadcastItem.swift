@@ -1,0 +1,76 @@
+import Wire
+
+/// A customer's reaction to a broadcast, in a session's history.
+public struct BroadcastItem: Hashable, Sendable {
+    /// What the customer did.
+    public enum Event: UInt8, Hashable, Sendable, CaseIterable {
+        /// The next item answers a broadcast whose message is in another session.
+        case answered = 0
+        /// They pressed its button to unsubscribe.
+        case unsubscribed = 1
+        /// They took that back.
+        case resubscribed = 2
+
+        /// The API's name of the case.
+        public var word: String {
+            switch self {
+            case .answered: "answered"
+            case .unsubscribed: "unsubscribed"
+            case .resubscribed: "resubscribed"
+            }
+        }
+    }
+
+    /// What the customer did.
+    public var event: Event
+    /// The broadcast, which may have been deleted since.
+    public var broadcast: BroadcastID
+    /// The text that is answered; otherwise empty.
+    public var text: Text = ""
+}
+
+extension BroadcastItem: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(event)
+        writer.put(broadcast)
+        writer.put(text)
+    }
+
+    init(from reader: inout ByteReader) throws(WireError) {
+        self.init(
+            event: try reader.takeCase(), broadcast: try reader.take(), text: try reader.take())
+    }
+}
+
+extension HistoryItem {
+    /// Whether it is the copy of a broadcast, which precedes the message that opens a session.
+    public var isBroadcastCopy: Bool {
+        if case .broadcast(let item) = what { item.event == .answered } else { false }
+    }
+}
+
+/// The broadcast that a message belongs to.
+public struct BroadcastOrigin: Hashable, Sendable {
+    /// The broadcast, which may have been deleted since.
+    public var id: BroadcastID
+    /// Whether the message is a trial.
+    public var isTrial: Bool
+}
+
+extension BroadcastOrigin: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(id)
+        writer.put(isTrial)
+    }
+
+    init(from reader: inout ByteReader) throws(WireError) {
+        self.init(id: try reader.take(), isTrial: try reader.take())
+    }
+}
+
+extension OutboxMessage {
+    /// The broadcast in whose report the message counts; nil for a trial.
+    public var broadcast: BroadcastID? { origin.flatMap { $0.isTrial ? nil : $0.id } }
+    /// Whether the message is the trial of a broadcast.
+    public var isTrial: Bool { origin?.isTrial == true }
+}

@@ -1,0 +1,63 @@
+import Wire
+
+/// What a customer's message can mean to a menu. The ingress decides this, because the routing
+/// journal keeps no text to decide it from.
+public struct MenuReading: Hashable, Sendable {
+    /// The menu's command that the message begins with; empty if there is none.
+    public var command: Text
+    /// The types of questions that the message answers. A command has `text` if words follow it.
+    public var answers: [Menu.Answer]
+
+    /// A reading of these parts.
+    public init(command: Text = "", answers: [Menu.Answer] = []) {
+        (self.command, self.answers) = (command, answers)
+    }
+
+    var forJournal: MenuReading { MenuReading(command: command.masked, answers: answers) }
+}
+
+extension MenuReading: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(command)
+        writer.put(answers)
+    }
+
+    init(from r: inout ByteReader) throws(WireError) {
+        self.init(command: try r.take(), answers: try r.take())
+    }
+}
+
+extension Menu.Answer: Coded {
+    func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
+    init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
+}
+
+extension Menu.Answer {
+    /// The longest address that SMTP allows.
+    fileprivate static let emailBytes = 254
+
+    /// The answer as the profile stores it; nil if the message is not an answer of this type.
+    func value(in message: InboundMessage) -> Text? {
+        let text = message.kind == "text" ? message.text.withoutSurroundingSpace : ""
+        switch self {
+        case .text: return text.isEmpty ? nil : text
+        case .number: return text.narrowed.flatMap(CustomerField.decimal)
+        case .email: return text.narrowed.flatMap { Self.isEmail($0) ? $0 : nil }
+        case .phone:
+            guard let number = message.extras.ownPhoneNumber, !number.isEmpty else { return nil }
+            let plus = UInt8(ascii: "+")
+            return number.utf8.first == plus ? number : Text([plus] + number.utf8)
+        }
+    }
+
+    /// One `@` between a name and a domain with a dot. Letters of any script are allowed.
+    private static func isEmail(_ text: Text) -> Bool {
+        guard text.utf8.count <= emailBytes,
+            text.utf8.allSatisfy({ $0 > 0x20 && $0 != 0x7f && !"\"(),:;<>[\\]".utf8.contains($0) })
+        else { return false }
+        let parts = text.utf8.split(separator: UInt8(ascii: "@"), omittingEmptySubsequences: false)
+        guard parts.count == 2, !parts[0].isEmpty else { return false }
+        let labels = parts[1].split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
+        return labels.count >= 2 && !labels.contains(where: \.isEmpty)
+    }
+}

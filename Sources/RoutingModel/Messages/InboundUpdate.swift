@@ -1,0 +1,110 @@
+import Wire
+
+/// A Telegram update that passed the ingress.
+public struct InboundUpdate: Hashable, Sendable {
+    /// Whose bot.
+    public var project: ProjectID
+    /// Telegram's update id.
+    public var updateID: Int64
+    /// What happened.
+    public var content: Content
+    /// What the project's rules say of the text of a message or an edit.
+    public var verdict: Verdict?
+    /// What a message means to the project's menu (level 4); nil if it has none.
+    public var reading: MenuReading?
+    /// What a payment or refund message reports (level 4).
+    public var payment: TelegramPayment?
+    /// Who pressed a button, in a project with a bot program (level 5).
+    public var presser: Presser?
+    /// What an update can mean here. Messages are in boxes: one passes through a dozen hands on its
+    /// way into the log and the state, and each copy of its texts by themselves would cost more.
+    public enum Content: Hashable, Sendable {
+        /// A message of a customer.
+        indirect case message(InboundMessage)
+        /// A customer changed a message; never opens a session.
+        indirect case edit(InboundMessage)
+        /// The customer blocked (true) or unblocked the bot.
+        case blocked(TelegramID, Bool)
+        /// A button's callback; never opens a session.
+        case callback(user: TelegramID, data: Text)
+        /// Acknowledged and counted, nothing else.
+        case unsupported(kind: Text)
+    }
+    /// An update of these parts.
+    public init(project: ProjectID, updateID: Int64, content: Content) {
+        self.project = project
+        self.updateID = updateID
+        self.content = content
+    }
+}
+
+/// A customer's message.
+public struct InboundMessage: Hashable, Sendable {
+    /// Who wrote; in a private chat also the chat.
+    public var user: TelegramID
+    /// First and last name, joined.
+    public var name: Text
+    /// Username without `@`; may be empty.
+    public var username: Text
+    /// BCP 47, as Telegram tells it; may be empty.
+    public var language: Text
+    /// Telegram's number of the message in its chat.
+    public var messageID: Int64
+    /// `text`, `photo`, ... as the Bot API names the field; other kinds as they came.
+    public var kind: Text
+    /// The text or caption; may be empty.
+    public var text: Text
+    /// The file id of the attachment; may be empty.
+    public var fileID: Text
+    /// What `/start` carried, verified at the ingress.
+    public var start: Start?
+    /// How the text looks, and what is told of the file; none at the first level.
+    public var extras = MessageExtras()
+    /// A message of these parts.
+    public init(
+        user: TelegramID, name: Text, username: Text = "", language: Text = "",
+        messageID: Int64, kind: Text = "text", text: Text, fileID: Text = "", start: Start? = nil
+    ) {
+        self.user = user
+        self.name = name
+        self.username = username
+        self.language = language
+        self.messageID = messageID
+        self.kind = kind
+        self.text = text
+        self.fileID = fileID
+        self.start = start
+    }
+}
+
+extension InboundUpdate {
+    /// The lowest level that can encode the update.
+    var level: FeatureLevel {
+        if presser != nil { return .fifth }
+        if reading != nil || extras?.ownPhoneNumber != nil || startsByCode { return .fourth }
+        if payment != nil { return .fourth }
+        if let extras { return extras.context == nil ? .second : .third }
+        return tellsOfClick || verdict != nil ? .second : .first
+    }
+}
+
+// Content that `receive` would discard is removed before an update enters the log.
+extension InboundUpdate {
+    /// The customer's chat; nil if the update names no customer.
+    var chat: Chat? {
+        switch content {
+        case .message(let message), .edit(let message): Chat(project: project, user: message.user)
+        case .blocked(let user, _), .callback(let user, _): Chat(project: project, user: user)
+        case .unsupported: nil
+        }
+    }
+
+    /// Whether the update can open a session. Other updates can only join one.
+    public var mayOpenSession: Bool {
+        if case .callback(_, let data) = content {
+            let feature = ButtonPress(data: data)?.feature
+            return feature == .broadcast || feature == .subscription
+        }
+        return if case .message = content { verdict?.action != .block } else { false }
+    }
+}

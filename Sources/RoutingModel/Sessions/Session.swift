@@ -1,0 +1,300 @@
+import Wire
+
+/// One conversation of one Telegram user with one project.
+public struct Session: Hashable, Sendable {
+    /// Where it stands.
+    public enum State: UInt8, Hashable, Sendable, CaseIterable {
+        /// It waits for an agent.
+        case unassigned = 0
+        /// An agent has it.
+        case assigned = 1
+        /// It is over, until the customer or an agent opens it again.
+        case completed = 2
+        /// The project's bot has it (level 4).
+        case bot = 3
+    }
+    /// Who spoke last.
+    public enum Side: UInt8, Hashable, Sendable, CaseIterable {
+        /// The customer.
+        case customer = 0
+        /// An agent.
+        case agent = 1
+        /// The project's bot (level 4).
+        case bot = 2
+    }
+    /// The last message, for lists.
+    public struct Preview: Hashable, Sendable {
+        /// Its beginning, cut between code points at `previewBytes`, or from level 3 on just after.
+        public var text: Text
+        /// `text`, `photo`, ...
+        public var kind: Text
+        /// When.
+        public var at: LogTime
+        /// Who wrote it.
+        public var from: Side
+        /// Whether the customer forwarded it.
+        public var isForwarded = false
+        /// How much of a message is shown.
+        public static let previewBytes = 160
+    }
+    /// An agent who is not to be given this session for a while.
+    public struct Exclusion: Hashable, Sendable {
+        /// Who.
+        public var agent: AgentID
+        /// Until when.
+        public var until: LogTime
+        /// How long one lasts unless another agent has had the session.
+        public static let milliseconds: Int64 = 900_000
+    }
+
+    /// The log index that opened it.
+    public let id: SessionID
+    /// Whose bot.
+    public let project: ProjectID
+    /// With whom; in a private chat also the chat.
+    public internal(set) var user: TelegramID
+    /// The customer's name, as last seen.
+    public internal(set) var name: Text
+    /// Username without `@`; may be empty.
+    public internal(set) var username: Text
+    /// BCP 47; may be empty.
+    public internal(set) var language: Text
+    /// Where it stands.
+    public internal(set) var state: State = .unassigned
+    /// Whose it is; nil unless `assigned`.
+    public internal(set) var owner: AgentID?
+    /// Whose it was last.
+    public internal(set) var lastOwner: AgentID?
+    /// Counts changes of owner and state; every writer of these carries the one it saw.
+    public internal(set) var version: UInt64 = 1
+    /// When it opened.
+    public let openedAt: LogTime
+    /// When it was assigned last.
+    public internal(set) var assignedAt: LogTime?
+    /// When it was completed last; nil while open.
+    public internal(set) var completedAt: LogTime?
+    /// Since when the customer waits for an answer; kept after the answer as the place in the
+    /// queue, should the session be given back.
+    public internal(set) var place: LogTime
+    /// Whether an agent wrote after the customer's last message.
+    public internal(set) var isAnswered = false
+    /// Customer messages since an agent last wrote.
+    public internal(set) var unread: UInt32 = 0
+    /// The last message.
+    public internal(set) var last: Preview?
+    /// How many history items there are: the next one's ordinal.
+    public internal(set) var historyCount: Int64 = 0
+    /// Ordinal of the history item with the newest decision.
+    public internal(set) var decisionOrdinal: Int64?
+    /// Agents not to be given it now.
+    public internal(set) var exclusions: [Exclusion] = []
+    /// Links that led here, oldest first; the first and last are the attribution.
+    public internal(set) var touches: [Touch] = []
+    /// The first and last links of the customer's sessions before; nil: none led there.
+    public internal(set) var earlier: EarlierTouches?
+    /// Why Telegram delivers nothing to the customer; nil: it does, as far as is known.
+    public internal(set) var unreachable: Unreachable?
+    /// Whether it began to wait behind others and nobody has told the customer yet that they wait.
+    var isUntold = false
+    /// The pool that it is for, by its link; nil: the whole project.
+    public internal(set) var pool: PoolID?
+    /// Whom it would rather have, by its link.
+    public internal(set) var prefer = MemberRule()
+    /// The language that it has had since it opened, where that is not what `language` says now: a
+    /// link or a parameter named it, or the customer's own changed since.
+    public internal(set) var fixedLanguage: Text = ""
+
+    /// When its time for a first reply is over, on its owner's `ReplyWatch`; nil: none runs.
+    public internal(set) var replyDue: Int64?
+    /// How often it went to somebody else since it was last answered or placed by a person.
+    public internal(set) var moves: UInt32 = 0
+    /// Whether a manager was told that it gets no first reply.
+    public internal(set) var isAlerted = false
+    /// The customer's session before this one; nil: there was none, or the cluster did not note it
+    /// yet when this one opened.
+    public internal(set) var previous: SessionID?
+    /// Since when it is in the queue, where that is not its place.
+    var queuedAt: LogTime?
+    /// Whether it waits for a drain that goes on, or for its project to open, and then goes to its
+    /// last owner if a candidate.
+    var isReturning = false
+    /// Whether its time for a first reply ended because its customer blocked the bot.
+    var isReplyPaused = false
+    /// How many messages came of late; counted where the project has a limit.
+    var flood = Flood()
+    /// How many changes of messages and pressed buttons came of late; likewise.
+    var asides = Flood()
+    /// The item that tells where a place is now that its sender moved; nil: none is there.
+    var moving: MovingPlace?
+    /// Whether a person chose its owner.
+    public internal(set) var isByHand = false
+    /// Telegram's number of the update that brought the customer's last message; 0: not noted.
+    var lastUpdate: Int64 = 0
+    /// Since when it rests anew, where its time had come and something kept it open.
+    var restsFrom: LogTime?
+    /// The current snooze (level 4).
+    public internal(set) var snooze: Snooze?
+    /// When it woke, unless its owner woke it. A reply, a snooze or completion clears this.
+    public internal(set) var wokeAt: LogTime?
+    /// The topic of the private chat in which the customer wrote last; 0 outside topics.
+    public internal(set) var topic: Int64 = 0
+    /// Identifies the message in `last`: Telegram's number for a customer's, the history ordinal
+    /// for an agent's. This and the following fields exist from level 4 on.
+    var lastKey: Int64?
+    /// The answer to the latest wait; nil once the customer writes again.
+    var answer: StandingAnswer?
+    /// The start of the latest wait, if the session kept an earlier `place` in the queue.
+    var laterWaitStart: LogTime?
+    /// The reply target of the latest wait.
+    var targetTimer: TargetTimer?
+    /// When the customer last edited a message; nil once that is answered.
+    public internal(set) var editedAt: LogTime?
+    /// The business clock's reading when the customer last got the out-of-hours message. The clock
+    /// stands while the project is closed, so its reading identifies the closed period.
+    var toldClosedAt: Int64?
+    /// The agent of the conversation that this one continues, who is preferred at a handover.
+    var earlierOwner: AgentID?
+    /// Telegram's number of the customer's last message that was meant for a person; 0 if none was.
+    /// The bot gets no edit of this or an earlier message.
+    var withheldThrough: Int64 = 0
+    /// The checksums of the program's refused calls since the handover or the last purchase.
+    var refusedCalls: [UInt32] = []
+    /// The messages that the program has deleted (level 5).
+    var deletedMessages = DeletedMessages()
+    /// Whether it began with the bot and has never been handed to a person.
+    public internal(set) var isBotOnly = false
+    /// Its way through the project's menu.
+    var menuProgress: MenuProgress?
+    /// Whether Telegram still shows the contact button of a menu that has ended (level 5).
+    var hasStaleContactButton = false
+    /// The encoded `profile`, which most messages only copy; empty if there is none.
+    var packedProfile: [UInt8] = []
+    /// The encoded `outcomes`, likewise.
+    var packedOutcomes: [UInt8] = []
+    /// The number of the customer tag that `pool` and `prefer` come from.
+    public internal(set) var routingTag: UInt32?
+    /// The storage of `rating`.
+    var ratingBox = SessionRating.Box.none
+    /// The storage of `broadcastMark`.
+    var broadcastBox = BroadcastMark.Box.none
+    /// The agent who last served the customer before this session, if the project prefers them.
+    var previousAgent: AgentID?
+    /// The time of the customer's latest click that was reported as having reached a person.
+    var reportedClickAt: LogTime?
+    /// The length of the history just after its latest translation; 0 if it has none.
+    public internal(set) var translatedThrough: Int64 = 0
+    /// The replies that did not arrive and await a decision; nil if there is none (level 5).
+    public internal(set) var undelivered: UndeliveredReplies?
+    /// The log index of the customer's last message or edit; 0 if there was none since level 5.
+    public internal(set) var writtenIndex: Int64 = 0
+
+    /// The language to be spoken with the customer, in lower case; fixed when it opened.
+    public var spokenLanguage: Text {
+        fixedLanguage.isEmpty ? language.lowercased : fixedLanguage
+    }
+
+    /// The customer's own language is about to change: the session's stays.
+    mutating func fixLanguage() {
+        if fixedLanguage.isEmpty { fixedLanguage = language.lowercased }
+    }
+
+    /// A person has taken care of it: what was counted begins anew.
+    mutating func forgetNeglect(byHand: Bool) {
+        moves = 0
+        isAlerted = false
+        isByHand = byHand
+    }
+
+    /// It waits no more: what was noted of its wait is forgotten.
+    mutating func leaveQueue() {
+        queuedAt = nil
+        isReturning = false
+    }
+
+    /// How far apart the numbers of updates of one day are at most. Telegram keeps none for longer,
+    /// and begins anew at random after a quiet week.
+    private static let updatesOfADay: Int64 = 1 << 24
+
+    /// Whether an update is older than the customer's last message. Telegram delivers messages and
+    /// blocks each in a line of their own, and what it had to repeat comes late.
+    func isOutdated(_ update: Int64) -> Bool {
+        lastUpdate != 0 && (1..<Self.updatesOfADay).contains(lastUpdate &- update)
+    }
+
+    /// Whether the customer has blocked the bot.
+    public var isBlocked: Bool { unreachable == .blockedBot }
+    /// Whether nothing reaches the customer until they do something about it.
+    public var isOutOfReach: Bool { unreachable?.isFinal ?? false }
+    /// Since when it waits in the queue; nil unless it does.
+    public var waitingSince: LogTime? { state == .unassigned ? place : nil }
+    /// Its order in the queue.
+    public var queuePlace: QueuePlace { QueuePlace(since: place, session: id) }
+}
+
+/// A place that a customer sent and that has moved since: the history has but the newest.
+struct MovingPlace: Hashable, Sendable {
+    /// Telegram's number of the message that is changed again and again.
+    var messageID: Int64
+    /// The item that is written anew with each change.
+    var ordinal: Int64
+}
+
+extension MovingPlace: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(messageID)
+        writer.put(ordinal)
+    }
+    init(from reader: inout ByteReader) throws(WireError) {
+        self.init(messageID: try reader.take(), ordinal: try reader.take())
+    }
+}
+
+/// The order in which waiting sessions are looked at.
+public struct QueuePlace: Hashable, Comparable, Sendable {
+    /// When the oldest unanswered message came.
+    public var since: LogTime
+    /// The session.
+    public var session: SessionID
+    /// A place of these parts.
+    public init(since: LogTime, session: SessionID) {
+        self.since = since
+        self.session = session
+    }
+    /// By time, then session.
+    @inlinable public static func < (a: QueuePlace, b: QueuePlace) -> Bool {
+        if a.since != b.since { return a.since < b.since }
+        return a.session < b.session
+    }
+}
+
+extension Session.Preview {
+    /// The beginning of a message.
+    init(of text: Text, kind: Text, at: LogTime, from: Session.Side, level: FeatureLevel) {
+        // One more code point lets a reader tell whether the last character is whole.
+        self.text = text.prefix(bytes: Self.previewBytes + (level >= .third ? 4 : 0))
+        self.kind = kind
+        self.at = at
+        self.from = from
+    }
+
+    /// The beginning of a customer's message. Lists do not show a text that moderation withholds.
+    init(
+        of message: borrowing InboundMessage, _ verdict: Verdict?, at: LogTime, level: FeatureLevel
+    ) {
+        let isWithheld = verdict?.action == .confirm
+        self.init(
+            of: isWithheld ? "" : message.text, kind: isWithheld ? "withheld" : message.kind,
+            at: at, from: .customer, level: level)
+        if !message.extras.isEmpty { isForwarded = message.extras.context?.forwardedFrom != nil }
+    }
+}
+
+extension Session {
+    /// A new session that begins with a customer's message.
+    fileprivate init(openedBy message: borrowing InboundMessage, in chat: Chat, at now: Moment) {
+        self.init(
+            id: SessionID(now.index), project: chat.project, user: chat.user, name: message.name,
+            username: message.username, language: message.language, openedAt: now.time,
+            place: now.time)
+    }
+}
