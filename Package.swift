@@ -52,7 +52,8 @@ let package = Package(
         // The pure modules: no clock, no I/O.
         room("Wire", ["CChecksum"], pure),
         room("Raft", ["Wire"], pure),
-        room("Routing", ["Wire"], pure),
+        room("RoutingModel", ["Wire"], pure),
+        room("Routing", ["RoutingModel", "Wire"], pure),
         room("HTTP", ["Wire"], pure),
         room("Telegram", ["Wire"], pure),
         room("Replica", ["Raft", "Routing", "Wire"], pure),
@@ -149,7 +150,8 @@ let package = Package(
         .target(name: "StorageFaults", dependencies: ["CSQLite"], path: "Tests/StorageFaults"),
         tests("WireTests", ["Wire"]),
         tests("RaftTests", ["Raft", "Wire"]),
-        tests("RoutingTests", ["Raft", "Routing", "Storage", "Wire"], fixtures: true),
+        tests(
+            "RoutingTests", ["Raft", "Routing", "RoutingModel", "Storage", "Wire"], fixtures: true),
         tests("HTTPTests", ["HTTP", "Wire"]),
         tests("TelegramTests", ["Telegram", "Wire"]),
         tests("ReplicaTests", ["Replica", "Raft", "Routing", "Wire", "Simulation"]),

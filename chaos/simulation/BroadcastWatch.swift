@@ -48,7 +48,7 @@ struct BroadcastWatch {
         if case .startSending(let ids, _) = command {
             for id in ids where calls[id] == nil { try noteCall(for: id, at: entry.index) }
         }
-        if case .finish? = command.asBroadcast, case .done = outcome { counts.done += 1 }
+        if case .finish? = command.of(BroadcastCommand.self), case .done = outcome { counts.done += 1 }
         try checkReports(at: entry.index)
     }
 

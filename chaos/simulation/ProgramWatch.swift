@@ -61,7 +61,7 @@ struct ProgramWatch {
         if let chat = command.erasedChat, result == entry.index.rawValue {
             owed.removeAll { $0.update.user == chat.user }
         }
-        switch command.asProgram {
+        switch command.of(ProgramCommand.self) {
         case .update(let inbound, let asks, let update):
             let isForProgram = asks == nil && !applied.rows.contains(where: Self.isRatingComment)
             receive(inbound, isForProgram ? update : nil, people)

@@ -25,7 +25,7 @@ struct PushWatch {
     /// The highest sequence number that each device has had.
     private var newest: [PushDeviceID: Int64] = [:]
     /// The kinds that were queued, so that tests can tell that a run exercised them.
-    private(set) var kinds: Set<PushNotice.Kind> = []
+    private(set) var kinds: Set<Notice> = []
 
     /// Takes the next committed command.
     mutating func commits(_ entry: Entry) throws(Violation) {
@@ -42,7 +42,7 @@ struct PushWatch {
         }
         for (device, old) in before {
             guard state.routing.pushDevice(device.id) != nil else {
-                if command.asPush != nil || signedOut.contains(device.agent) { continue }
+                if command.of(PushCommand.self) != nil || signedOut.contains(device.agent) { continue }
                 if device.expiresAt <= time { continue }
                 throw Violation("at \(entry.index) device \(device.id) ends without a reason")
             }
@@ -93,7 +93,7 @@ struct PushWatch {
             kinds.insert(notice.kind)
         }
         var reported: Int64 = 0
-        if case .finish(let reports)? = command.asPush {
+        if case .finish(let reports)? = command.of(PushCommand.self) {
             reported = reports.first { $0.device == id }?.attempt.sequence ?? 0
         }
         guard waiting.count < PushQueue.Limits.notices else { return }

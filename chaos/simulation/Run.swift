@@ -45,7 +45,7 @@ public struct Run {
         /// The kinds of conversions that were queued.
         public var conversions: Set<Conversion.Kind> = []
         /// The kinds of push notifications that were queued.
-        public var pushes: Set<PushNotice.Kind> = []
+        public var pushes: Set<Notice> = []
         /// Nodes that stopped because their state was wrong.
         public var stopped = 0
         /// Whether all nodes raised the alarm, because no majority agreed, and took nothing more.

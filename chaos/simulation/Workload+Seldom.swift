@@ -53,7 +53,7 @@ extension Workload {
         guard let (session, owner) = owned() else { return }
         if cluster.chance.happens(permille: 200) {
             let verdict = Verdict(.block, version: 1, rule: "words")
-            return try submit(.refuseReply(session.id, by: owner, verdict))
+            return try submit(.moderation(.refuseReply(session.id, by: owner, verdict)))
         }
         var message = OutgoingMessage(session.id, by: owner, text: Self.words)
         if cluster.chance.happens(permille: 600) { message.entities = [TextEntity(.bold, 0, 4)] }
@@ -69,7 +69,7 @@ extension Workload {
         let actions = ModerationRule.Action.allCases
         let rules = [ModerationRule("spam", .word, .both, cluster.chance.pick(actions))]
         guard senderLevel >= .fourth, cluster.chance.happens(permille: 500) else {
-            return try submit(.setModeration(project, by: agents[0], rules))
+            return try submit(.moderation(.set(project, by: agents[0], rules)))
         }
         let wallets = WalletRule(action: cluster.chance.pick([nil, .block]), approved: ["T1"])
         try submit(.moderation(.set(project, by: agents[0], rules, wallets)))

@@ -182,6 +182,11 @@ extension Session {
         (session.flood, session.asides, session.moving) = (flood.forJournal, Flood(), nil)
         return session
     }
+
+    /// Whether it has tags for the customer's next session, or a question that they may answer.
+    func affectsNextSession(at time: LogTime) -> Bool {
+        !profile.tags.isEmpty || rating.request?.isOpen(at: time) == true
+    }
 }
 
 extension OutboxMessage.Act {

@@ -30,3 +30,10 @@ extension ProjectSettings {
         sessionRetentionMilliseconds.map { time.adding(milliseconds: -$0) }
     }
 }
+
+extension Session {
+    /// When the retention period begins: a later change of the profile or outcome restarts it.
+    func retainedFrom(_ completedAt: LogTime) -> LogTime {
+        max(completedAt, profile.changedAt ?? completedAt, outcomes.last?.at ?? completedAt)
+    }
+}

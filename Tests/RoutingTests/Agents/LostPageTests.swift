@@ -25,7 +25,7 @@ private struct Shift {
     var queue: PushQueue { world.state.pushQueue(of: device) }
 
     /// The notifications that the leader would send now.
-    var due: [PushNotice.Kind] {
+    var due: [Notice] {
         queue.notices.filter { world.state.isDue($0, for: ana, at: world.time) }.map(\.kind)
     }
 
@@ -151,8 +151,8 @@ private struct Shift {
     }
 
     @Test(
-        arguments: [PushNotice.Kind.message, .mention, .edited, .woke], [true, false])
-    func `A lost console is notified like a closed one`(kind: PushNotice.Kind, isLost: Bool) throws
+        arguments: [Notice.message, .mention, .edited, .woke], [true, false])
+    func `A lost console is notified like a closed one`(kind: Notice, isLost: Bool) throws
     {
         var shift = Shift()
         let (session, ana) = (shift.seenSession(), shift.ana)
@@ -204,7 +204,7 @@ private struct Shift {
         var shift = Shift()
         shift.look()
         for user: Int64 in 1...120 { shift.world.write(shift.project, user: user) }
-        #expect(shift.world.state.push.held[shift.ana]?.count == HeldNotice.limit)
+        #expect(shift.world.state.features.push.held[shift.ana]?.count == HeldNotice.limit)
         try shift.check()
         shift.world.done(.push(.remove(shift.device, by: shift.ana)))
         #expect(shift.world.state.push == PushState())
@@ -216,7 +216,7 @@ private struct Shift {
     @Test(arguments: Ending.allCases)
     func `The end of the availability is pushed with its reason`(ending: Ending) throws {
         var shift = Shift()
-        let expected: PushNotice.Kind
+        let expected: Notice
         switch ending {
         case .time:
             shift.world.pass(milliseconds: 3_600_000)

@@ -35,7 +35,7 @@ private struct Team {
     func queue(_ agent: AgentID) -> PushQueue { world.state.pushQueue(of: devices[agent]!) }
 
     /// The waiting notifications that the leader would send now.
-    func due(_ agent: AgentID) -> [PushNotice.Kind] {
+    func due(_ agent: AgentID) -> [Notice] {
         queue(agent).notices.filter { world.state.isDue($0, for: agent, at: world.time) }
             .map(\.kind)
     }
@@ -125,7 +125,7 @@ private struct Team {
         team.world.done(team.register(team.wei, browser: 5, replacing: anas))
         #expect(team.due(team.ana) == [.assigned])
         team.world.done(team.register(team.wei, browser: 0))
-        #expect(!team.world.state.hasPushDevice(team.ana) && team.world.state.push.queues.isEmpty)
+        #expect(!team.world.state.hasPushDevice(team.ana) && team.world.state.features.push.queues.isEmpty)
         try team.check()
     }
 
@@ -205,7 +205,7 @@ private struct Team {
         var team = Team()
         team.world.page(team.ana, isVisible: true)
         team.world.write(team.project, user: 1)
-        #expect(team.world.state.push.queues.isEmpty)
+        #expect(team.world.state.features.push.queues.isEmpty)
         team.world.page(team.ana, isVisible: false)
         team.world.write(team.project, user: 1)
         #expect(team.due(team.ana) == [.message])
@@ -274,7 +274,7 @@ private struct Team {
         var team = Team()
         team.world.change(team.project) { $0.pushNotifications = false }
         team.world.write(team.project, user: 1)
-        #expect(team.world.state.push.queues.isEmpty)
+        #expect(team.world.state.features.push.queues.isEmpty)
     }
 
     @Test func `A full queue drops its oldest notification`() throws {

@@ -32,7 +32,7 @@ import Wire
         }
 
         var waiting: [Conversion] {
-            (world.state.conversions.queues[id]?.all ?? [:]).sorted { $0.key < $1.key }.map(\.value)
+            (world.state.features.revenue.queues[id]?.all ?? [:]).sorted { $0.key < $1.key }.map(\.value)
         }
         var triggers: [ConversionRule.Trigger?] { waiting.map(\.subject?.trigger) }
         var destination: ConversionDestination { world.state.conversionDestination(id)! }
@@ -201,7 +201,7 @@ import Wire
         shop.start(1)
         let (sample, limit) = (shop.waiting[0], ConversionDestination.Limits.pendingBeforeOutcomes)
         for sequence in 1...Int64(limit - 2) {
-            shop.world.state.conversions.queues[shop.id]?.put(
+            shop.world.state.features.revenue.queues[shop.id]?.put(
                 Conversion(sequence: sample.sequence + 1 + sequence, at: sample.at, subject: nil))
         }
         shop.record("sale", in: shop.start(2))

@@ -111,42 +111,42 @@ import Wire
         let refused = world.apply(
             .moderatedReply(session, by: ana, text: "t.me/me", Self.block))
         #expect(refused == .refused(.invalid("text")))
-        #expect(world.apply(.refuseReply(session, by: ana, Self.block)) == .blocked)
+        #expect(world.apply(.moderation(.refuseReply(session, by: ana, Self.block))) == .blocked)
         let chat = Chat(project: project, user: TelegramID(1))
         #expect(world.state.outbox(of: chat).isEmpty)
         #expect(world.history(session).last?.what == .moderated(by: ana, Self.block))
         #expect(!world.state.session(session)!.isAnswered)
         let stranger = world.agent("wei")
         #expect(
-            world.apply(.refuseReply(session, by: stranger, Self.block)) == .refused(.notFound))
+            world.apply(.moderation(.refuseReply(session, by: stranger, Self.block))) == .refused(.notFound))
     }
 
     @Test func `Managers write the rules, whose version is the index of their change`() throws {
         var (world, ana, project) = desk()
         let rules = [ModerationRule("casino", .word, .both, .flag)]
         #expect(
-            world.apply(.setModeration(project, by: ana, rules)) == .refused(.forbidden))
-        world.done(.setModeration(project, by: nil, rules))
+            world.apply(.moderation(.set(project, by: ana, rules))) == .refused(.forbidden))
+        world.done(.moderation(.set(project, by: nil, rules)))
         let version = world.index
         #expect(
             world.state.moderation(of: project) == Moderation(version: version, rules: rules))
-        world.done(.setModeration(project, by: nil, rules))
+        world.done(.moderation(.set(project, by: nil, rules)))
         #expect(world.state.moderation(of: project).version == version, "nothing changed")
         #expect(
             world.apply(
-                .setModeration(
-                    project, by: nil, [ModerationRule("*", .pattern, .both, .block)]))
+                .moderation(.set(
+                    project, by: nil, [ModerationRule("*", .pattern, .both, .block)])))
                 == .refused(.invalid("rules")))
         let many = [ModerationRule](
             repeating: ModerationRule("x", .word, .both, .flag), count: Moderation.limit)
-        world.done(.setModeration(project, by: nil, many))
+        world.done(.moderation(.set(project, by: nil, many)))
         #expect(
-            world.apply(.setModeration(project, by: nil, many + rules))
+            world.apply(.moderation(.set(project, by: nil, many + rules)))
                 == .refused(.invalid("rules")))
         #expect(
-            world.apply(.setModeration(ProjectID(9999), by: nil, rules)) == .refused(.notFound))
+            world.apply(.moderation(.set(ProjectID(9999), by: nil, rules))) == .refused(.notFound))
         #expect(try world.rebuilt() == world.state)
-        world.done(.setModeration(project, by: nil, []))
+        world.done(.moderation(.set(project, by: nil, [])))
         #expect(world.state.moderation(of: project).rules.isEmpty)
         #expect(try world.rebuilt() == world.state)
     }
@@ -155,7 +155,7 @@ import Wire
         var world = World()
         let project = world.project([world.agent("ana")])
         #expect(
-            world.apply(.setModeration(project, by: nil, [])) == .refused(.needsLevel(.second)))
+            world.apply(.moderation(.set(project, by: nil, []))) == .refused(.needsLevel(.second)))
         let command = Command.update(
             InboundUpdate(
                 project: project, updateID: 1, content: .unsupported(kind: "poll")))

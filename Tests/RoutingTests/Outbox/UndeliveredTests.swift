@@ -269,7 +269,7 @@ private struct Team {
                         PushRegistration(browser: 0), replacing: nil))))
         team.world.hide(team.ana)
         let id = team.loseReply()
-        func due() -> [PushNotice.Kind] {
+        func due() -> [Notice] {
             team.world.state.pushQueue(of: device).notices
                 .filter { team.world.state.isDue($0, for: team.ana, at: team.world.time) }
                 .map(\.kind)

@@ -121,9 +121,9 @@ import Wire
         Kind(act: .changedDesk, tag: .setDeskBook, fields: ["tags", "welcome", "cannedReply hi"]) {
             .setDeskBook($0.project, by: $0.chief, Samples.book)
         },
-        Kind(act: .changedModeration, tag: .setModeration, fields: ["rule casino"]) {
-            .setModeration(
-                $0.project, by: $0.chief, [ModerationRule("casino", .word, .both, .flag)])
+        Kind(act: .changedModeration, tag: nil, fields: ["rule casino"]) {
+            .moderation(.set(
+                $0.project, by: $0.chief, [ModerationRule("casino", .word, .both, .flag)]))
         },
         Kind(
             act: .changedCustomerSchema, tag: nil,
@@ -236,7 +236,7 @@ import Wire
             .advance, .signIn, .signOut, .update, .clicks, .clicksWithFingerprints, .renewLeases,
             .closeConnections, .setAway, .send, .reply, .claim, .transfer, .giveBack, .takeOver,
             .bar, .resolveHours, .complete, .reopen, .beginEpoch, .startSending, .finishSending,
-            .resend, .addNote, .addRemark, .setTags, .tellURL, .refuseReply, .moveSignIn, .revise,
+            .resend, .addNote, .addRemark, .setTags, .tellURL, .moveSignIn, .revise,
             .reviseQueued,
             .forgetFiles, .barSeen, .renewHiddenLeases, .signInFromNetwork, .resetTime,
             .reportIntake, .resolveHoursWithEdition,

@@ -195,7 +195,7 @@ import Wire
         #expect(shop.outcomes.map(\.credit.agent) == [shop.ana, shop.bo])
         try shop.check()
         shop.expire(afterDays: 2)
-        #expect(shop.outcomes.isEmpty && shop.world.state.records.transactions.isEmpty)
+        #expect(shop.outcomes.isEmpty && shop.world.state.features.revenue.transactions.isEmpty)
         try shop.check()
     }
 
@@ -236,7 +236,7 @@ import Wire
         shop.world.done(.erasure(.eraseCustomer(TelegramID(1), of: shop.project, by: shop.chief)))
         #expect(!shop.world.rows.values.contains { $0.contains(word) })
         #expect(shop.outcomes.map(\.amount) == [.usd(5)])
-        #expect(shop.world.state.records.transactions.isEmpty)
+        #expect(shop.world.state.features.revenue.transactions.isEmpty)
         let late = Command.outcomes(.record(session, by: shop.chief, OutcomeEntry("lead")))
         #expect(shop.apply(late) == .refused(.wrongState))
         try shop.check()

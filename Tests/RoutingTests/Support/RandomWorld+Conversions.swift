@@ -20,7 +20,7 @@ extension RandomWorld {
         case 3, 4: return .conversions(.test(id, by: nil))
         default: break
         }
-        let reports = (world.state.conversions.queues[id]?.all.keys.sorted() ?? []).map {
+        let reports = (world.state.features.revenue.queues[id]?.all.keys.sorted() ?? []).map {
             sequence in
             let result: AttemptResult = dice.pick([
                 .delivered, .failed(reason: "500"), .gone(reason: "gpc"),

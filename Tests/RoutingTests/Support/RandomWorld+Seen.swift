@@ -13,10 +13,10 @@ extension RandomWorld {
         if case .complete(_, _, let version) = command {
             return .ifSeen(.complete(id, by: by, version: version, seen: seen))
         }
-        if case .snooze(_, _, let version, let until)? = command.asSnooze {
+        if case .snooze(_, _, let version, let until)? = command.of(SnoozeCommand.self) {
             return .ifSeen(.snooze(id, by: by, version: version, seen: seen, until: until))
         }
-        if case .returnToBot(_, _, let version)? = command.asBot {
+        if case .returnToBot(_, _, let version)? = command.of(BotCommand.self) {
             return .ifSeen(.returnToBot(id, by: by, version: version, seen: seen))
         }
         return command

@@ -411,15 +411,15 @@ enum Samples {
 
     private static var moderation: [Command] {
         [
-            .setModeration(
+            .moderation(.set(
                 ProjectID(8), by: AgentID(1),
                 [
                     ModerationRule("casino", .word, .both, .flag),
                     ModerationRule("t.me/*", .pattern, .inbound, .block),
-                ]),
+                ])),
             moderated(.message(message(nil))), moderated(.edit(message(nil))),
             .moderatedReply(SessionID(40), by: AgentID(2), text: "The price", verdict),
-            .refuseReply(SessionID(40), by: AgentID(2), verdict),
+            .moderation(.refuseReply(SessionID(40), by: AgentID(2), verdict)),
         ]
     }
 

@@ -1,11 +1,5 @@
 import Wire
 
-/// A session became unanswered because its answer was lost, or answered because it was restored.
-struct AnswerTurn: Sendable {
-    var chat: Chat
-    var isAnswered: Bool
-}
-
 /// Finds those turns in a recording. A rehearsal has no outbox, so it cannot find them itself.
 struct AnswerTurns: Sendable {
     /// By log index.
@@ -32,24 +26,5 @@ extension Command {
         if case .resend = self { return true }
         if case .finishSending = self { return true }
         return false
-    }
-}
-
-extension RoutingState {
-    /// Repeats an entry's recorded turns, at the point where `followReplies` made them.
-    mutating func replayAnswers() {
-        for turn in draft.replayedAnswers {
-            guard var session = latest[turn.chat].flatMap({ sessions[$0] }),
-                session.isAnswered != turn.isAnswered
-            else { continue }
-            session.answer = nil
-            if turn.isAnswered {
-                restoreAnswer(in: &session)
-            } else {
-                loseAnswer(in: &session, unread: 1)
-            }
-            store(session)
-        }
-        draft.replayedAnswers = []
     }
 }

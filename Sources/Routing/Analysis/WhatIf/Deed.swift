@@ -89,18 +89,9 @@ struct Owners: Sendable {
 }
 
 extension Command {
-    /// What a person does with one session, and who.
-    var deed: (session: SessionID, by: AgentID)? {
-        let traits = unconditional.traits
-        switch traits.target {
-        case .session(let id), .reply(let id): return traits.actor.map { (id, $0) }
-        case .setting, nil: return nil
-        }
-    }
-
     /// The same with another session at its present version, done by another agent.
     func done(with session: Session, by agent: AgentID) -> Command {
-        if let snooze = asSnooze { return .snoozing(snooze.done(with: session, by: agent)) }
+        if let snooze = of(SnoozeCommand.self) { return .snoozing(snooze.done(with: session, by: agent)) }
         let (id, version) = (session.id, session.version)
         if isOpened { return .phone(.opened(id, by: agent)) }
         if isReturnToBot { return .bot(.returnToBot(id, by: agent, version: version)) }

@@ -2,16 +2,8 @@ import Wire
 
 /// What a rehearsal needs from the recording to lead customers through menus as they went.
 struct MenuTurns: Sendable {
-    /// A prompt that failed or may not have arrived, or a question that was sent.
-    struct Delivery: Sendable {
-        var chat: Chat
-        var state: MenuPlace.Delivery
-        /// Telegram's ID of a question that was sent.
-        var messageID: Int64?
-    }
-
     /// By log index. A rehearsal has no outbox, so it cannot find these itself.
-    private(set) var deliveries: [Int64: [Delivery]] = [:]
+    private(set) var deliveries: [Int64: [ReplayedPrompt]] = [:]
     /// By log index, the path of each customer who pressed a button of their current step.
     private var paths: [Int64: [UInt32]] = [:]
 
@@ -22,7 +14,7 @@ struct MenuTurns: Sendable {
             message.state == .sending(epoch: epoch) || message.state.isStuck
         {
             deliveries[entry.index, default: []].append(
-                Delivery(chat: message.address, state: .normal, messageID: messageID))
+                ReplayedPrompt(chat: message.address, state: .normal, messageID: messageID))
         }
         guard let (chat, press) = entry.command.menuPress, let place = state.menuPlace(of: chat),
             place.prompt == press.numbers.first
@@ -33,7 +25,7 @@ struct MenuTurns: Sendable {
     /// Looks at a session that an entry changed.
     mutating func note(_ session: Session, after entry: JournalEntry) {
         guard let state = session.menuPlace?.delivery, state != .normal else { return }
-        deliveries[entry.index, default: []].append(Delivery(chat: session.chat, state: state))
+        deliveries[entry.index, default: []].append(ReplayedPrompt(chat: session.chat, state: state))
     }
 
     /// An entry's command for a rehearsal. Under other rules an agent may return a session to the
@@ -63,23 +55,5 @@ extension Command {
 extension RoutingState {
     fileprivate func menuPlace(of chat: Chat) -> MenuPlace? {
         latest[chat].flatMap { sessions[$0] }?.menuPlace
-    }
-
-    /// Repeats an entry's recorded deliveries.
-    mutating func replayMenuDeliveries() {
-        for delivery in draft.replayedPrompts {
-            guard var session = latest[delivery.chat].flatMap({ sessions[$0] }),
-                session.menuPlace != nil
-            else { continue }
-            if let id = delivery.messageID {
-                // A prompt from before the stretch is still in the outbox, and has had its effect.
-                guard session.menuPlace?.prompt != now.index else { continue }
-                noteQuestionSent(id, in: &session)
-            } else {
-                noteMenuDelivery(delivery.state, in: &session)
-            }
-            store(session)
-        }
-        draft.replayedPrompts = []
     }
 }

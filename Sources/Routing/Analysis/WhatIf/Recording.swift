@@ -81,7 +81,7 @@ struct Recording: Sendable {
             return notes[entry.index] = .ignored(update)
         }
         if let chat = entry.command.messageChat, outcome.isDone {
-            let hasBot = entry.command.asBot != nil || state.hasMenu(chat.project)
+            let hasBot = entry.command.of(BotCommand.self) != nil || state.hasMenu(chat.project)
             if hasBot, !state.isWithPerson(chat) {
                 notes[entry.index] = .forBot(chat)
             } else {
@@ -154,22 +154,22 @@ extension Command {
     fileprivate var moves: Bool {
         switch unconditional {
         case .reply, .send, .complete, .giveBack, .transfer: true
-        case .family: asSnooze != nil || isReturnToBot || isOpened
+        case .family: of(SnoozeCommand.self) != nil || isReturnToBot || isOpened
         default: false  // Claims and the like are of their own time.
         }
     }
 
-    var isReturnToBot: Bool { if case .returnToBot? = unconditional.asBot { true } else { false } }
+    var isReturnToBot: Bool { if case .returnToBot? = unconditional.of(BotCommand.self) { true } else { false } }
 
     /// The customer's update in a command of the journal.
     fileprivate var journalUpdate: InboundUpdate? {
-        if case .receive(let update, _)? = asBot { return update }
+        if case .receive(let update, _)? = of(BotCommand.self) { return update }
         return if case .update(let update) = self { update } else { nil }
     }
 
     /// The chat of a customer's message, or of a request for a person, which agents answer alike.
     var messageChat: Chat? {
-        switch asBot {
+        switch of(BotCommand.self) {
         case .receive(let update, let asks):
             return asks == nil ? Command.update(update).messageChat : update.chat
         case .handOver(let chat, _): return chat

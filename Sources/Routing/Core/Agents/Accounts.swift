@@ -166,7 +166,7 @@ extension RoutingState {
             return .refused(.notFound)
         }
         removeSignIn(tokenHash)
-        endPushDevices(of: id) { $0 == signIn.id }
+        didEndSignIns(of: id) { $0 == signIn.id }
         return .done(id: id.rawValue)
     }
 
@@ -193,7 +193,7 @@ extension RoutingState {
         let staying = staying.map { Text($0) }
         for hash in desks[desk].signIns where hash != staying { removeSignIn(hash) }
         let kept = staying.flatMap { signIns[$0]?.id }
-        endPushDevices(of: desks[desk].account.id) { $0 != kept }
+        didEndSignIns(of: desks[desk].account.id) { $0 != kept }
         guard desks[desk].signIns.isEmpty else { return }
         for key in desks[desk].connections { drop(key) }
     }

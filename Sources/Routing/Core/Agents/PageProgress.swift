@@ -40,7 +40,7 @@ extension RoutingState {
     /// Whether a report of this index would confirm a notification or assignment of an agent.
     public func awaitsConfirmation(from agent: AgentID, through index: UInt64) -> Bool {
         let progress = PageProgress.index(index)
-        return push.held[agent]?.contains { progress.includes($0.entry) } == true
+        return holdsNotices(for: agent, in: progress)
             || phones[agent]?.unseen.contains { progress.includes($0.entry) } == true
     }
 
@@ -66,18 +66,18 @@ extension RoutingState {
     }
 
     private mutating func confirm(_ progress: PageProgress, by agent: AgentID) {
-        if !push.held.isEmpty { forgetHeldNotices(of: agent, shown: progress) }
+        didShow(progress, to: agent)
         if unopenedCount > 0 { forgetUnseenSessions(of: agent, shown: progress) }
     }
 
     /// Pushes the unconfirmed notifications and starts the deadlines of the unconfirmed sessions,
     /// if the agent has no page left that could confirm them.
     mutating func followUnconfirmed(of agent: AgentID) {
-        guard !push.held.isEmpty || unopenedCount > 0, let desk = deskSlots[agent] else { return }
+        guard holdsNotices || unopenedCount > 0, let desk = deskSlots[agent] else { return }
         let pages = desks[desk].pages
         guard pages.current == 0, pages.behindSince == nil || pages.staleSince(at: now.time) != nil
         else { return }
-        pushHeldNotices(of: agent)
+        didLoseLastPage(of: agent)
         awaitOpeningOfUnseenSessions(by: agent)
     }
 }

@@ -68,6 +68,9 @@ extension SecurityCommand: CommandFamily {
         }
     }
 
+    func evictedSessions(in state: RoutingState) -> [SessionID] { [] }
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
+
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {
         case .enableTwoFactor(let id, let factor, let tokenHash, let replaces):

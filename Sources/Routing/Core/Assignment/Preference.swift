@@ -40,6 +40,21 @@ extension RoutingState {
         if rooms[slot].tags.isEmpty, session.prefer.agents.isEmpty { return nil }
         return rooms[slot].preference(of: session)
     }
+
+    /// The customer's previous agent, if the session has had no agent yet and that one is eligible.
+    /// An eligible agent whom a link or tag prefers comes first.
+    func previousAgent(for session: Session, among candidates: [Candidate], in slot: Int)
+        -> AgentID?
+    {
+        guard let agent = session.previousAgent, session.lastOwner == nil,
+            rooms[slot].project.settings.preferPreviousAgent
+        else { return nil }
+        let eligible = zip(rooms[slot].roster, candidates).filter(\.1.reasons.isEmpty).map(\.0)
+        guard let place = eligible.first(where: { $0.agent == agent }) else { return nil }
+        guard let preference = preference(of: session, in: slot), preference.passesOver(place)
+        else { return agent }
+        return eligible.allSatisfy(preference.passesOver) ? agent : nil
+    }
 }
 
 extension ProjectRoom {

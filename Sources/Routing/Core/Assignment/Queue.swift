@@ -9,7 +9,7 @@ extension RoutingState {
     mutating func arrive(
         _ session: inout Session, cause: Decision.Cause, lastOwner: AgentID? = nil, in slot: Int
     ) -> Decision {
-        if cause == .new || cause == .reopen || cause == .handover { followTags(&session) }
+        if cause == .new || cause == .reopen || cause == .handover { willRoute(&session) }
         var decision = decide(
             Question(
                 session: session, cause: cause, waitsSince: session.place, lastOwner: lastOwner),
@@ -24,7 +24,7 @@ extension RoutingState {
         if decision.way == .held, lastOwner != nil, level >= .second { session.isReturning = true }
         if decision.chosen == nil {
             enqueue(&session, in: slot)
-            tellHooks(unassigned: session, because: cause)
+            didEnqueue(session, because: cause)
             if decision.way == .behindQueue { noteDrain(slot) }
         } else {
             carryOut(decision, &session, in: slot)
@@ -95,8 +95,7 @@ extension RoutingState {
         desks[desk].load.note(now, project: session.project, isLimited: isLimited)
         draft.loads.note(desk)
         if isLimited { scheduleWindow(desk) }
-        tellHooks(assigned: session, to: agent)
-        noteAgentOrLink(of: session)
+        didAssign(session, to: agent)
     }
 
     /// Takes a session from its owner; whoever calls says what becomes of it.
@@ -147,10 +146,7 @@ extension RoutingState {
         listCompleted(
             session.id, lastOwner: session.lastOwner, isBotOnly: session.isBotOnly, in: slot)
         carryOverUndelivered(in: &session)
-        if wasWithBot {
-            tellHooks(.botCompleted, in: session) { event, _ in event.isWithBot = true }
-        }
-        if !session.isBotOnly { tellHooks(completed: session) }
+        didClose(session, wasWithBot: wasWithBot)
     }
 
     /// Excludes an agent from a session that is about to wait.

@@ -7,12 +7,19 @@ enum AuditSubject {
     case pool(PoolID?)
     case link(LinkID?)
     case token(APITokenID?)
-    case hook(HookID?)
-    case destination(ConversionDestinationID?)
-    case broadcast(BroadcastID?)
     case erasure(ErasureID?)
-    case outcome(OutcomeID, in: SessionID)
     case cluster
+    /// Something of a feature, which finds its project and describes it by its number.
+    case feature(
+        Int64?, project: (RoutingState, Int64) -> ProjectID?,
+        facts: (RoutingState, Int64, inout AuditFacts) -> Void)
+
+    /// A feature's part of a project's configuration.
+    static func part(of id: ProjectID, _ facts: @escaping (RoutingState, inout AuditFacts) -> Void)
+        -> AuditSubject
+    {
+        .feature(id.rawValue, project: { _, _ in id }, facts: { facts($0, &$2) })
+    }
 
     /// The subject, once the command that makes it has told its number.
     func made(_ id: Int64) -> AuditSubject {
@@ -22,11 +29,9 @@ enum AuditSubject {
         case .pool(let known): .pool(known ?? PoolID(id))
         case .link(let known): .link(known ?? LinkID(id))
         case .token(let known): .token(known ?? APITokenID(id))
-        case .hook(let known): .hook(known ?? HookID(id))
-        case .destination(let known): .destination(known ?? ConversionDestinationID(id))
-        case .broadcast(let known): .broadcast(known ?? BroadcastID(id))
         case .erasure(let known): .erasure(known ?? ErasureID(id))
-        case .outcome: self
+        case .feature(let known, let project, let facts):
+            .feature(known ?? id, project: project, facts: facts)
         case .cluster: .cluster
         }
     }
@@ -39,11 +44,8 @@ enum AuditSubject {
         case .pool(let id): id?.rawValue ?? 0
         case .link(let id): id?.rawValue ?? 0
         case .token(let id): id?.rawValue ?? 0
-        case .hook(let id): id?.rawValue ?? 0
-        case .destination(let id): id?.rawValue ?? 0
-        case .broadcast(let id): id?.rawValue ?? 0
         case .erasure(let id): id?.rawValue ?? 0
-        case .outcome(_, let session): session.rawValue
+        case .feature(let id, _, _): id ?? 0
         case .cluster: 0
         }
     }
@@ -111,11 +113,8 @@ extension RoutingState {
         case .project(let id): id
         case .pool(let id): id.flatMap { pool($0) }?.project
         case .link(let id): id.flatMap { link($0) }?.settings.project
-        case .hook(let id): id.flatMap { hook($0) }?.project
-        case .destination(let id): id.flatMap { conversionDestination($0) }?.project
-        case .broadcast(let id): id.flatMap { broadcast($0) }?.project
         case .erasure(let id): id.flatMap { erasure($0) }?.project
-        case .outcome(_, let session): sessions.project(of: session)
+        case .feature(let id, let project, _): id.flatMap { project(self, $0) }
         case .agent, .token, .cluster: nil
         }
     }

@@ -153,10 +153,6 @@ extension Command {
             writer.put(.setDeskBookWithExtras, id, by, book)
             DeskBook.extras.encode(book, into: &writer)
         case .setDeskBook(let id, let by, let book): writer.put(.setDeskBook, id, by, book)
-        case .setModeration(let id, let by, let rules):
-            writer.put(.setModeration, id, by, rules)
-        case .refuseReply(let id, let by, let verdict):
-            writer.put(.refuseReply, id, by, verdict)
         case .revise(let id, let by, let target, let revision, let verdict):
             writer.put(.revise, id, by, target, revision, verdict)
         case .reviseQueued(let id, let by, let revision, let verdict):
@@ -264,8 +260,6 @@ extension Command: Coded {
             guard book.hasExtras else { throw WireError(.badValue("desk"), offset: r.offset) }
             self = .setDeskBook(id, by: by, book)
         case .setDeskBook: self = .setDeskBook(try r.take(), by: try r.take(), try r.take())
-        case .setModeration: self = .setModeration(try r.take(), by: try r.take(), try r.take())
-        case .refuseReply: self = .refuseReply(try r.take(), by: try r.take(), try r.take())
         case .revise:
             self = .revise(
                 try r.take(), by: try r.take(), try r.take(), try r.take(), try r.take())

@@ -38,7 +38,7 @@ extension Command {
         case .signOut(let by, _), .setAway(let by, _), .resend(_, let by): Traits(.first, by: by)
         case .signIn(let by, _, _, _, let details): Traits(details == nil ? .first : .third, by: by)
         case .bar(_, _, let by, _, _), .addNote(_, let by, _), .addRemark(_, let by, _),
-            .setTags(_, let by, _, _), .refuseReply(_, let by, _):
+            .setTags(_, let by, _, _):
             Traits(.second, by: by)
         case .revise(_, let by, _, let revision, _), .reviseQueued(_, let by, let revision, _):
             Traits(revision.original == nil ? .second : .fourth, by: by)
@@ -74,10 +74,6 @@ extension Command {
             Traits(
                 book.hasExtras ? .fourth : .second, by: by, audit: (.changedDesk, .project(id)),
                 on: .setting(Setting(.desk, of: id)))
-        case .setModeration(let id, let by, _):
-            Traits(
-                .second, by: by, audit: (.changedModeration, .project(id)),
-                on: .setting(Setting(.moderation, of: id)))
         case .pointWebhook(let id, let point):
             Traits(.second, by: point.by, audit: (.changedWebhook, .project(id)))
 

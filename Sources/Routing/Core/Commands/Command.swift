@@ -115,8 +115,6 @@ public enum Command: Hashable, Sendable {
     case setTags(SessionID, by: AgentID, add: [Text], remove: [Text])
     /// Replaces what a project's desk says and files by.
     indirect case setDeskBook(ProjectID, by: AgentID?, DeskBook)
-    /// Replaces what a project does not want said.
-    case setModeration(ProjectID, by: AgentID?, [ModerationRule])
     /// An agent changes or deletes a message of theirs that is at Telegram. The node that took it
     /// in has read in the history whose it is.
     indirect case revise(SessionID, by: AgentID, SentMessage, Revision, Verdict?)
@@ -125,8 +123,6 @@ public enum Command: Hashable, Sendable {
     /// A node holds no agents' files any more but those that came to one incarnation of it (nil:
     /// none). Idempotent.
     case forgetFiles(holder: UInt64, but: UInt64?)
-    /// Records that a moderation rule blocked an agent's message or edit.
-    case refuseReply(SessionID, by: AgentID, Verdict)
     /// A new link with terms; refused as `alreadyExists` when the code is taken.
     indirect case makeLink(by: AgentID?, LinkSettings, LinkTerms)
     /// Replaces a link's settings and terms; compare-and-set on its version if one is given.

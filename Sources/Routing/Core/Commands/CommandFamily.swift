@@ -15,6 +15,10 @@ protocol CommandFamily: Hashable, Sendable {
     var forJournal: Command { get }
     /// The owners of the customer data in the command; empty if it has none.
     var customerTraces: [CustomerTrace] { get }
+    /// The evicted sessions to restore first. If there are none, `traits.target` is restored.
+    func evictedSessions(in state: RoutingState) -> [SessionID]
+    /// `forJournal`'s result for the entry `index`, with every customer's user ID replaced.
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self
 
     /// Carries out the command. The cluster is at `traits.level` or above.
     func apply(to state: inout RoutingState) -> Outcome
@@ -26,38 +30,27 @@ protocol CommandFamily: Hashable, Sendable {
 
 /// A command of any family.
 public struct FamilyCommand: Hashable, Sendable {
-    /// Every family. A new one needs an entry here and nothing else outside its own file.
-    static let families: [any CommandFamily.Type] = [
-        BotCallCommand.self,
+    /// Every family. A feature lists its own in `Feature.commands`.
+    static let families = Features.all.flatMap { $0.commands } + coreFamilies
+    private static let coreFamilies: [any CommandFamily.Type] = [
         BotCommand.self,
-        BroadcastCommand.self,
         CommandListCommand.self,
-        ConversionCommand.self,
         ErasureCommand.self,
         EvictionCommand.self,
         FileCommand.self,
-        HookCommand.self,
         KeyCommand.self,
         LegacyReply.self,
         LifecycleCommand.self,
         MentionCommand.self,
-        MenuCommand.self,
-        ModerationCommand.self,
-        OutcomeCommand.self,
         ParkingCommand.self,
         PhoneCommand.self,
         PreferenceCommand.self,
-        ProfileCommand.self,
-        ProgramCommand.self,
-        PushCommand.self,
         RequestCommand.self,
         RetentionCommand.self,
         SecurityCommand.self,
         SeenCommand.self,
-        SegmentCommand.self,
         SnoozeCommand.self,
         TotalsCommand.self,
-        TranslationCommand.self,
         UndeliveredCommand.self,
     ]
 
@@ -83,6 +76,11 @@ extension Command {
             }
         }
         throw reader.unknown(tag, at: start)
+    }
+
+    /// The command, if it is of this family.
+    public func of<Family>(_ family: Family.Type) -> Family? {
+        if case .family(let command) = self { command.base as? Family } else { nil }
     }
 }
 

@@ -65,4 +65,13 @@ extension Command {
         guard case .reply(let id) = traits.target, let agent = traits.actor else { return nil }
         return (id, agent)
     }
+
+    /// What a person does with one session, and who.
+    var deed: (session: SessionID, by: AgentID)? {
+        let traits = unconditional.traits
+        switch traits.target {
+        case .session(let id), .reply(let id): return traits.actor.map { (id, $0) }
+        case .setting, nil: return nil
+        }
+    }
 }

@@ -26,8 +26,8 @@ extension RoutingState {
     public func hasEvictedAgain(after index: Int64) -> Bool { restorations.outdatedBefore > index }
 
     /// The evicted sessions that must be restored before a command can be applied. Restoring them
-    /// can reveal more. A command that looks up a completed session must be listed here, or name it
-    /// in its `CommandTraits.target`.
+    /// can reveal more. A direct command that looks up a completed session must be listed here, or
+    /// name it in its `CommandTraits.target`.
     public func evictedSessions(neededBy command: Command) -> [SessionID] {
         guard !sessions.evicted.isEmpty else { return [] }
         switch command {
@@ -39,12 +39,7 @@ extension RoutingState {
             {
                 ids.append(first)
             }
-            if let rated = evictedRatedSession(neededBy: update) { ids.append(rated) }
-            if let payment = update.payment {
-                let charged = sessions(withTransaction: payment.chargeID, in: update.project)
-                for id in charged where isEvicted(id) { ids.note(id) }
-            }
-            return ids
+            return ids + evictedFeatureSessions(neededBy: update, besides: ids)
         case .clicks(let clicks): return clicks.compactMap { evictedStart(of: $0.key) }
         case .bar(let user, let project, _, _, _):
             return sessions.evicted.latest(of: Chat(project: project, user: user)).map { [$0] }
@@ -52,30 +47,11 @@ extension RoutingState {
         case .through(_, let command), .ifUnchanged(_, let command):
             return evictedSessions(neededBy: command)
         case .addNote(let id, _, _), .addRemark(let id, _, _), .setTags(let id, _, _, _),
-            .revise(let id, _, _, _, _), .refuseReply(let id, _, _):
+            .revise(let id, _, _, _, _):
             return [id].filter(isEvicted)
         case .family(let family):
-            if case .record(let chat, let message)? = family.base as? BotCallCommand {
-                return evictedSessions(toRecord: message, in: chat)
-            }
-            if let update = command.programInbound {
-                return evictedSessions(neededBy: .update(update))
-            }
-            if case .mention(let id, _, _, _)? = family.base as? MentionCommand {
-                return [id].filter(isEvicted)
-            }
-            if let command = command.asBroadcast { return evictedSessions(forBroadcast: command) }
-            if let ids = command.asBot?.evictedSessions(in: self) { return ids }
-            if let command = command.asProfile { return command.evictedSessions(in: self) }
-            if let command = family.base as? OutcomeCommand {
-                return command.evictedSessions(in: self)
-            }
-            if let id = command.asTranslation?.session { return [id].filter(isEvicted) }
-            if let chat = command.erasedChat {
-                let last = latestSession(project: chat.project, user: chat.user)
-                return last.flatMap { firstUnread(from: $0, limit: .max) }.map { [$0] } ?? []
-            }
-            if let ids = command.expiringSessions { return ids.filter(isEvicted) }
+            let ids = family.base.evictedSessions(in: self)
+            if !ids.isEmpty { return ids }
         default: break  // The others name their session in their traits, if they have one.
         }
         switch command.traits.target {
@@ -119,16 +95,8 @@ extension RoutingState {
 extension Command {
     /// The sessions that a command of session retention deletes; nil for other commands.
     public var expiringSessions: [SessionID]? {
-        guard case .family(let family) = self else { return nil }
-        if case .expireSessions(let ids, _)? = family.base as? RetentionCommand { return ids }
-        if case .foldSessions(let expiry, _)? = family.base as? TotalsCommand {
-            return expiry.sessions
-        }
+        if case .expireSessions(let ids, _)? = of(RetentionCommand.self) { return ids }
+        if case .foldSessions(let expiry, _)? = of(TotalsCommand.self) { return expiry.sessions }
         return nil
-    }
-
-    /// The chat of a customer's update.
-    public var updatedChat: Chat? {
-        if case .update(let update) = self { update.chat } else { programInbound?.chat }
     }
 }

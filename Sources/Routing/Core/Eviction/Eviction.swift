@@ -46,8 +46,7 @@ extension RoutingState {
             return ([], nil)
         }
         let ids = completedInMemory(in: slot, after: after, limit: Self.maxEvictionCandidates)
-        lazy var announced = sessionsWithPendingHooks(in: project)
-            .union(sessionsWithPendingConversions(in: project)).union(sessionsWithPendingPushes)
+        lazy var announced = Set(Features.all.flatMap { $0.sessionsInUse(of: project, in: self) })
         var found: [SessionID] = []
         for id in ids {
             let session = sessions[id]!
@@ -71,18 +70,10 @@ extension RoutingState {
         return (found, ids.count < Self.maxEvictionCandidates ? nil : ids.last)
     }
 
-    /// An outgoing webhook reads its session's customer when it is sent.
-    private func sessionsWithPendingHooks(in project: ProjectID) -> Set<SessionID> {
-        let deliveries = hooks.ofProject[project, default: []].flatMap {
-            hooks.queues[$0]?.waiting ?? []
-        }
-        return Set(deliveries.compactMap(\.what.session))
-    }
-
     /// Timers, delivery results and mentions refer to a session without naming it in a command.
     private func canEvict(_ session: Session) -> Bool {
         session.state == .completed && records.mentions.bySession[session.id] == nil
-            && outgoing.messages(of: session.chat).isEmpty && session.rating.dueAt == nil
+            && outgoing.messages(of: session.chat).isEmpty && !hasFeatureTimer(session)
     }
 
     /// Applies `EvictionCommand.evict`.
@@ -94,10 +85,9 @@ extension RoutingState {
         guard erasures.underWay == nil else { return .done(id: 0) }
         var pages = EvictionIndex.ChangedPages()
         var count: Int64 = 0
-        // An outcome may have been recorded since the leader chose the sessions.
-        let converting = Set(ids.compactMap { sessions[$0]?.project }).map(
-            sessionsWithPendingConversions)
-        for id in ids where !converting.contains(where: { $0.contains(id) }) {
+        // A feature may have begun to use a session since the leader chose it.
+        let used = Set(ids.compactMap { sessions[$0]?.project }).map(sessionsNewlyInUse)
+        for id in ids where !used.contains(where: { $0.contains(id) }) {
             // A session that a timer has changed in this entry has rows and events to come.
             guard let session = sessions[id], canEvict(session), !draft.sessions.contains(id) else {
                 continue
@@ -128,7 +118,7 @@ extension RoutingState {
     mutating func removeFromMemory(_ session: Session) {
         let (id, slot) = (session.id, roomSlots[session.project]!)
         unlistCompleted(session, in: slot)
-        unlistRatingDue(of: session)
+        willUnload(session)
         rooms[slot].sessions.remove(id)
         sessions.remove(id)
         erasures.sessions.remove(id, of: session.chat)

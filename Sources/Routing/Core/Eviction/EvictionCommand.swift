@@ -96,6 +96,18 @@ extension EvictionCommand: CommandFamily {
         }
     }
 
+    func evictedSessions(in state: RoutingState) -> [SessionID] { [] }
+
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self {
+        guard case .replayRestore(var sessions) = self else { return self }
+        for position in sessions.indices {
+            guard var session = sessions[position].session else { continue }
+            session.user = replace(session.chat, session.id.rawValue)
+            sessions[position].row = session.encoded()
+        }
+        return .replayRestore(sessions)
+    }
+
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {
         case .evict(let ids): state.evict(ids)

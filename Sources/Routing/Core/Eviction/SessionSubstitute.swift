@@ -58,7 +58,7 @@ extension RoutingState {
         bringBack(session, &pages)
         pages.write(to: &draft.applied)
         draft.applied.write(.evictedTags, session.id.rawValue, as: nil)
-        unindexLostTransactions(of: session)
+        didRebuild(session)
         return .done(id: 1)
     }
 }

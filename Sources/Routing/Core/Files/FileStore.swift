@@ -19,8 +19,7 @@ extension RoutingState {
     }
 
     private func filesInUse(in project: ProjectID) -> Set<StoredFileID> {
-        Set(deskBook(of: project).canned.flatMap(\.files) + menu(of: project).pictures)
-            .union(broadcasts(of: project).compactMap { $0.state.hasEnded ? nil : $0.content.file })
+        Set(deskBook(of: project).canned.flatMap(\.files) + featureFiles(of: project))
     }
 
     /// Starts or stops the expiry of the files whose use has changed.
@@ -39,7 +38,7 @@ extension RoutingState {
         in project: ProjectID, by: AgentID?, name: Text, mimeType: Text, size: Int64
     ) -> Outcome {
         guard let state = lifecycle(of: .project(project)) else { return .refused(.notFound) }
-        guard isManager(by, of: project) || mayBroadcast(by, in: project) else {
+        guard mayStoreFiles(by, in: project) else {
             return .refused(.forbidden)
         }
         guard state != .deleted else { return .refused(.invalid("deleted")) }

@@ -1,77 +1,7 @@
 import Wire
 
-/// What became of an update in a project with a bot.
-struct BotReceipt {
-    var outcome: Outcome
-    /// Whether the bot may see the update: no person has the chat, the customer did not ask for
-    /// one, and no block, moderation rule or flood limit discarded it.
-    var isForBot: Bool
-}
-
 // What customers and the bot say while no person has their chat.
 extension RoutingState {
-    /// Applies an update in a project with a bot. `asks` is `ProjectSettings.handoverCause(of:)`.
-    mutating func receiveForBot(_ update: InboundUpdate, asks: HandoverCause?) -> BotReceipt {
-        if isRatingComment(update, at: now.time) {
-            return BotReceipt(outcome: receive(update), isForBot: false)
-        }
-        let outcome = receive(update, isPayment: update.paymentKind != nil)
-        let withheld = BotReceipt(outcome: outcome, isForBot: false)
-        if level >= .fifth, outcome.isDone, asks == .button, let chat = update.chat {
-            if isWithPerson(chat) {
-                noteRequestForPerson(in: chat)
-            } else if !hasProgram(chat.project) {
-                handOver(chat, HandoverRequest(.button), presser: update.presser)
-            }
-        }
-        guard outcome.isDone, let slot = roomSlots[update.project],
-            rooms[slot].project.settings.botProgram.enabled
-        else { return withheld }
-        let passed = BotReceipt(outcome: outcome, isForBot: true)
-        guard let chat = update.chat else { return passed }
-        if case .blocked = update.content { return passed }
-        if let presser = update.presser, case .callback(_, let data) = update.content,
-            !rooms[slot].barred.contains(chat.user)
-        {
-            introduce(presser, pressing: data, asks: asks, in: chat, slot)
-        }
-        let session = latest[chat].flatMap { sessions[$0] }
-        if var session, session.state == .unassigned || session.state == .assigned {
-            if case .message(let message) = update.content {
-                session.withhold(through: message.messageID)
-                // The program's answer to a purchase is shown, whatever was refused before.
-                if message.isPayment || message.isProgramInput { session.refusedCalls = [] }
-                store(session)
-            }
-            return withheld
-        }
-        guard update.verdict?.action != .block, !rooms[slot].barred.contains(chat.user) else {
-            return withheld
-        }
-        let isForBot: Bool
-        switch update.content {
-        case .message:
-            let limit = rooms[slot].project.settings.messagesPerMinute
-            let isFlooded = limit > 0 && session?.flood.count ?? 0 > limit
-            guard !isFlooded || update.paymentKind != nil else { return withheld }
-            isForBot = true
-        case .edit(let message):
-            isForBot =
-                message.kind == HistoryItem.Edited.reactionKind
-                || session.map { !$0.withholds(editOf: message.messageID) } ?? true
-        case .callback(_, let data):
-            if var session, session.state == .bot {
-                noteActivity(in: &session, slot)
-                store(session)
-            }
-            if level >= .fifth, ButtonPress(data: data) == nil { closeCommentPrompt(of: chat) }
-            isForBot = !BotButton.isReserved(data)
-        case .blocked, .unsupported: isForBot = true
-        }
-        if let asks { handOver(chat, HandoverRequest(asks), presser: update.presser) }
-        return BotReceipt(outcome: outcome, isForBot: isForBot && asks == nil)
-    }
-
     /// A customer whom a person has asks for one. As with a message, neither a Complete that is on
     /// its way nor auto-complete or a snooze may bury that.
     mutating func noteRequestForPerson(in chat: Chat, recordsPress: Bool = false) {
@@ -120,7 +50,7 @@ extension RoutingState {
         if isContinued, var session = previous, session.hadOnlyBotConversation {
             unlistCompleted(session, in: slot)
             giveToBot(&session, in: slot)
-            tellHooks(.reopened, in: session)
+            didReopenWithBot(session)
             return session
         }
         var session = newBotSession(chat, after: previous, in: slot)
@@ -132,7 +62,7 @@ extension RoutingState {
             session.earlierOwner = previous.lastOwner
         }
         giveToBot(&session, in: slot)
-        tellHooks(opened: session, by: touch)
+        didOpen(session, by: touch)
         return session
     }
 
@@ -165,8 +95,8 @@ extension RoutingState {
                 of: preview.text, kind: preview.kind, at: now.time, from: .bot, level: level)
             session.unread = 0
         }
-        if case .bot(let message) = what { tellHooks(fromBot: message, in: session) }
-        if preview != nil { overtakeCommentPrompt(in: &session) }
+        if case .bot(let message) = what { willRecord(message, in: session) }
+        if preview != nil { didSendLaterMessage(in: &session) }
         record(what, in: &session)
         store(session)
         return session.id

@@ -13,37 +13,6 @@ public enum BotCommand: Hashable, Sendable {
 extension Command {
     /// A command that moves a chat between a project's bot and its agents.
     public static func bot(_ command: BotCommand) -> Command { Command(command) }
-
-    /// The command, if it is of that family.
-    var asBot: BotCommand? {
-        if case .family(let command) = self { command.base as? BotCommand } else { nil }
-    }
-}
-
-extension BotCommand {
-    /// The evicted sessions that the command needs, beyond the one in its traits.
-    func evictedSessions(in state: RoutingState) -> [SessionID]? {
-        switch self {
-        case .receive(let update, _): state.evictedSessions(neededBy: .update(update))
-        case .handOver(let chat, _): state.sessions.evicted.latest(of: chat).map { [$0] } ?? []
-        case .returnToBot: nil
-        }
-    }
-
-    /// Replaces the user ID in the journal form of the entry `index`.
-    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> BotCommand {
-        switch self {
-        case .receive(let update, let asks):
-            guard
-                case .update(let new) = Command.update(update).replacingCustomers(
-                    at: index, replace)
-            else { return self }
-            return .receive(new, asks: asks)
-        case .handOver(let chat, let request):
-            return .handOver(Chat(project: chat.project, user: replace(chat, index)), request)
-        case .returnToBot: return self
-        }
-    }
 }
 
 extension BotCommand: CommandFamily {
@@ -85,9 +54,31 @@ extension BotCommand: CommandFamily {
         }
     }
 
+    func evictedSessions(in state: RoutingState) -> [SessionID] {
+        switch self {
+        case .receive(let update, _): state.evictedSessions(neededBy: .update(update))
+        case .handOver(let chat, _): state.sessions.evicted.latest(of: chat).map { [$0] } ?? []
+        case .returnToBot: []
+        }
+    }
+
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self {
+        switch self {
+        case .receive(let update, let asks):
+            guard
+                case .update(let new) = Command.update(update).replacingCustomers(
+                    at: index, replace)
+            else { return self }
+            return .receive(new, asks: asks)
+        case .handOver(let chat, let request):
+            return .handOver(Chat(project: chat.project, user: replace(chat, index)), request)
+        case .returnToBot: return self
+        }
+    }
+
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {
-        case .receive(let update, let asks): state.receiveForBot(update, asks: asks).outcome
+        case .receive(let update, let asks): state.receiveWithBot(update, asks: asks)
         case .handOver(let chat, let request): state.handOver(chat, request)
         case .returnToBot(let id, let by, let version): state.returnToBot(id, by: by, version)
         }

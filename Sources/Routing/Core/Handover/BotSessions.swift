@@ -58,13 +58,13 @@ extension RoutingState {
             $0.open.insert(session.id)
             $0.byActivity.insert(session.queuePlace)
         }
-        listInMenu(session)
+        didListWithBot(session)
         scheduleBot(slot)
     }
 
     /// Takes a session from the bot; the caller says what becomes of it.
     mutating func unlistWithBot(_ session: inout Session, in slot: Int) {
-        setMenuPlace(nil, of: &session)
+        willUnlistWithBot(&session)
         changeBotSessions(of: session.project) {
             $0.open.remove(session.id)
             $0.byActivity.remove(session.queuePlace)
@@ -84,12 +84,9 @@ extension RoutingState {
     /// off, its sessions are due at once.
     mutating func scheduleBot(_ slot: Int) {
         let id = rooms[slot].project.id
-        let seconds =
-            rooms[slot].project.settings.botProgram.enabled
-            ? rooms[slot].project.settings.botProgram.idleSeconds
-            : hasMenu(id) ? Menu.Limits.idleSeconds : 0
+        let seconds = botIdleSeconds(in: slot)
         let first = botSessions[id]?.byActivity.first
-        expiries.set(.bot(id), first?.since.adding(milliseconds: Int64(seconds) * 1000))
+        expiries.set(.bot(id), first?.since.adding(milliseconds: seconds * 1000))
     }
 
     /// The first bot session of a project is due.
@@ -99,13 +96,7 @@ extension RoutingState {
             return draft.withoutBot.note(slot)
         }
         var session = sessions[botSessions[project]!.byActivity.first!.session]!
-        if session.menuPlace?.due == nil {
-            complete(&session, by: nil, in: slot)
-        } else {
-            // A customer who has asked something reaches a person, however late.
-            limitMenuDue(of: &session, to: now.time)
-            draft.menusDue.note(slot)
-        }
+        if !handsOverWhenIdle(&session, in: slot) { complete(&session, by: nil, in: slot) }
         store(session)
     }
 
@@ -116,9 +107,7 @@ extension RoutingState {
         for place in all.ascending(after: present, limit: all.count) {
             var session = sessions[place.session]!
             noteActivity(in: &session, slot)
-            let menu = session.menuPlace.flatMap { menus[session.project]?.versions[$0.version] }
-            let timeout = menu?.timeoutSeconds ?? 0
-            limitMenuDue(of: &session, to: now.time.adding(milliseconds: Int64(timeout) * 1000))
+            didResetIdleTime(of: &session)
             sessions.put(session)
             // Not `store`, whose search for duplicates would take quadratic time.
             draft.sessions.append(session.id)

@@ -62,7 +62,7 @@ extension RoutingState {
             session.unreachable = nil
         }
         if isPress, session.menuPlace != nil {
-            handOverFromMenu(&session, .button)
+            leaveBot(&session, .button)
         } else {
             route(&session, as: request, in: slot)
         }
@@ -82,8 +82,7 @@ extension RoutingState {
 
     /// Takes a session from the bot, and assigns or queues it like a new one.
     mutating func route(_ session: inout Session, _ handover: Handover, in slot: Int) {
-        // A menu takes the place of the welcome.
-        let isFirst = session.isBotOnly && session.earlierOwner == nil && !hasMenu(session.project)
+        let isFirst = session.isBotOnly && session.earlierOwner == nil && !botGreets(session.project)
         beginHandover(&session, handover.cause, in: slot)
         let decision = arrive(
             &session, cause: .handover, lastOwner: session.lastOwner ?? session.earlierOwner,
@@ -124,11 +123,9 @@ extension RoutingState {
             beginWait(&session)
         }
         if session.last?.from != .agent { session.withhold(through: session.lastKey ?? 0) }
-        withholdBacklog(session.chat)
+        didReachAgents(session.chat)
         draft.applied.events.append(.handedOver(in: session.project, cause))
-        tellHooks(.handover, in: session) { event, _ in
-            (event.handoverCause, event.agent, event.isWithBot) = (cause, agent, false)
-        }
+        didHandOver(session, cause, by: agent)
     }
 
     /// Adds the tags that a session lacks and has room for, and returns those.
@@ -140,7 +137,7 @@ extension RoutingState {
         guard after != before else { return [] }
         records.tags[id] = after
         draft.applied.write(.tags, id.rawValue, as: after.encodedAlone())
-        tellHooks(tagged: session, by: nil, before: before)
+        didTag(session, by: nil, before: before)
         return Array(after[before.count...])
     }
 
@@ -153,7 +150,7 @@ extension RoutingState {
             while budget > 0, let first = botSessions[project]?.byActivity.first {
                 budget -= decisionCost(in: slot)
                 var session = sessions[first.session]!
-                handOverFromMenu(&session, .disabled)
+                leaveBot(&session, .disabled)
                 store(session)
             }
             scheduleBot(slot)
@@ -183,8 +180,7 @@ extension RoutingState {
         giveToBot(&session, in: slot)
         carryOverUndelivered(in: &session)
         record(.returnedToBot(by: agent), in: &session)
-        tellHooks(.returnedToBot, in: session) { event, _ in event.agent = agent }
-        resumeMenu(&session, in: slot)
+        didReturnToBot(&session, by: agent, in: slot)
         store(session)
         return .done(id: id.rawValue)
     }

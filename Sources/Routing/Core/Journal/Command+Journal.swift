@@ -69,8 +69,7 @@ extension Command {
             command.forJournal.mayBeConditional
                 ? .ifUnchanged(since: since, command.forJournal) : .advance
         case .clicks, .forgetFiles, .createToken, .revokeToken, .addNote, .addRemark, .setTags,
-            .tellURL,
-            .pointWebhook, .setModeration, .refuseReply, .reportIntake:
+            .tellURL, .pointWebhook, .reportIntake:
             .advance
         }
     }

@@ -80,21 +80,14 @@ public struct JournalBase: Sendable {
         return book == DeskBook() ? nil : book.encodedAlone()
     }
 
-    static func customerSchema(_: inout Self, _ row: LoadedRow) throws(WireError) -> [UInt8]? {
-        try CustomerSchema(row: row.value).forJournal.encodedAlone()
-    }
-
     static func session(_ base: inout Self, _ row: LoadedRow) throws(WireError) -> [UInt8]? {
         let session = try Session(id: SessionID(row.major), value: row.value)
-        // The customer's next session inherits the tags and the agent, however late it begins.
-        let isInherited =
-            !session.profile.tags.isEmpty || base.preferringPreviousAgents.contains(session.project)
-        if session.state == .completed, !isInherited, let completedAt = session.completedAt {
+        // The customer's next session inherits the agent, however late it begins.
+        if let completedAt = session.completedAt, !session.affectsNextSession(at: base.time),
+            !base.preferringPreviousAgents.contains(session.project)
+        {
             let span = max(completedMilliseconds, base.reopening[session.project] ?? 0)
-            let awaitsRating = session.rating.request?.isOpen(at: base.time) ?? false
-            guard awaitsRating || base.time <= completedAt.adding(milliseconds: span) else {
-                return nil
-            }
+            guard base.time <= completedAt.adding(milliseconds: span) else { return nil }
         }
         return session.forJournal.encoded()
     }

@@ -21,9 +21,9 @@ extension Command {
     /// The customer whose erasure the command requests.
     public var erasedChat: Chat? {
         if case .through(_, let command) = self { return command.erasedChat }
-        guard case .family(let family) = self,
-            case .eraseCustomer(let user, let project, _)? = family.base as? ErasureCommand
-        else { return nil }
+        guard case .eraseCustomer(let user, let project, _)? = of(ErasureCommand.self) else {
+            return nil
+        }
         return Chat(project: project, user: user)
     }
 
@@ -55,27 +55,7 @@ extension Command {
             return .ifUnchanged(since: since, command.replacingCustomers(at: index, replace))
         }
         guard case .family(let family) = self else { return self }
-        if let command = asBot { return .bot(command.replacingCustomers(at: index, replace)) }
-        if case .change(var chat, let by, let change)? = asProfile {
-            chat.user = replace(chat, index)
-            return .profile(.change(chat, by: by, change))
-        }
-        if case .replayHolder(var chat, let by)? = family.base as? OutcomeCommand {
-            chat.user = replace(chat, index)
-            return .outcomes(.replayHolder(chat, by: by))
-        }
-        if case .eraseCustomer(let user, let project, let by)? = family.base as? ErasureCommand {
-            return .erasure(.eraseCustomer(replaced(user, project), of: project, by: by))
-        }
-        guard case .replayRestore(var sessions)? = family.base as? EvictionCommand else {
-            return self
-        }
-        for position in sessions.indices {
-            guard var session = sessions[position].session else { continue }
-            session.user = replace(session.chat, session.id.rawValue)
-            sessions[position].row = session.encoded()
-        }
-        return .eviction(.replayRestore(sessions))
+        return .family(FamilyCommand(base: family.base.replacingCustomers(at: index, replace)))
     }
 }
 

@@ -63,33 +63,12 @@ extension RoutingState {
             project.intake.oldSecrets = project.intake.oldSecrets.map(secret.applied)
             rooms[slot].project = project
             draft.rooms.note(slot)
-        case .hook:
-            let id = HookID(secret.id)
-            guard hooks.all[id]?.sealedSecret == secret.old else { return }
-            hooks.all[id]?.sealedSecret = secret.new
-            draft.hooks.note(id)
-        case .destination:
-            let id = ConversionDestinationID(secret.id)
-            guard conversions.destinations[id]?.sealedSecret == secret.old else { return }
-            conversions.destinations[id]?.sealedSecret = secret.new
-            writeDestination(id)
-        case .translation: resealTranslationKey(secret)
-        case .cluster: _ = setPushKey(secret.new, replacing: secret.old)
-        case .device:
-            guard var device = pushDevice(PushDeviceID(secret.id)),
-                device.registration.sealed == secret.old
-            else { return }
-            device.registration.sealed = secret.new
-            store(device)
-        case .program:
-            let id = ProjectID(secret.id)
-            guard programs[id]?.webhook?.sealed == secret.old else { return }
-            changeProgram(of: id) { $0.webhook?.sealed = secret.new }
         case .agent:
             let id = AgentID(secret.id)
             guard var factor = twoFactor(of: id), factor.sealedSecret == secret.old else { return }
             factor.sealedSecret = secret.new
             store(factor, of: id)
+        default: for feature in Features.all { feature.reseal(secret, in: &self) }
         }
     }
 }

@@ -64,7 +64,9 @@ extension RoutingState {
         switch new {
         case .active, .archived:
             project.archivedBy = new == .archived ? by : nil
-            if new == .archived { haltBroadcasts(of: project.id) }
+            if new == .archived {
+                for feature in Features.all { feature.archive(project.id, in: &self) }
+            }
             (project.intake.syncFailure, project.intake.pollFailure) = (nil, nil)
             // The leader removes the webhook and records its URL, or registers that URL again.
             let mayHaveWork =
@@ -76,11 +78,9 @@ extension RoutingState {
         case .deleted:
             (project.settings.sealedToken, project.settings.sealedSecret) = ([], [])
             project.intake = IntakeState()
-            removeBroadcasts(of: project.id)
-            removeMenus(of: project.id)
+            announceDeletion(of: project.id, .early)
             removeFiles(of: project.id)
-            removeProgram(of: project.id)
-            removeTranslation(of: project.id)
+            announceDeletion(of: project.id, .late)
             if frontDoor.points.removeValue(forKey: project.id) != nil {
                 draft.applied.write(.webhookPoint, project.id.rawValue, as: nil)
             }

@@ -26,8 +26,7 @@ extension RoutingState {
         case .project(let id):
             return (state != .active && openCount(in: id) + botSessionCount(in: id) > 0)
                 || (state != .active && !undelivered[.project(id)].isEmpty)
-                || (state == .deleted && hooks.ofProject[id] != nil)
-                || (state == .deleted && hasDestinations(id))
+                || (state == .deleted && hasQueuesLeft(in: id))
         case .link: return false
         case .agent(let id): return state == .deleted && !desks[deskSlots[id]!].rooms.isEmpty
         }
@@ -48,10 +47,7 @@ extension RoutingState {
             case .project(let id):
                 completeSessions(in: roomSlots[id]!, &budget.sessions)
                 giveUpUndelivered(in: id, &budget.sessions)
-                if lifecycle(of: target) == .deleted { removeHooks(of: id, &budget.deliveries) }
-                if lifecycle(of: target) == .deleted {
-                    removeDestinations(of: id, &budget.deliveries)
-                }
+                if lifecycle(of: target) == .deleted { removeQueues(of: id, &budget.deliveries) }
             case .link: break
             case .agent(let id): removeMemberships(of: deskSlots[id]!, &budget.members)
             }
@@ -79,15 +75,6 @@ extension RoutingState {
             var session = sessions[id]!
             complete(&session, by: by, in: slot)
             store(session)
-        }
-    }
-
-    private mutating func removeHooks(of project: ProjectID, _ budget: inout Int) {
-        while budget > 0, let id = hooks.ofProject[project]?.first {
-            budget -= 1 + waitingCount(for: id)
-            let outcome = removeHook(id, by: nil)
-            precondition(outcome.isDone, "the cluster may remove any hook")
-            noteChange(by: .hooks(.removeHook(id, by: nil)))
         }
     }
 

@@ -3,7 +3,7 @@ import Wire
 extension RoutingState {
     /// Whether clicks that lead to a project keep their click IDs and `Sec-GPC`.
     public func keepsClickIDs(of id: ProjectID) -> Bool {
-        hasDestinations(id) || project(id)?.settings.clickIDParameter.isEmpty == false
+        reportsClicks(of: id) || project(id)?.settings.clickIDParameter.isEmpty == false
     }
 
     /// Whether click retention spares the tracking of a click at a moment: the click led to a
@@ -12,7 +12,7 @@ extension RoutingState {
         guard let id = session(startedBy: key), isErased(id) == false,
             let project = sessions[id]?.project ?? sessions.evicted.stub(of: id)?.project
         else { return false }
-        let window = outcomeTypes(of: project).attributionMilliseconds
+        let window = attributionMilliseconds(in: project)
         return clickedAt >= time.adding(milliseconds: -window)
     }
 

@@ -127,7 +127,7 @@ extension RoutingState {
             linkList[slot].otherClicks += 1
         }
         draft.links.note(slot)
-        if click.flag == .human { tellHooks(of: click, on: linkList[slot]) }
+        if click.flag == .human { didCount(click, on: linkList[slot]) }
     }
 
     /// The click's row has come after its token.
@@ -181,14 +181,14 @@ extension RoutingState {
         let slot = linkSlots[touch.link]!
         linkList[slot].starts += 1
         draft.links.note(slot)
-        convert(start: touch, in: session)
+        didStart(session, by: touch)
     }
 }
 
 extension LinkSettings {
     /// What can't be as it is.
     fileprivate var refusal: Text? {
-        let isPathSegment = code.utf8.allSatisfy { byte in
+        let fitsInPath = code.utf8.allSatisfy { byte in
             switch byte {
             case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
                 UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "-"), UInt8(ascii: "_"):
@@ -196,7 +196,7 @@ extension LinkSettings {
             default: false
             }
         }
-        if code.isEmpty || code.utf8.count > FieldLimits.code || !isPathSegment { return "code" }
+        if code.isEmpty || code.utf8.count > FieldLimits.code || !fitsInPath { return "code" }
         if name.utf8.count > FieldLimits.name { return "name" }
         if !language.isEmpty, !language.isLanguage { return "language" }
         // A link that prefers has the whole project.

@@ -99,7 +99,7 @@ extension RoutingState {
             Placeholder("customer", session.name),
             Placeholder("project", project(session.project)!.settings.name),
         ]
-        placeholders += profilePlaceholders(for: session)
+        placeholders += featurePlaceholders(for: session)
         if let wait = expectedWaitMilliseconds(in: session.project) {
             let minutes = max(1, (wait + 59_999) / 60_000)
             placeholders.append(Placeholder("minutes", Text("\(minutes)")))

@@ -75,10 +75,7 @@ extension RoutingState {
         guard let message = outgoing[id],
             message.state == .sending(epoch: epoch) || endsDoubt(result, of: message)
         else { return .done(id: 0) }
-        guard message.origin == nil else {
-            finishSending(ofBroadcast: message, result)
-            return .done(id: id.rawValue)
-        }
+        if featureFinishes(message, result) { return .done(id: id.rawValue) }
         switch result {
         case .sent(let messageID):
             settle(id, .sent(messageID: messageID))
@@ -192,12 +189,11 @@ extension RoutingState {
         }
         draft.messages.note(id)
         write(message.historyItem, message.session, ordinal: message.ordinal)
-        if let broadcast = message.broadcast { return broadcastSettled(message, of: broadcast) }
-        if message.origin == nil { tellHooks(settled: message) }
+        didSettle(message)
         if level >= .fifth, message.keyboard == .remove, state.isStuck {
             keepContactButton(in: message.address)
         }
-        if let feature = message.feature { promptSettled(message, of: feature) }
+        if let feature = message.feature { didSettlePrompt(message, of: feature) }
     }
 }
 

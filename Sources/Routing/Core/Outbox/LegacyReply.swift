@@ -4,7 +4,7 @@ import Wire
 /// a new property of a message is a numbered field of `OutgoingMessage`.
 struct LegacyReply: CommandFamily {
     enum Tag: UInt8, CaseIterable {
-        case moderatedReply = 96
+        case replyWithVerdict = 96
         case formattedReply = 120
         case replyWithFile = 140
         case answer = 150
@@ -32,7 +32,7 @@ struct LegacyReply: CommandFamily {
         put(tag, message.session, message.author, into: &writer)
         if let quote = message.quote { writer.put(quote) }
         writer.put(message.text)
-        if tag == .moderatedReply, let verdict = message.verdict { return writer.put(verdict) }
+        if tag == .replyWithVerdict, let verdict = message.verdict { return writer.put(verdict) }
         writer.put(message.entities)
         writer.put(message.verdict)
         if let topic = message.topic { writer.put(topic) }
@@ -45,7 +45,7 @@ extension LegacyReply {
         var message = OutgoingMessage(try r.take(), by: try r.take(), text: "")
         if tag == .answer || tag == .answerInTopic { message.quote = try SentMessage(from: &r) }
         message.text = try r.take()
-        if tag == .moderatedReply {
+        if tag == .replyWithVerdict {
             message.verdict = try Verdict(from: &r)
         } else {
             message.entities = try r.take()
@@ -74,7 +74,7 @@ extension OutgoingMessage {
             } else if !entities.isEmpty {
                 .formattedReply
             } else {
-                verdict == nil ? nil : .moderatedReply
+                verdict == nil ? nil : .replyWithVerdict
             }
         guard let tag else { return .reply(session, by: author, text: text) }
         return Command(LegacyReply(tag: tag, message: message))

@@ -69,14 +69,4 @@ extension RoutingState {
         session.hasStaleContactButton = true
         store(session)
     }
-
-    /// The last message of a prompt became `sent`, `failed`, `uncertain` or `withdrawn`. An
-    /// uncertain one can still become `sent`.
-    mutating func promptSettled(_ message: OutboxMessage, of feature: ButtonPress.Feature) {
-        switch feature {
-        case .menu: menuPromptSettled(message)
-        case .rating: ratingPromptSettled(message)
-        case .broadcast, .subscription: break
-        }
-    }
 }

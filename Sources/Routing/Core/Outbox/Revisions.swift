@@ -113,8 +113,8 @@ extension RoutingState {
     ) -> Outcome {
         guard verdict?.action != .block else { return .refused(.invalid("text")) }
         let outcome = body(&self)
-        guard let verdict, case .done = outcome, var session = sessions[id] else { return outcome }
-        record(.moderated(by: agent, verdict), in: &session)
+        guard verdict != nil, outcome.isDone, var session = sessions[id] else { return outcome }
+        record(verdict: verdict, by: agent, in: &session)
         store(session)
         return outcome
     }

@@ -51,7 +51,7 @@ extension RoutingState {
             session.undelivered = UndeliveredReplies(
                 messages: messages.sorted(), index: now.index, author: message.agent)
             notifyOfUndelivered(in: session)
-            withdrawRatingQuestion(of: session)
+            didFailReply(in: session)
         case .confirmed: unmark(message.id, isAnswer: true, in: &session)
         case .givenUp: unmark(message.id, isAnswer: false, in: &session)
         case .removed, .edited: break
@@ -96,7 +96,7 @@ extension RoutingState {
         guard session.undelivered != nil else { return }
         session.unmark(id)
         guard isAnswer, session.undelivered == nil, session.state == .completed else { return }
-        scheduleRating(of: &session, in: roomSlots[session.project]!)
+        didFinish(&session, in: roomSlots[session.project]!)
     }
 
     private mutating func notifyOfUndelivered(in session: Session) {
@@ -105,14 +105,5 @@ extension RoutingState {
             notify(agent, of: .undelivered, in: session)
         }
         if canSee(author, session) { notify(author, of: .undelivered, in: session) }
-    }
-
-    /// A question for a rating that waited behind a failed reply is not sent.
-    private mutating func withdrawRatingQuestion(of session: Session) {
-        guard let askedAt = session.rating.request?.askedAt else { return }
-        for message in outgoing.messages(of: session.chat)
-        where message.feature == .rating && message.at == askedAt && message.state == .queued {
-            settle(message.id, .withdrawn)
-        }
     }
 }

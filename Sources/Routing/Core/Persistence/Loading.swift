@@ -115,7 +115,7 @@ extension RoutingState {
             retention.link(session.id, to: earlier)
         }
         if session.isErased { erasures.sessions.insert(session.id, of: session.chat) }
-        if session.hasRating { listRatingDue(of: session) }
+        didLoad(session)
         undelivered.update(session)
         for touch in session.startingTouches { noteStart(touch.key, in: session.id) }
         unplacedSessions.append(

@@ -135,21 +135,6 @@ extension RowTable {
                 state, row throws(WireError) in
                 state.records.books[ProjectID(row.major)] = try DeskBook(row: row.value)
             }
-        case .customerSchema:
-            .loaded(.major, journal: .redact(JournalBase.customerSchema), customerData: false) {
-                state, row throws(WireError) in
-                state.records.schemas[ProjectID(row.major)] = try CustomerSchema(row: row.value)
-            }
-        case .outcomeTypes:
-            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
-                state.records.outcomeTypes[ProjectID(row.major)] = try OutcomeTypes(row: row.value)
-            }
-        case .transactionIndex:
-            .loaded(.majorAndMinor, journal: .omit, customerData: false) {
-                state, row throws(WireError) in
-                try state.records.transactions[ProjectID(row.major), default: PackedPairs()]
-                    .load(firstKey: row.minor, bytes: row.value)
-            }
         case .tags:
             .loaded(.major, journal: .omit, customerData: true) { state, row throws(WireError) in
                 state.records.tags[SessionID(row.major)] = try [Text](alone: row.value)
@@ -168,10 +153,6 @@ extension RowTable {
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
                 try state.trail.load(row.major, row.value)
             }
-        case .moderation:
-            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
-                state.records.moderation[ProjectID(row.major)] = try Moderation(alone: row.value)
-            }
         case .commandLists:
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
                 let lists = try CommandLists(alone: row.value)
@@ -184,38 +165,6 @@ extension RowTable {
         case .nodeURL:
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
                 state.frontDoor.urls[UInt64(bitPattern: row.major)] = try Text(alone: row.value)
-            }
-        case .hook:
-            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
-                state.hooks.add(try Hook(id: HookID(row.major), value: row.value))
-            }
-        case .hookDelivery:
-            .loaded(.majorAndMinor, journal: .omit, customerData: false) {
-                state, row throws(WireError) in
-                try state.hooks.loadDelivery(
-                    of: HookID(row.major), minor: row.minor, value: row.value)
-            }
-        case .hookContent:
-            .loaded(.majorAndMinor, journal: .omit, customerData: true) {
-                state, row throws(WireError) in
-                state.hooks.queues[HookID(row.major), default: HookQueue()].contents.insert(
-                    try HookContent(alone: row.value), for: row.minor)
-            }
-        case .conversionDestination:
-            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
-                let id = ConversionDestinationID(row.major)
-                state.conversions.add(try ConversionDestination(id: id, value: row.value))
-            }
-        case .conversion:
-            .loaded(.majorAndMinor, journal: .omit, customerData: false) {
-                state, row throws(WireError) in
-                state.conversions.queues[ConversionDestinationID(row.major), default: .init()]
-                    .put(try Conversion(sequence: row.minor, value: row.value))
-            }
-        case .conversionHistory:
-            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
-                state.conversions.histories[ConversionDestinationID(row.major)] =
-                    try DeliveryHistory(alone: row.value)
             }
         // A row has the user ID only until its own erasure has finished.
         case .erasure:
@@ -258,28 +207,6 @@ extension RowTable {
                 let (project, id) = (ProjectID(row.major), StoredFileID(row.minor))
                 state.load(try StoredFile(id: id, project: project, value: row.value))
             }
-        case .segment:
-            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
-                let id = SegmentID(row.major)
-                state.records.segments[id] = try Segment(id: id, value: row.value)
-            }
-        case .broadcast:
-            .loaded(.major, journal: .redact(JournalBase.broadcast), customerData: false) {
-                state, row throws(WireError) in
-                let id = BroadcastID(row.major)
-                state.records.broadcasts[id] = try Broadcast(id: id, value: row.value)
-            }
-        case .broadcastProgress:
-            .owned(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
-                let progress = try BroadcastProgress(alone: row.value)
-                state.records.broadcasts[BroadcastID(row.major)]?.progress = progress
-            }
-        case .unsubscribed:
-            .loaded(.majorAndMinor, journal: .omit, customerData: true) {
-                state, row throws(WireError) in
-                try state.records.unsubscribed[ProjectID(row.major), default: PackedPairs()]
-                    .load(firstKey: row.minor, bytes: row.value)
-            }
         case .fileChunk: .onDisk(.majorAndMinor, customerData: false)
         case .keptTotals: .onDisk(.majorAndMinor, customerData: false)
         case .retentionLedger:
@@ -310,59 +237,6 @@ extension RowTable {
                 state.restorations.ofSession[SessionID(row.major)] =
                     try Restoration(alone: row.value)
             }
-        case .program:
-            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
-                try state.loadProgram(of: ProjectID(row.major), value: row.value)
-            }
-        case .programUpdate:
-            .loaded(.majorAndMinor, journal: .omit, customerData: true) {
-                state, row throws(WireError) in
-                let queued = try QueuedUpdate(id: row.minor, value: row.value)
-                state.programs[ProjectID(row.major), default: Program()].backlog.put(queued)
-            }
-        case .menu:
-            .loaded(.major, journal: .redact(JournalBase.menu), customerData: false) {
-                state, row throws(WireError) in
-                state.menus[ProjectID(row.major), default: ProjectMenu()].head =
-                    try ProjectMenu.Head(alone: row.value)
-            }
-        case .menuVersion:
-            .loaded(.majorAndMinor, journal: .redact(JournalBase.menuVersion), customerData: false)
-            { state, row throws(WireError) in
-                state.menus[ProjectID(row.major), default: ProjectMenu()].versions[row.minor] =
-                    try Menu(alone: row.value)
-            }
-        case .translationSettings:
-            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
-                try state.records.translations[ProjectID(row.major), default: ProjectTranslation()]
-                    .load(configurationRow: row.value)
-            }
-        case .translationUsage:
-            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
-                state.records.translations[ProjectID(row.major), default: ProjectTranslation()]
-                    .usage = try TranslationUsage(alone: row.value)
-            }
-        case .translationClaim:
-            .loaded(.majorAndMinor, journal: .omit, customerData: false) {
-                state, row throws(WireError) in
-                state.records.translations[ProjectID(row.major), default: ProjectTranslation()]
-                    .claims.append(try TranslationClaim(id: row.minor, value: row.value))
-            }
-        case .pushKey:
-            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
-                state.push.sealedKey = try Text(alone: row.value).utf8
-            }
-        case .pushDevice:
-            .owned(.major, journal: .redact(JournalBase.pushDevice), customerData: false) {
-                state, row throws(WireError) in
-                let device = try PushDevice(id: PushDeviceID(row.major), value: row.value)
-                _ = try state.slot(ofOwner: device.agent)
-                state.load(device)
-            }
-        case .pushQueue:
-            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
-                try state.loadPushQueue(row)
-            }
         case .purgeMark: .onDisk(.major, customerData: false)
         case .twoFactor:
             .loaded(.major, journal: .redact(JournalBase.twoFactor), customerData: false) {
@@ -373,6 +247,7 @@ extension RowTable {
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
                 state.records.keyRotation = try KeyRotation(alone: row.value)
             }
+        default: Features.definition(of: self)  // Traps unless exactly one feature has the table.
         }
     }
 }

@@ -154,7 +154,7 @@ extension RoutingState {
             precondition(phone.unseen.allSatisfy { sessions[$0.session]?.owner == agent })
             precondition(phone.unopened.allSatisfy { sessions[$0.session]?.owner == agent })
             for period in phone.periods where now.time < period.until {
-                precondition(hasPushDevice(agent) && !desk.account.isAway)
+                precondition(canNotify(agent) && !desk.account.isAway)
                 let slot = roomSlots[period.project]!
                 precondition(longestPhonePeriod(of: agent, in: slot) != nil)
                 precondition(rooms[slot].gone?.dues.contains { $0.agent == agent } != true)

@@ -73,7 +73,7 @@ extension RoutingState {
         }
         let milliseconds = Int64(seconds) * 1000
         guard milliseconds <= longest else { return .refused(.invalid(PhoneCommand.tooLong)) }
-        guard hasPushDevice(agent) else { return .refused(.invalid(PhoneCommand.noDevice)) }
+        guard canNotify(agent) else { return .refused(.invalid(PhoneCommand.noDevice)) }
         _ = setAway(agent, false)
         var phone = phones[agent] ?? Phone()
         (phone.since, phone.until) = (now.time, now.time.adding(milliseconds: milliseconds))
@@ -99,7 +99,7 @@ extension RoutingState {
     /// Stores a phone with the periods that the projects allow now, and adjusts the agent's timers.
     /// `ending` is the notification that the agent gets if that ends their last period.
     mutating func updatePeriods(
-        _ phone: Phone, of desk: Int, ending: PushNotice.Kind = .phoneExpired
+        _ phone: Phone, of desk: Int, ending: Notice = .phoneExpired
     ) {
         let agent = desks[desk].account.id
         let before = phone.periods

@@ -27,7 +27,7 @@ extension Command {
         case .update(let update): update.chat.map { [.customer($0)] } ?? []
         case .bar(let user, let project, _, _, _): [.customer(Chat(project: project, user: user))]
         case .send(let message): [.session(message.session)]
-        case .reply(let id, _, _), .refuseReply(let id, _, _), .revise(let id, _, _, _, _),
+        case .reply(let id, _, _), .revise(let id, _, _, _, _),
             .transfer(let id, _, _, _, _, _), .addNote(let id, _, _), .addRemark(let id, _, _),
             .setTags(let id, _, _, _):
             [.session(id)]
@@ -39,7 +39,7 @@ extension Command {
             .createLink, .updateLink, .renewLeases, .closeConnections, .setAway, .claim, .giveBack,
             .takeOver, .resolveHours, .complete, .reopen, .beginEpoch, .startSending,
             .finishSending, .resend, .raiseLevel, .resetTime, .forceOffline, .createToken,
-            .revokeToken, .setDeskBook, .setModeration, .forgetFiles, .makeLink, .editLink,
+            .revokeToken, .setDeskBook, .forgetFiles, .makeLink, .editLink,
             .tellURL, .pointWebhook, .reportIntake:
             []
         }
@@ -55,8 +55,7 @@ extension RoutingState {
         switch trace {
         case .customer(let chat): hasSession(of: chat, openedBy: index)
         case .session(let id): isErased(id) == false
-        case .profile(let project, let profile):
-            customerSchema(of: project).purged(profile) == profile
+        case .profile(let project, let profile): isInSchema(profile, of: project)
         case .click(let link, let at): !hasExpired(clickOn: link, at: at, now: time)
         // An expired click needs no second compaction, unless its period was extended since.
         case .forgottenClick(let link, let at): hasExpired(clickOn: link, at: at, now: time)

@@ -6,7 +6,7 @@ extension RoutingState {
     public func discards(_ update: InboundUpdate) -> Bool {
         guard let chat = update.chat else { return false }
         return lifecycle(of: .project(update.project)) != .active
-            || (!update.mayOpenSession && !isWorkingMenuPress(update)
+            || (!update.mayOpenSession && !worksWithoutSession(update)
                 && latestSession(project: chat.project, user: chat.user) == nil)
     }
 

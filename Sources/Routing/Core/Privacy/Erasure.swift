@@ -127,8 +127,8 @@ extension RoutingState {
         let chat = Chat(project: project, user: user)
         let last = latest[chat].flatMap { sessions[$0] }
         guard user.rawValue > 0,
-            last != nil || hasProgramUpdates(of: chat) || isUnsubscribed(user, of: project)
-                || isNamedInBacklog(chat) || hasParkedUpdates(of: chat)
+            last != nil || hasParkedUpdates(of: chat)
+                || Features.all.contains(where: { $0.hasData(of: chat, in: self) })
         else {
             return .refused(.notFound)
         }
@@ -137,9 +137,9 @@ extension RoutingState {
         }
         let erasure = Erasure(
             id: ErasureID(now.index), project: project, by: agent, askedAt: now.time, user: user)
-        eraseFromBacklog(chat, last)
+        announceErasure(of: chat, latest: last, .early)
         eraseFromParkedUpdates(chat, last)
-        forgetUnsubscribed(chat)
+        announceErasure(of: chat, latest: last, .late)
         guard var session = last else {
             erasures.list.append(erasure)
             writeErasure(erasures.list.count - 1)
@@ -148,15 +148,7 @@ extension RoutingState {
         unmarkForErasure(latest: &session)
         if session.state != .completed { complete(&session, by: agent, in: slot) }
         for message in outgoing.messages(of: chat) {
-            if let id = message.broadcast {
-                changeProgress(of: id) {
-                    if message.state == .queued {
-                        $0.report.skipped += 1
-                    } else {
-                        $0.report.uncertain += 1
-                    }
-                }
-            }
+            willDiscard(message)
             outgoing.remove(message.id)
             draft.messages.note(message.id)
         }
@@ -178,13 +170,11 @@ extension RoutingState {
     private mutating func forgetHead(_ session: inout Session, _ place: Int) {
         if !session.isErased { erasures.list[place].sessions += 1 }
         erasures.sessions.remove(session.id, of: session.chat)
-        setRatingDue(nil, of: &session)
-        session.rating = SessionRating(questions: session.rating.questions)
-        forgetTransactions(of: &session)
+        announceErasure(of: &session, .early)
         session.forget(erasures.list[place].pseudonym)
         erasures.sessions.insert(session.id, of: session.chat)
         removeMentions(in: session.id)
-        removeHookContent(of: session)
+        announceErasure(of: &session, .late)
         if records.tags[session.id] != nil {
             records.tags[session.id] = nil
             draft.applied.write(.tags, session.id.rawValue, as: nil)

@@ -52,6 +52,18 @@ extension ErasureCommand: CommandFamily {
         }
     }
 
+    func evictedSessions(in state: RoutingState) -> [SessionID] {
+        guard case .eraseCustomer(let user, let project, _) = self,
+            let last = state.latestSession(project: project, user: user)
+        else { return [] }
+        return state.firstUnread(from: last, limit: .max).map { [$0] } ?? []
+    }
+
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self {
+        guard case .eraseCustomer(let user, let id, let by) = self else { return self }
+        return .eraseCustomer(replace(Chat(project: id, user: user), index), of: id, by: by)
+    }
+
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {
         case .eraseCustomer(let user, let id, let by): state.eraseCustomer(user, of: id, by: by)

@@ -34,6 +34,13 @@ extension RetentionCommand: CommandFamily {
         }
     }
 
+    func evictedSessions(in state: RoutingState) -> [SessionID] {
+        guard case .expireSessions(let ids, _) = self else { return [] }
+        return ids.filter(state.isEvicted)
+    }
+
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
+
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {
         case .expireSessions(let ids, let time): state.expireSessions(ids, at: time)

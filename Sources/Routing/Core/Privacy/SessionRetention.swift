@@ -82,8 +82,7 @@ extension RoutingState {
     func hasExpired(_ session: Session, at time: LogTime) -> Bool {
         guard let completedAt = session.completedAt,
             let since = project(session.project)?.settings.sessionsKeptSince(at: time),
-            completedAt < since, session.profile.changedAt ?? completedAt < since,
-            session.outcomes.last?.at ?? completedAt < since
+            session.retainedFrom(completedAt) < since
         else { return false }
         return !outgoing.messages(of: session.chat).contains {
             $0.session == session.id && !$0.state.isStuck && !($0.isPaused && $0.state == .queued)
@@ -127,7 +126,7 @@ extension RoutingState {
         let id = session.id
         forgetUndelivered(in: session)
         undelivered.remove(id)
-        withdrawBroadcasts(to: session.chat, in: id)
+        announceDeletion(of: session, .early)
         // An erasure finds a customer's clicks only through their sessions.
         var keys: [ClickKey] = []
         for key in session.startingTouches.map(\.key) where sessions(startedBy: key) == [id] {
@@ -138,8 +137,7 @@ extension RoutingState {
                 .click, Int64(bitPattern: key.epoch), Int64(bitPattern: key.sequence), as: nil)
         }
         removeMentions(in: id)
-        removeHookContent(of: session)
-        unindexTransactions(of: session)
+        announceDeletion(of: session, .late)
         removeFromMemory(session)
         // Erased sessions of feature level 1 go in any order. A restart finds the newest one left.
         if latest[session.chat] == id {

@@ -69,6 +69,13 @@ extension TotalsCommand: CommandFamily {
         }
     }
 
+    func evictedSessions(in state: RoutingState) -> [SessionID] {
+        guard case .foldSessions(let expiry, _) = self else { return [] }
+        return expiry.sessions.filter(state.isEvicted)
+    }
+
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
+
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {
         case .foldSessions(let expiry, let update): state.fold(expiry, into: update)

@@ -50,6 +50,8 @@ extension CommandListCommand: CommandFamily {
     var traits: CommandTraits { CommandTraits(.fourth, isIdempotent: true) }
     var forJournal: Command { .advance }
     var customerTraces: [CustomerTrace] { [] }
+    func evictedSessions(in state: RoutingState) -> [SessionID] { [] }
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
 
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {

@@ -4,28 +4,14 @@ import Wire
 struct DeskRecords: Equatable, Sendable {
     /// Books that are not empty.
     var books: [ProjectID: DeskBook] = [:]
-    /// Customer schemas of the projects that ever had one.
-    var schemas: [ProjectID: CustomerSchema] = [:]
-    /// Outcome types of the projects that ever set them.
-    var outcomeTypes: [ProjectID: OutcomeTypes] = [:]
-    /// Hashes of transaction IDs and their sessions, for the projects that have some.
-    var transactions: [ProjectID: PackedPairs] = [:]
-    /// What is not to be said, where somebody has said so.
-    var moderation: [ProjectID: Moderation] = [:]
     /// Console preferences of the accounts that have some.
     var preferences: [AgentID: [AccountPreference]] = [:]
     var keyRotation: KeyRotation?
-    /// For the projects that ever saved translation settings.
-    var translations: [ProjectID: ProjectTranslation] = [:]
     /// The commands that are registered with Telegram, for the projects that have some.
     var commandLists: [ProjectID: CommandLists] = [:]
     var mentions = UnreadMentions()
     /// Descriptions of the stored files, for the projects that have some.
     var files: [ProjectID: [StoredFileID: StoredFile]] = [:]
-    var segments: [SegmentID: Segment] = [:]
-    var broadcasts: [BroadcastID: Broadcast] = [:]
-    /// Pairs of an unsubscribed customer and a broadcast, for the projects that have some.
-    var unsubscribed: [ProjectID: PackedPairs] = [:]
     /// How long sessions waited of late, where some did.
     var waits: [ProjectID: RecentWaits] = [:]
     /// Tags of sessions that have some, in the order in which they were set.

@@ -24,9 +24,7 @@ extension RoutingState {
         guard let slot = roomSlots[id] else { return .refused(.notFound) }
         guard isManager(by, of: id) else { return .refused(.forbidden) }
         if let why = settings.refusal { return .refused(.invalid(why)) }
-        if settings.botProgram.enabled, hasMenu(id) {
-            return .refused(.invalid(MenuCommand.conflict))
-        }
+        if let refusal = featureRefusal(of: settings, in: id) { return .refused(refusal) }
         let before = rooms[slot].project.settings
         if rooms[slot].project.lifecycle == .deleted {
             // Its history remains, so the retention periods must stay adjustable.
@@ -44,7 +42,7 @@ extension RoutingState {
         }
         rooms[slot].project.settings = settings
         noteIntakeChange(slot, from: before)
-        noteProgramChange(slot, from: before)
+        didChangeSettings(in: slot, from: before)
         if before.hours != settings.hours { forgetHours(slot, wasHeld: wasHeld) }
         scheduleOpening(slot)
         changed(slot)

@@ -10,21 +10,19 @@ extension RoutingState {
         switch update.content {
         case .message(let message):
             if let verdict = update.verdict, verdict.action == .block {
-                return note(.moderated(by: nil, verdict), nil, message.user, in: slot)
+                return note(nil, verdict, message.user, in: slot)
             }
-            if !message.extras.isEmpty, isRatingComment(update, at: now.time) {
-                return takeComment(message, update.verdict, in: slot)
-            }
+            if let outcome = featureTakes(message, of: update, in: slot) { return outcome }
             var arrival = Arrival(
                 message: message, verdict: update.verdict, update: update.updateID,
                 isPayment: isPayment, reading: update.reading)
             if let payment = update.payment {
-                return .done(id: receive(&arrival, paying: payment, in: slot).rawValue)
+                return .done(id: receivePayment(payment, &arrival, in: slot).rawValue)
             }
             return .done(id: receive(&arrival, in: slot).rawValue)
         case .edit(let message):
             if let verdict = update.verdict, verdict.action == .block {
-                return note(.moderated(by: nil, verdict), nil, message.user, in: slot)
+                return note(nil, verdict, message.user, in: slot)
             }
             return edit(message, update.verdict, in: slot)
         case .callback(let user, let data):
@@ -37,22 +35,6 @@ extension RoutingState {
         case .unsupported:
             return .done(id: 0)
         }
-    }
-
-    /// A customer's message on its way into a session.
-    struct Arrival {
-        var message: InboundMessage
-        let verdict: Verdict?
-        /// Telegram's number of the update.
-        let update: Int64
-        /// Whether it reports a payment to a bot program, which the flood limit does not count.
-        let isPayment: Bool
-        /// What it means to the project's menu.
-        let reading: MenuReading?
-        /// The link that it came by.
-        var touch: Touch?
-        /// The button of a broadcast that it stands for.
-        var choice: BroadcastChoice?
     }
 
     /// All that is kept of a text that carries a token of ours.
@@ -78,13 +60,8 @@ extension RoutingState {
         }
         guard let id = latest[chat], var session = sessions[id] else {
             if isBarred { return keep(arrival, chat, in: slot) }
-            if rooms[slot].project.settings.botProgram.enabled {
-                return openForBot(arrival, chat, after: nil, in: slot)
-            }
-            if let start = menuStart(for: arrival, in: chat.project, isNew: true) {
-                return openInMenu(arrival, at: start, chat, after: nil, in: slot)
-            }
-            return open(arrival, chat, after: nil, in: slot)
+            return offerToBot(arrival, chat, after: nil, isNew: true, in: slot)
+                ?? open(arrival, chat, after: nil, in: slot)
         }
         if !arrival.isPayment, isFlooding(&session, arrival.message.extras, in: slot) { return id }
         if isBarred {
@@ -105,28 +82,19 @@ extension RoutingState {
             tellIfClosed(&session)
         case .bot:
             joinBot(arrival, &session, in: slot)
-            if hasMenu(chat.project) {
-                continueMenu(arrival, &session, in: slot)
-            } else if rooms[slot].project.settings.botProgram.enabled {
-                setMenuPlace(nil, of: &session)
-            } else {
-                route(&session, Handover(.disabled), in: slot)
-            }
+            continueWithBot(arrival, &session, in: slot)
         case .completed:
-            if rooms[slot].project.settings.botProgram.enabled {
-                return openForBot(arrival, chat, after: session, in: slot)
-            }
             let isNew = session.isBotOnly || !mayReopen(session, arrival.touch, in: slot)
-            if let start = menuStart(for: arrival, in: chat.project, isNew: isNew) {
-                return openInMenu(arrival, at: start, chat, after: session, in: slot)
+            if let id = offerToBot(arrival, chat, after: session, isNew: isNew, in: slot) {
+                return id
             }
             if isNew { return open(arrival, chat, after: session, in: slot) }
             unlistCompleted(session, in: slot)
-            withholdBacklog(chat)
+            didReachAgents(chat)
             session.place = now.time
             session.isAnswered = false
             session.forgetNeglect(byHand: false)
-            tellHooks(reopening: session)
+            willReopen(session)
             let decision = arrive(
                 &session, cause: .reopen, lastOwner: session.lastOwner, in: slot)
             take(arrival, opening: .reopened, decision, into: &session)
@@ -166,9 +134,10 @@ extension RoutingState {
             session.hasStaleContactButton = previous.hasStaleContactButton
             session.toldClosedAt = previous.toldClosedAt
             session.reportedClickAt = previous.reportedClickAt
-            session.broadcastBox = previous.broadcastBox
-            if previous.hasRating { session.rating.request = previous.rating.request }
-            carryProfile(from: previous, to: &session)
+            if rooms[roomSlots[session.project]!].project.settings.preferPreviousAgent {
+                session.previousAgent = previous.lastOwner ?? previous.previousAgent
+            }
+            carryOver(from: previous, to: &session)
             if level >= .second {
                 session.earlier = previous.touchesForNext
                 session.previous = previous.id
@@ -198,10 +167,10 @@ extension RoutingState {
         var session = Session(openedBy: arrival.message, in: chat, at: now)
         begin(&session, arrival.message.extras, after: previous, in: slot)
         // A backlog outlives the bot's conversation and the setting.
-        withholdBacklog(chat)
+        didReachAgents(chat)
         let id = session.id
         if let touch = arrival.touch { apply(touch, arrival.message, to: &session) }
-        tellHooks(opened: session, by: arrival.touch)
+        didOpen(session, by: arrival.touch)
         let decision = arrive(&session, cause: .new, in: slot)
         take(arrival, opening: .opened, decision, into: &session)
         greet(&session, isNew: true, decision)
@@ -243,7 +212,7 @@ extension RoutingState {
     ) {
         var led = session
         apply(touch, message, to: &led)
-        followTags(&led)
+        willRoute(&led)
         redirect(&session, to: led, in: slot)
     }
 
@@ -281,11 +250,6 @@ extension RoutingState {
         noteWriting(in: &session)
         session.last = Session.Preview(of: message, verdict, at: now.time, level: level)
         if level >= .fourth { session.lastKey = message.messageID }
-        if level >= .fifth,
-            rooms[slot].project.settings.botProgram.enabled || !session.deletedMessages.isEmpty
-        {
-            session.deletedMessages.noteMessage(message.messageID)
-        }
         // Once there is a boundary, it must also advance while the bot is switched off.
         if session.withheldThrough != 0, session.state != .bot {
             session.withhold(through: message.messageID)
@@ -298,10 +262,7 @@ extension RoutingState {
             payload = start.value
             if let touch = arrival.touch { recordClick(of: start, touch, in: session.project) }
         }
-        if session.hasBroadcastMark || arrival.choice != nil {
-            noteBroadcastAnswer(arrival, in: &session)
-        }
-        tellHooks(received: message, verdict, in: session)
+        willRecord(arrival, in: &session, slot)
         record(
             .inbound(
                 HistoryItem.Inbound(
@@ -309,7 +270,7 @@ extension RoutingState {
                     text: message.text, fileID: message.fileID, touch: arrival.touch,
                     payload: payload, extras: message.extras)),
             decision, in: &session)
-        if let verdict { record(.moderated(by: nil, verdict), in: &session) }
+        record(verdict: verdict, in: &session)
     }
 
     /// A customer's change of a message joins their latest session, where somebody reads it. A
@@ -327,7 +288,7 @@ extension RoutingState {
         let writtenAt = message.extras.context?.writtenAt
         if level >= .fourth, message.isCorrection {
             let outcome = correct(message, edited, verdict, in: slot)
-            if level >= .fifth { followEditInMenu(by: message.user, in: slot) }
+            didEditMessage(of: message.user, in: slot)
             return outcome
         }
         guard case .location = message.extras.enclosure else {
@@ -347,7 +308,7 @@ extension RoutingState {
         session.moving = MovingPlace(
             messageID: message.messageID, ordinal: session.historyCount)
         record(.edited(edited), in: &session)
-        if let verdict { record(.moderated(by: nil, verdict), in: &session) }
+        record(verdict: verdict, in: &session)
         store(session)
         return .done(id: id.rawValue)
     }
@@ -373,7 +334,7 @@ extension RoutingState {
         }
         if isKept {
             record(.edited(edited), in: &session)
-            if let verdict { record(.moderated(by: nil, verdict), in: &session) }
+            record(verdict: verdict, in: &session)
         }
         if !rooms[slot].barred.contains(chat.user) {
             if !session.isOfBot { noteEdit(of: &session, in: slot) }
@@ -386,7 +347,7 @@ extension RoutingState {
 
     /// Something that joins the customer's latest session and never opens one.
     private mutating func note(
-        _ what: HistoryItem.What, _ verdict: Verdict?, _ user: TelegramID,
+        _ what: HistoryItem.What?, _ verdict: Verdict?, _ user: TelegramID,
         writtenAt: LogTime? = nil, in slot: Int
     ) -> Outcome {
         let chat = Chat(project: rooms[slot].project.id, user: user)
@@ -394,8 +355,8 @@ extension RoutingState {
         if level >= .second, isFloodingAside(&session, writtenAt: writtenAt, in: slot) {
             return .done(id: id.rawValue)
         }
-        record(what, in: &session)
-        if let verdict { record(.moderated(by: nil, verdict), in: &session) }
+        if let what { record(what, in: &session) }
+        record(verdict: verdict, in: &session)
         store(session)
         return .done(id: id.rawValue)
     }

@@ -27,7 +27,7 @@ extension RoutingState {
         if isBarred { rooms[slot].barred.insert(user) } else { rooms[slot].barred.remove(user) }
         draft.applied.write(
             .customer, project.rawValue, user.rawValue, as: isBarred ? [Self.barredMark] : nil)
-        if isBarred { withdrawBroadcasts(to: chat) }
+        if isBarred { didBar(chat) }
         guard var session else { return .done(id: 0) }
         if isBarred, session.state != .completed { closeOpen(&session, in: slot) }
         record(.barred(by: agent, isBarred), in: &session)

@@ -97,7 +97,7 @@ extension RoutingState {
         let slot = roomSlots[session.project]!
         endWait(&session, by: agent, writtenAt: now.time)
         markAnswered(&session, in: slot)
-        noteReplyToRate(in: &session, by: agent, slot)
+        didReply(in: &session, by: agent, slot)
         session.last = Session.Preview(
             of: text, kind: kind, at: now.time, from: .agent, level: level)
         if level >= .fourth { session.lastKey = session.historyCount }
@@ -153,11 +153,10 @@ extension RoutingState {
     mutating func complete(_ session: inout Session, by agent: AgentID?, in slot: Int) {
         let wasWithBot = session.state == .bot
         closeOpen(&session, in: slot)
-        // From now on, the press that brought a person is a new request and no double tap.
-        if level >= .fifth, !wasWithBot { session.menuProgress = nil }
+        if !wasWithBot { didEndWithAgents(&session) }
         let item: HistoryItem.What = agent.map { .completed(by: $0) } ?? .autoCompleted
         record(wasWithBot ? .botEnded(by: agent) : item, in: &session)
-        scheduleRating(of: &session, in: slot)
+        didFinish(&session, in: slot)
     }
 
     /// Takes an open session from its agent, the queue or the bot, and ends it.
@@ -170,8 +169,7 @@ extension RoutingState {
             if !session.isBotOnly { rooms[slot].sessions.insert(session.id) }
         case .completed: preconditionFailure("the session is completed already")
         }
-        // The conversation has moved on since a comment was asked for.
-        if level >= .fifth, session.hasRating { session.rating.request?.prompt = nil }
+        willClose(&session)
         close(&session, in: slot)
     }
 
@@ -213,9 +211,9 @@ extension RoutingState {
         if session.isBotOnly {
             takeFromBot(&session, by: agent, in: slot)
         } else {
-            withholdBacklog(chat)
+            didReachAgents(chat)
         }
-        tellHooks(reopening: session, by: agent)
+        willReopen(session, by: agent)
         assign(&session, to: deskSlots[agent]!, in: slot)
         session.forgetNeglect(byHand: level >= .second)
         record(.reopened(by: agent), decision, in: &session)

@@ -20,4 +20,9 @@ extension RoutingState {
         draft.applied.write(.history, session.rawValue, ordinal, as: row)
         draft.applied.events.append(.historyAdded(session, ordinal: ordinal))
     }
+
+    /// Adds what a project's rules say of a customer's (nil) or an agent's text, if anything.
+    mutating func record(verdict: Verdict?, by agent: AgentID? = nil, in session: inout Session) {
+        if let verdict { record(.moderated(by: agent, verdict), in: &session) }
+    }
 }

@@ -29,6 +29,13 @@ extension MentionCommand: CommandFamily {
         }
     }
 
+    func evictedSessions(in state: RoutingState) -> [SessionID] {
+        guard case .mention(let id, _, _, _) = self else { return [] }
+        return [id].filter(state.isEvicted)
+    }
+
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
+
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {
         case .mention(let id, let by, let text, let colleagues):

@@ -102,7 +102,7 @@ extension RoutingState {
             .tagged(
                 by: agent, added: after.filter { !before.contains($0) },
                 removed: before.filter { !after.contains($0) }), in: &session)
-        tellHooks(tagged: session, by: agent, before: before)
+        didTag(session, by: agent, before: before)
         store(session)
         return .done(id: id.rawValue)
     }

@@ -36,11 +36,6 @@ public enum SeenCommand: Hashable, Sendable {
 extension Command {
     /// An action that is refused if the agent has not seen the customer's last message.
     public static func ifSeen(_ command: SeenCommand) -> Command { Command(command) }
-
-    /// The command, if it depends on what an agent has seen.
-    var asSeen: SeenCommand? {
-        if case .family(let command) = self { command.base as? SeenCommand } else { nil }
-    }
 }
 
 extension RoutingState {
@@ -58,6 +53,8 @@ extension SeenCommand: CommandFamily {
     var forJournal: Command { Command(self) }
 
     var customerTraces: [CustomerTrace] { [] }
+    func evictedSessions(in state: RoutingState) -> [SessionID] { [] }
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
 
     func apply(to state: inout RoutingState) -> Outcome {
         let (id, agent, version, seen) = condition

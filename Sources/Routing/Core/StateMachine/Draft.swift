@@ -22,8 +22,6 @@ struct Draft: Sendable {
     var unopened: [(session: SessionID, version: UInt64)] = []
     /// Projects whose bots were switched off and still have sessions.
     var withoutBot: [Int] = []
-    /// Projects with conversations in menus that are due to reach a person.
-    var menusDue: [Int] = []
     /// Rooms with a `GoneWatch` whose candidates may have changed.
     var candidates: [Int] = []
     var links: [Int] = []
@@ -33,30 +31,15 @@ struct Draft: Sendable {
     var replyChanges: [ReplyChange] = []
     /// In a what-if, which has no outbox, the recorded results of those changes.
     var replayedAnswers: [AnswerTurn] = []
-    /// Likewise, the recorded deliveries of a menu's messages.
-    var replayedPrompts: [MenuTurns.Delivery] = []
     var waits: [ProjectID] = []
     var scalars: [Scalar] = []
-    /// Hooks whose rows change, and those for which something waits since.
-    var hooks: [HookID] = []
-    var hooked: [HookID] = []
-    /// Deliveries made so far.
-    var deliveries: Int64 = 0
-    /// Sessions whose customers may have reached a person after a click.
-    var converting: [SessionID] = []
-    /// Conversions queued so far.
-    var conversions: Int64 = 0
-    /// Destinations whose full queues refused a conversion.
-    var droppedConversions: [ConversionDestinationID] = []
-    /// Devices whose queues of notifications changed.
-    var pushQueues = Touched<PushDeviceID>()
     /// Whether an API token gave the command that is being performed.
     var isThroughToken = false
 }
 
 /// Things touched, each once, in order of first touch; for those of which an entry may have so many
 /// that none can be compared with all before it.
-struct Touched<Element: Hashable & Sendable>: Sendable {
+struct Touched<Element: Hashable & Sendable>: Equatable, Sendable {
     /// In order.
     private(set) var all: [Element] = []
     private var known: Set<Element> = []
@@ -126,9 +109,7 @@ extension RoutingState {
         if !draft.watches.isEmpty || !draft.gone.isEmpty { writeWatchRows() }
         writeOutboxRows()
         if !draft.waits.isEmpty { writeWaits() }
-        if !draft.hooks.isEmpty || !draft.hooked.isEmpty { writeHookRows() }
-        if draft.conversions > 0 || !draft.droppedConversions.isEmpty { writeConversionRows() }
-        if !draft.pushQueues.isEmpty { writePushRows() }
+        writeFeatureRows()
         if draft.isQuiet { return }
         writeRareRows()
     }
@@ -253,5 +234,14 @@ extension Draft {
     var isQuiet: Bool {
         desks.isEmpty && rooms.isEmpty && links.isEmpty && connections.isEmpty && scalars.isEmpty
             && pools.isEmpty && openTimes.isEmpty
+    }
+}
+
+extension Array where Element: Equatable {
+    /// Appends an element unless it is there.
+    mutating func note(_ element: Element) {
+        if last == element { return }
+        if count > 1, contains(element) { return }
+        append(element)
     }
 }

@@ -19,9 +19,7 @@ extension RoutingState {
             _ = copy.createProject(by: nil, ProjectSettings(name: name, botUsername: ""))
         }
         plan(planned.hooks.count) { place, name in
-            // Every feature level that has outgoing webhooks has this event.
-            let settings = HookSettings(url: Text("https://\(name).invalid"), events: .assigned)
-            _ = copy.createHook(by: nil, planned.hooks[place], settings, [0])
+            copy.assumeHook(named: name, in: planned.hooks[place])
         }
         plan(planned.pools.count) { place, name in
             // `createPool` would go through the project's members once for each placeholder.

@@ -63,8 +63,7 @@ extension RoutingState {
         case .snooze(let session): endSnooze(of: session)
         case .phone(let agent): endPhoneTimers(of: agent)
         case .bot(let project): endIdle(project)
-        case .menu(let project): draft.menusDue.note(roomSlots[project]!)
-        case .pushDevice(let id): endPushDevice(id)
+        case .feature(let timer): fire(timer)
         }
     }
 }

@@ -2,15 +2,8 @@ extension RoutingState {
     /// Traps when something that must hold does not. For tests: it looks at everything.
     public func checkInvariants() {
         precondition(draft.isQuiet && draft.sessions.isEmpty && draft.messages.isEmpty)
-        precondition(draft.hooks.isEmpty && draft.hooked.isEmpty && draft.deliveries == 0)
-        checkHooks()
-        checkConversions()
-        checkPrograms()
-        checkMenus()
-        checkPush()
-        checkTranslations()
+        for feature in Features.all { feature.checkInvariants(of: self) }
         checkStoredFiles()
-        checkBroadcasts()
         checkLifecycles()
         checkRetention()
         checkMentions()
@@ -26,7 +19,6 @@ extension RoutingState {
             let slot = roomSlots[session.project]!
             check(session, in: slot)
             checkSnooze(of: session)
-            checkOutcomes(of: session)
             checkBot(of: session)
             precondition(rooms[slot].sessions.contains(id) == !session.isOfBot)
             precondition(
@@ -80,21 +72,6 @@ extension RoutingState {
         precondition(outgoing.sessions(allSatisfy: exists))
         for desk in desks {
             precondition(desk.completed.values.allSatisfy { $0.ascending().allSatisfy(exists) })
-        }
-    }
-
-    private func checkHooks() {
-        precondition(hooks.all.count == hooks.ofProject.values.reduce(0) { $0 + $1.count })
-        precondition(hooks.histories.keys.allSatisfy { hooks.all[$0] != nil })
-        for (id, queue) in hooks.queues {
-            precondition(hooks.all[id] != nil && (1...Hook.Limits.pending).contains(queue.count))
-            let numbers = queue.waiting.map(\.sequence)
-            precondition(zip(numbers, numbers.dropFirst()).allSatisfy { $0 < $1 })
-            precondition(queue.excess(at: level) == nil)
-            for (sequence, content) in queue.contents.all {
-                precondition(queue[sequence]?.what.session == content.session)
-                precondition(isErased(content.session) == false)
-            }
         }
     }
 

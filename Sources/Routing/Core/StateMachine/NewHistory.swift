@@ -48,24 +48,12 @@ extension RoutingState {
         -> [RowChange]
     {
         now = Moment(index: index, time: time)
-        skipUpdateIDs(lost: wall.milliseconds - time.milliseconds)
+        announceRestore(lost: wall.milliseconds - time.milliseconds, .early)
         skipVersions()
-        holdUnfinishedBroadcasts()
+        announceRestore(lost: wall.milliseconds - time.milliseconds, .late)
         writeRows()
         defer { draft.applied = Applied() }
         return draft.applied.rows
-    }
-
-    /// A program's old offset then confirms no new update. The backlog keeps its IDs, so the offset
-    /// still confirms what the program got. Any project may have had a program in the lost history.
-    private mutating func skipUpdateIDs(lost: Int64) {
-        guard level >= .fourth else { return }
-        for room in rooms where room.project.lifecycle != .deleted {
-            let seen = room.seen.intervals.last { $0.last <= Int32.max }?.last ?? 0
-            changeProgram(of: room.project.id) {
-                $0.lastID = NewHistory.updateID(after: max($0.lastID, seen), lost: lost)
-            }
-        }
     }
 
     /// A version from the lost history must not pass a later compare-and-set. The other versions

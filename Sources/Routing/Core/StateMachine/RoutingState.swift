@@ -56,12 +56,7 @@ public struct RoutingState: Sendable {
     var records = DeskRecords()
     var frontDoor = FrontDoor()
     var trail = AuditTrail()
-    var hooks = Hooks()
-    var conversions = Conversions()
-    var push = PushState()
-    var programs: [ProjectID: Program] = [:]
-    /// Only for projects that have saved a menu.
-    var menus: [ProjectID: ProjectMenu] = [:]
+    var features = Features()
     /// Of settings that were changed since they were made.
     var settingVersions: [Setting: Int64] = [:]
     var erasures = Erasures()
@@ -79,8 +74,6 @@ public struct RoutingState: Sendable {
     var isDrainPending = false
     /// Sessions that wait and whose customers are to be told so once nothing is given any more.
     var untold = OrderedSet<SessionID>()
-    /// The sessions with a scheduled question for a rating, by its time.
-    var ratingsDue = OrderedSet<QueuePlace>()
     /// Agents whose sessions in a project go back to the queue, ascending.
     var leaving: [Leaving] = []
     /// Archived and deleted objects whose cleanup continues in the next entry, ascending.
@@ -119,7 +112,7 @@ public struct RoutingState: Sendable {
             rerouteUnopened()
             settle(&budget)
         }
-        if !draft.menusDue.isEmpty { handOverFromMenus() }
+        willPerformCommand()
         if !draft.withoutBot.isEmpty { handOverFromDisabledBots() }
         let isReady = sessions.evicted.isEmpty || evictedSessions(neededBy: command).isEmpty
         let opened = unopenedCount == 0 ? nil : unopenedSession(of: command)
@@ -128,14 +121,14 @@ public struct RoutingState: Sendable {
         if !cleanups.isEmpty { cleanUp() }
         if !draft.replyChanges.isEmpty { followReplies() }
         if !draft.replayedAnswers.isEmpty { replayAnswers() }
-        if !draft.replayedPrompts.isEmpty { replayMenuDeliveries() }
+        didPerformCommand()
         settle(&budget)
         if !cleanups.isEmpty { forgetFinishedCleanups() }
         // Messages are numbered within their entry, by its command; `advance` has none of its own.
         if case .advance = command, isTellingDue { tellUntold() }
-        if !ratingsDue.isEmpty, !command.queuesBroadcast { askForRatings() }
+        queueDueMessages(after: command)
         for slot in draft.candidates { runGone(slot) }
-        if !draft.converting.isEmpty { convertReachedPersons() }
+        willWriteRows()
         writeRows()
         swap(&draft.applied, &applied)
         return outcome
@@ -146,7 +139,7 @@ public struct RoutingState: Sendable {
         if isDrainPending || !leaving.isEmpty || isTellingDue { return now.time }
         if !cleanups.isEmpty { return now.time }
         func earlier(_ a: LogTime?, _ b: LogTime?) -> LogTime? { a.map { min($0, b ?? $0) } ?? b }
-        return earlier(earlier(expiries.first, triggers.first), ratingsDue.first?.since)
+        return earlier(earlier(expiries.first, triggers.first), nextFeatureDeadline)
     }
 
     /// Whether customers wait who came behind others, and nothing is left to be given. They are
@@ -184,10 +177,7 @@ public struct RoutingState: Sendable {
         case .removePool(let id, let by): removePool(id, by: by)
         case .createLink(let by, let settings): createLink(by: by, settings)
         case .updateLink(let id, let by, let settings): updateLink(id, by: by, settings)
-        // A bot program would never get this update. The ingress repeats it as a `ProgramCommand`.
-        case .update(let update):
-            hasProgram(update.project) && lifecycle(of: .project(update.project)) == .active
-                ? .refused(.wrongState) : receive(update)
+        case .update(let update): refusal(ofPlain: update).map(Outcome.refused) ?? receive(update)
         case .clicks(let clicks): receive(clicks)
         case .renewLeases(let node, let incarnation, let leases):
             renew(leases, node: node, incarnation: incarnation)
@@ -223,8 +213,6 @@ public struct RoutingState: Sendable {
         case .setTags(let id, let by, let add, let remove):
             setTags(id, by: by, add: add, remove: remove)
         case .setDeskBook(let id, let by, let book): setDeskBook(id, by: by, book)
-        case .setModeration(let id, let by, let rules): setModeration(id, by: by, rules)
-        case .refuseReply(let id, let by, let verdict): refuseReply(id, by: by, verdict)
         case .revise(let id, let by, let target, let revision, let verdict):
             revise(id, by: by, target, revision, verdict)
         case .reviseQueued(let id, let by, let revision, let verdict):
@@ -258,13 +246,10 @@ extension RoutingState: Equatable {
             && a.tokens == b.tokens && a.twoFactors == b.twoFactors
             && a.connections == b.connections && a.outgoing == b.outgoing
             && a.records == b.records && a.frontDoor == b.frontDoor && a.trail == b.trail
-            && a.hooks == b.hooks && a.settingVersions == b.settingVersions
+            && a.features == b.features && a.settingVersions == b.settingVersions
             && a.erasures == b.erasures && a.retention == b.retention
             && a.expiries == b.expiries && a.botSessions == b.botSessions
-            && a.programs == b.programs && a.menus == b.menus
-            && a.ratingsDue == b.ratingsDue && a.phones == b.phones
-            && a.conversions == b.conversions && a.push == b.push
-            && a.undelivered == b.undelivered
+            && a.phones == b.phones && a.undelivered == b.undelivered
             && a.epoch == b.epoch && a.level == b.level
             && a.isDrainPending == b.isDrainPending && a.leaving == b.leaving
     }
@@ -305,8 +290,7 @@ enum Expiry: Hashable, Comparable, Sendable {
     case snooze(SessionID)
     case phone(AgentID)
     case bot(ProjectID)
-    case menu(ProjectID)
-    case pushDevice(PushDeviceID)
+    case feature(FeatureTimer)
 }
 
 /// A moment at which a decision may turn out otherwise although nothing stored changes.

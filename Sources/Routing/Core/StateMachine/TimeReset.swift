@@ -9,9 +9,7 @@ extension RoutingState {
         resetSessions()
         resetConnections()
         resetFileTimes()
-        resetProgramTimes()
-        resetPushTimes()
-        resetRatingTimes()
+        announceTimeReset(.early)
         resetPhoneTimes()
         for desk in desks.indices { resetAgent(desk) }
         for slot in rooms.indices { resetProject(slot) }
@@ -24,11 +22,7 @@ extension RoutingState {
             outgoing.put(message)
             draft.messages.append(message.id)
         }
-        for id in hooks.all.keys.sorted() where hooks.all[id]!.notBefore ?? now.time > now.time {
-            hooks.all[id]!.retry.notBefore = nil
-            draft.hooks.note(id)
-        }
-        for id in conversions.queues.keys.sorted() { endBackoffs(of: id) }
+        announceTimeReset(.late)
         for place in erasures.list.indices
         where erasures.list[place].finishedAt ?? now.time > now.time {
             erasures.list[place].finishedAt = now.time

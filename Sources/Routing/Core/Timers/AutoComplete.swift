@@ -39,7 +39,7 @@ extension RoutingState {
         if session.state == .assigned { release(&session) } else { dequeue(&session, in: slot) }
         close(&session, in: slot)
         record(.autoCompleted, in: &session)
-        scheduleRating(of: &session, in: slot)
+        didFinish(&session, in: slot)
         store(session)
     }
 

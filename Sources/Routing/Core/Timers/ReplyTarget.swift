@@ -80,8 +80,7 @@ extension RoutingState {
         session.targetTimer = .missed(index: now.index)
         let result = ReplyTargetResult(since: session.waitStart, isMet: false, agent: session.owner)
         record(.replyTarget(result), in: &session)
-        tellHooks(overdue: session)
-        notifyManagers(overdue: session)
+        didMissReplyTarget(session)
     }
 }
 

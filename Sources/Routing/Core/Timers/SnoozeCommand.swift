@@ -20,11 +20,6 @@ public enum SnoozeCommand: Hashable, Sendable {
 extension Command {
     /// A command for snoozing sessions.
     public static func snoozing(_ command: SnoozeCommand) -> Command { Command(command) }
-
-    /// The command, if it is one for snoozing sessions.
-    var asSnooze: SnoozeCommand? {
-        if case .family(let command) = self { command.base as? SnoozeCommand } else { nil }
-    }
 }
 
 extension SnoozeCommand: CommandFamily {
@@ -38,6 +33,8 @@ extension SnoozeCommand: CommandFamily {
     var forJournal: Command { Command(self) }
 
     var customerTraces: [CustomerTrace] { [] }
+    func evictedSessions(in state: RoutingState) -> [SessionID] { [] }
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
 
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {

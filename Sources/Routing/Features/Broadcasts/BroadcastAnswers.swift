@@ -2,13 +2,6 @@ import Wire
 
 // What follows a broadcast: the customer's message, or their press of one of its buttons.
 extension RoutingState {
-    /// The button of a broadcast that an `Arrival` stands for.
-    struct BroadcastChoice {
-        var broadcast: BroadcastID
-        /// The menu step that it opens; may be empty.
-        var step: Text
-    }
-
     /// Takes a press, whose numbers are the broadcast and the button, as a message with the
     /// button's label. It opens the button's step if the menu has that and no person has the chat.
     /// Otherwise it goes to a person, because no bot knows the label.

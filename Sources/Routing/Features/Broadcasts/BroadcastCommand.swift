@@ -31,15 +31,10 @@ extension Command {
     /// A command for a broadcast.
     public static func broadcast(_ command: BroadcastCommand) -> Command { Command(command) }
 
-    /// The command, if it is of that family.
-    public var asBroadcast: BroadcastCommand? {
-        if case .family(let command) = self { command.base as? BroadcastCommand } else { nil }
-    }
-
     /// Whether its entry's outbox IDs are for a broadcast's messages, which the journal lacks.
     var queuesBroadcast: Bool {
         if case .through(_, let command) = self { return command.queuesBroadcast }
-        return asBroadcast?.addressees != nil
+        return of(BroadcastCommand.self)?.addressees != nil
     }
 }
 
@@ -92,6 +87,18 @@ extension BroadcastCommand: CommandFamily {
     }
 
     var customerTraces: [CustomerTrace] { addressees?.users.isEmpty == false ? [.unknown] : [] }
+
+    func evictedSessions(in state: RoutingState) -> [SessionID] {
+        guard let (id, users) = addressees, let project = state.broadcast(id)?.project else {
+            return []
+        }
+        return users.prefix(Broadcast.Limits.batch).compactMap { user in
+            state.isExcludedFromBroadcasts(user, of: project)
+                ? nil : state.sessions.evicted.latest(of: Chat(project: project, user: user))
+        }
+    }
+
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
 
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {
@@ -154,6 +161,27 @@ extension BroadcastCommand: CommandFamily {
         case .queue: self = .queue(try r.take(), from: try r.take(), try r.take())
         case .finish: self = .finish(try r.take())
         case .halt: self = .halt(try r.take(), try r.take())
+        }
+    }
+}
+
+extension AuditSubject {
+    fileprivate static func broadcast(_ id: BroadcastID?) -> AuditSubject {
+        .feature(id?.rawValue, project: { $0.broadcast(.init($1))?.project }) { state, id, facts in
+            guard let broadcast = state.broadcast(BroadcastID(id)) else { return }
+            let content = broadcast.content
+            let buttons = content.buttons.map { "\($0.label.auditText) \($0.url)\($0.step)" }
+            facts.add("name", content.name)
+            facts.add("status", Text(broadcast.state.word))
+            facts.add("segmentId", content.segment.rawValue)
+            facts.add("text", content.text.auditText)
+            if let file = content.file {
+                facts.add("fileId", file.rawValue)
+                facts.add("fileAs", content.isDocument ? "document" : "picture")
+            }
+            facts.add("buttons", Text(buttons.joined(", ")))
+            facts.add("unsubscribeLabel", content.unsubscribeLabel.auditText)
+            content.startAt.map { facts.add("startAt", $0.milliseconds) }
         }
     }
 }

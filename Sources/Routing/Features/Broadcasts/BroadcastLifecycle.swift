@@ -4,22 +4,22 @@ import Wire
 // journal has neither; the API checks them, and the leader halts a broadcast that cannot be sent.
 extension RoutingState {
     /// A broadcast of any project.
-    public func broadcast(_ id: BroadcastID) -> Broadcast? { records.broadcasts[id] }
+    public func broadcast(_ id: BroadcastID) -> Broadcast? { features.broadcasts.all[id] }
 
     /// A project's broadcasts, oldest first.
     public func broadcasts(of project: ProjectID) -> [Broadcast] {
-        records.broadcasts.values.filter { $0.project == project }.sorted { $0.id < $1.id }
+        features.broadcasts.all.values.filter { $0.project == project }.sorted { $0.id < $1.id }
     }
 
     /// The scheduled and sending broadcasts of all projects, oldest first.
     public var activeBroadcasts: [Broadcast] {
-        records.broadcasts.values.filter { $0.state == .scheduled || $0.state == .sending }
+        features.broadcasts.all.values.filter { $0.state == .scheduled || $0.state == .sending }
             .sorted { $0.id < $1.id }
     }
 
     /// The broadcasts of all projects that can still be sent, including drafts, oldest first.
     public var unfinishedBroadcasts: [Broadcast] {
-        records.broadcasts.values.filter { !$0.state.hasEnded }.sorted { $0.id < $1.id }
+        features.broadcasts.all.values.filter { !$0.state.hasEnded }.sorted { $0.id < $1.id }
     }
 
     /// Whether an operator (nil), an administrator or a member with the permission asks.
@@ -57,7 +57,7 @@ extension RoutingState {
         if let refusal = refusal(of: id, by: by, unless: [.draft, .cancelled, .done]) {
             return .refused(refusal)
         }
-        let project = records.broadcasts.removeValue(forKey: id)!.project
+        let project = features.broadcasts.all.removeValue(forKey: id)!.project
         draft.applied.write(.broadcast, id.rawValue, as: nil)
         draft.applied.write(.broadcastProgress, id.rawValue, as: nil)
         updateFileUse(in: project)
@@ -159,9 +159,9 @@ extension RoutingState {
 
     /// Changes the cursor or the counters of a broadcast, unless it was deleted.
     mutating func changeProgress(of id: BroadcastID, _ change: (inout BroadcastProgress) -> Void) {
-        guard var progress = records.broadcasts[id]?.progress else { return }
+        guard var progress = features.broadcasts.all[id]?.progress else { return }
         change(&progress)
-        records.broadcasts[id]!.progress = progress
+        features.broadcasts.all[id]!.progress = progress
         draft.applied.write(.broadcastProgress, id.rawValue, as: progress.encodedAlone())
     }
 
@@ -178,7 +178,7 @@ extension RoutingState {
     }
 
     private func isSendingBroadcast(in project: ProjectID) -> Bool {
-        records.broadcasts.values.contains { $0.project == project && $0.state == .sending }
+        features.broadcasts.all.values.contains { $0.project == project && $0.state == .sending }
     }
 
     /// Moves a broadcast to another state, unless `body` refuses.
@@ -210,7 +210,7 @@ extension RoutingState {
     }
 
     private mutating func store(_ broadcast: Broadcast) {
-        records.broadcasts[broadcast.id] = broadcast
+        features.broadcasts.all[broadcast.id] = broadcast
         draft.applied.write(.broadcast, broadcast.id.rawValue, as: broadcast.encoded())
         updateFileUse(in: broadcast.project)
     }
@@ -218,10 +218,10 @@ extension RoutingState {
     /// Traps if a project sends two broadcasts, or a message disagrees with its broadcast's state.
     /// For tests.
     func checkBroadcasts() {
-        precondition(level >= .fourth || records.broadcasts.isEmpty)
+        precondition(level >= .fourth || features.broadcasts.all.isEmpty)
         let sending = activeBroadcasts.filter { $0.state == .sending }.map(\.project)
         precondition(Set(sending).count == sending.count)
-        for broadcast in records.broadcasts.values {
+        for broadcast in features.broadcasts.all.values {
             for message in outgoing.messages(of: broadcast.id) {
                 precondition(!message.state.isStuck && broadcast.state != .done)
                 precondition(broadcast.state != .cancelled || message.state != .queued)

@@ -11,17 +11,6 @@ extension RoutingState {
         isUnsubscribed(user, of: project) || isBarred(user, of: project)
     }
 
-    /// The evicted sessions in which a command would queue messages.
-    func evictedSessions(forBroadcast command: BroadcastCommand) -> [SessionID] {
-        guard let (id, users) = command.addressees, let project = broadcast(id)?.project else {
-            return []
-        }
-        return users.prefix(Broadcast.Limits.batch).compactMap { user in
-            isExcludedFromBroadcasts(user, of: project)
-                ? nil : sessions.evicted.latest(of: Chat(project: project, user: user))
-        }
-    }
-
     mutating func queueBroadcast(_ id: BroadcastID, from: TelegramID, _ users: [TelegramID])
         -> Outcome
     {
@@ -86,7 +75,7 @@ extension RoutingState {
         message.isDocument = broadcast.content.file != nil && broadcast.content.isDocument
         keep(message)
         record(message.historyWhat, in: &session)
-        overtakeCommentPrompt(in: &session)
+        didSendLaterMessage(in: &session)
         store(session)
         return session.id
     }
@@ -161,5 +150,13 @@ extension RoutingState {
         session.broadcastMark.receipt = BroadcastReceipt(
             broadcast: id, at: now.time, session: message.session)
         store(session)
+    }
+
+    /// Counts a broadcast's message that an erasure takes out of the outbox without a result.
+    mutating func countDiscarded(_ message: OutboxMessage) {
+        guard let id = message.broadcast else { return }
+        changeProgress(of: id) {
+            $0.report[keyPath: message.state == .queued ? \.skipped : \.uncertain] += 1
+        }
     }
 }

@@ -34,14 +34,6 @@ extension BroadcastReport {
 }
 
 extension RoutingState {
-    /// The last broadcast that a customer got, if that was within the attribution window.
-    func creditedBroadcast(in session: Session, _ types: OutcomeTypes) -> BroadcastID? {
-        guard let receipt = session.broadcastMark.receipt,
-            now.time <= receipt.at.adding(milliseconds: types.attributionMilliseconds)
-        else { return nil }
-        return receipt.broadcast
-    }
-
     /// Adds an outcome, or the difference that a correction makes, to its broadcast's revenue.
     mutating func countBroadcastRevenue(from old: CustomerOutcome?, to new: CustomerOutcome) {
         guard let id = new.credit.broadcast else { return }

@@ -44,7 +44,7 @@ struct SubscriptionPress {
 extension RoutingState {
     /// Whether a customer has unsubscribed from a project's broadcasts.
     public func isUnsubscribed(_ user: TelegramID, of project: ProjectID) -> Bool {
-        records.unsubscribed[project]?.values(of: user.rawValue).isEmpty == false
+        features.broadcasts.unsubscribed[project]?.values(of: user.rawValue).isEmpty == false
     }
 
     /// Applies a `SubscriptionPress`. Whether it is confirmed must not depend on the set of
@@ -77,7 +77,7 @@ extension RoutingState {
 
     /// Takes a customer out of the set without changing any report, as an erasure does.
     @discardableResult mutating func forgetUnsubscribed(_ chat: Chat) -> BroadcastID? {
-        guard let source = records.unsubscribed[chat.project]?.values(of: chat.user.rawValue).first
+        guard let source = features.broadcasts.unsubscribed[chat.project]?.values(of: chat.user.rawValue).first
         else { return nil }
         changeUnsubscribed(of: chat.project) {
             $0.remove((chat.user.rawValue, source), changed: $1)
@@ -87,7 +87,7 @@ extension RoutingState {
 
     /// Deletes the set of a deleted project.
     mutating func removeUnsubscribed(of project: ProjectID) {
-        for key in records.unsubscribed.removeValue(forKey: project)?.pageKeys ?? [] {
+        for key in features.broadcasts.unsubscribed.removeValue(forKey: project)?.pageKeys ?? [] {
             draft.applied.write(.unsubscribed, project.rawValue, key, as: nil)
         }
     }
@@ -112,8 +112,8 @@ extension RoutingState {
         of project: ProjectID, _ change: (inout PackedPairs, PackedPairs.Change) -> Void
     ) {
         var pages: [Int64: [UInt8]?] = [:]
-        change(&records.unsubscribed[project, default: PackedPairs()]) { pages[$0] = .some($1) }
-        if records.unsubscribed[project]!.isEmpty { records.unsubscribed[project] = nil }
+        change(&features.broadcasts.unsubscribed[project, default: PackedPairs()]) { pages[$0] = .some($1) }
+        if features.broadcasts.unsubscribed[project]!.isEmpty { features.broadcasts.unsubscribed[project] = nil }
         for key in pages.keys.sorted() {
             draft.applied.write(.unsubscribed, project.rawValue, key, as: pages[key]!)
         }

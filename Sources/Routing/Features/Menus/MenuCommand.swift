@@ -27,9 +27,19 @@ extension MenuCommand: CommandFamily {
             case .publish(let project, let by): (project, by, .publishedMenu)
             case .unpublish(let project, let by): (project, by, .unpublishedMenu)
             }
+        let subject = AuditSubject.part(of: project) { state, facts in
+            let menu = state.menu(of: project)
+            if act != .changedMenuDraft {
+                facts.add("enabled", state.hasMenu(project))
+                facts.add("menuVersion", menu.version)
+                facts.add("menuSteps", menu.published?.steps.count ?? 0)
+            } else if let draft = menu.draft {
+                facts.add("menuDraft", Text(draft.encodedAlone()).masked)
+                facts.add("menuSteps", draft.steps.count)
+            }
+        }
         return CommandTraits(
-            .fourth, by: by, audit: (act, .project(project)),
-            on: .setting(Setting(.menu, of: project)))
+            .fourth, by: by, audit: (act, subject), on: .setting(Setting(.menu, of: project)))
     }
 
     var forJournal: Command {
@@ -41,6 +51,8 @@ extension MenuCommand: CommandFamily {
     }
 
     var customerTraces: [CustomerTrace] { [] }
+    func evictedSessions(in state: RoutingState) -> [SessionID] { [] }
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
 
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {

@@ -8,7 +8,7 @@ extension RoutingState {
         let (project, old) = (session.project, session.menuPlace)
         guard place != nil || old != nil else { return }
         if let due = old?.due {
-            menus[project]!.dues.remove(QueuePlace(since: due, session: session.id))
+            features.menus.all[project]!.dues.remove(QueuePlace(since: due, session: session.id))
         }
         if place == nil, old?.hasContactButton == true, level >= .fifth {
             session.hasStaleContactButton = true
@@ -17,10 +17,10 @@ extension RoutingState {
         listInMenu(session)
         guard let version = old?.version else { return }
         scheduleMenu(of: project)
-        menus[project]!.conversations[version]! -= 1
-        guard menus[project]!.conversations[version] == 0 else { return }
-        menus[project]!.conversations[version] = nil
-        if version != menus[project]!.version, menus[project]!.versions[version] != nil {
+        features.menus.all[project]!.conversations[version]! -= 1
+        guard features.menus.all[project]!.conversations[version] == 0 else { return }
+        features.menus.all[project]!.conversations[version] = nil
+        if version != features.menus.all[project]!.version, features.menus.all[project]!.versions[version] != nil {
             setMenu(nil, version: version, of: project)
             updateFileUse(in: project)
         }
@@ -29,18 +29,18 @@ extension RoutingState {
     /// Adds a session to the index if it is in a menu.
     mutating func listInMenu(_ session: Session) {
         guard let place = session.menuPlace else { return }
-        menus[session.project, default: ProjectMenu()].conversations[place.version, default: 0] += 1
+        features.menus.all[session.project, default: ProjectMenu()].conversations[place.version, default: 0] += 1
         guard let due = place.due else { return }
-        menus[session.project]!.dues.insert(QueuePlace(since: due, session: session.id))
+        features.menus.all[session.project]!.dues.insert(QueuePlace(since: due, session: session.id))
         scheduleMenu(of: session.project)
     }
 
     private mutating func scheduleMenu(of project: ProjectID) {
-        expiries.set(.menu(project), menus[project]?.dues.first?.since)
+        expiries.set(.feature(.menu(project)), features.menus.all[project]?.dues.first?.since)
     }
 
     /// Moves a session's handover forward to a moment, if it has a later one.
-    mutating func limitMenuDue(of session: inout Session, to time: LogTime) {
+    private mutating func limitMenuDue(of session: inout Session, to time: LogTime) {
         guard var place = session.menuPlace, let due = place.due, time < due else { return }
         place.due = time
         setMenuPlace(place, of: &session)
@@ -49,10 +49,11 @@ extension RoutingState {
     /// Hands over some of the conversations that are due. It runs after the drain, so that they
     /// cannot overtake the queue. The rest is due in the next entry.
     mutating func handOverFromMenus() {
+        guard !features.menus.due.isEmpty else { return }
         var budget = Limits.requeuesPerEntry
-        for slot in draft.menusDue {
+        for slot in features.menus.due {
             let project = rooms[slot].project.id
-            while budget > 0, let first = menus[project]?.dues.first, first.since <= now.time {
+            while budget > 0, let first = features.menus.all[project]?.dues.first, first.since <= now.time {
                 budget -= decisionCost(in: slot)
                 var session = sessions[first.session]!
                 if rooms[slot].project.lifecycle == .active {
@@ -66,36 +67,25 @@ extension RoutingState {
             scheduleMenu(of: project)
             scheduleBot(slot)
         }
-        draft.menusDue.removeAll()
+        features.menus.due.removeAll()
     }
 
-    /// Traps if the index disagrees with the sessions, or a version is kept in vain. For tests.
-    func checkMenus() {
-        var expected: [ProjectID: ProjectMenu] = [:]
-        for id in sessions.sortedKeys {
-            guard let session = sessions[id], let place = session.menuPlace else { continue }
-            precondition(session.state == .bot && Set(place.path).count == place.path.count)
-            precondition((place.due != nil) == (place.hasAsked || place.delivery == .failed))
-            if let menu = menus[session.project]!.versions[place.version] {
-                let kind = menu.steps[Int(place.path.last!)].action.kind
-                precondition(kind == .buttons || kind == .question)
-            }
-            expected[session.project, default: ProjectMenu()]
-                .conversations[place.version, default: 0] += 1
-            if let due = place.due {
-                expected[session.project]!.dues.insert(QueuePlace(since: due, session: id))
-            }
-        }
-        for (project, menu) in menus {
-            let index = expected[project] ?? ProjectMenu()
-            precondition(level >= .fourth && !(menu.isEnabled && hasProgram(project)))
-            precondition(menu.conversations == index.conversations && menu.dues == index.dues)
-            precondition(expiries[.menu(project)] == menu.dues.first?.since)
-            precondition(menu.versions.count <= Menu.Limits.olderVersions + 1)
-            precondition((menu.published != nil) == (menu.version > 0))
-            for version in menu.versions.keys {
-                precondition(version == menu.version || menu.conversations[version] != nil)
-            }
-        }
+    /// A customer who has asked something reaches a person, however late. Returns false if the idle
+    /// session owes them nothing.
+    mutating func makeDueInMenu(_ session: inout Session, in slot: Int) -> Bool {
+        guard session.menuPlace?.due != nil else { return false }
+        limitMenuDue(of: &session, to: now.time)
+        noteMenuDue(in: slot)
+        return true
+    }
+
+    /// Has `handOverFromMenus` look at a project in this entry.
+    mutating func noteMenuDue(in slot: Int) { features.menus.due.note(slot) }
+
+    /// Restarts the timeout of a session that `resetTime` left in the future.
+    mutating func resetMenuTime(of session: inout Session) {
+        let menu = session.menuPlace.flatMap { features.menus.all[session.project]?.versions[$0.version] }
+        let timeout = menu?.timeoutSeconds ?? 0
+        limitMenuDue(of: &session, to: now.time.adding(milliseconds: Int64(timeout) * 1000))
     }
 }

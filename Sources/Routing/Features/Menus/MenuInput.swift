@@ -58,7 +58,7 @@ extension RoutingState {
     private mutating func begin(
         at start: MenuStart, _ arrival: Arrival?, _ session: inout Session, in slot: Int
     ) {
-        var run = newRun(of: menus[session.project]!.version, for: session, in: slot)
+        var run = newRun(of: features.menus.all[session.project]!.version, for: session, in: slot)
         if arrival?.hasWords == true {
             run.place.hasAsked = true
             if level >= .fifth { run.place.hasUnreadMessage = true }
@@ -75,7 +75,7 @@ extension RoutingState {
             place.hasUnreadMessage = old.hasUnreadMessage || old.holdsMessages
             place.requested = old.requested
         }
-        return MenuRun(menu: menus[session.project]!.versions[version]!, place: place, slot: slot)
+        return MenuRun(menu: features.menus.all[session.project]!.versions[version]!, place: place, slot: slot)
     }
 
     /// A message has joined a session in the state `bot`, in a project with a menu.
@@ -101,7 +101,7 @@ extension RoutingState {
     /// project has no bot any more.
     mutating func followEditInMenu(by user: TelegramID, in slot: Int) {
         let chat = Chat(project: rooms[slot].project.id, user: user)
-        guard hasMenu(chat.project) || !hasProgram(chat.project),
+        guard hasMenu(chat.project) || !hasBot(chat.project),
             var session = latest[chat].flatMap({ sessions[$0] }),
             session.state == .bot || session.hadOnlyBotConversation
         else { return }
@@ -118,13 +118,13 @@ extension RoutingState {
     /// Nil outside a menu, and if the conversation's version is no longer kept.
     func menuRun(of session: Session) -> MenuRun? {
         guard let place = session.menuPlace,
-            let menu = menus[session.project]?.versions[place.version]
+            let menu = features.menus.all[session.project]?.versions[place.version]
         else { return nil }
         return MenuRun(menu: menu, place: place, slot: roomSlots[session.project]!)
     }
 }
 
-extension RoutingState.Arrival {
+extension Arrival {
     /// Whether it is neither `/start` nor one of the menu's commands.
     fileprivate var isFreeText: Bool { message.start == nil && reading?.command.isEmpty != false }
 

@@ -38,7 +38,7 @@ extension RoutingState {
         _ press: MenuPress, keys: [Int64], _ chat: Chat, _ known: Session?, _ presser: Presser?,
         in slot: Int
     ) -> PressResult {
-        guard let stored = menus[chat.project], let published = stored.published else {
+        guard let stored = features.menus.all[chat.project], let published = stored.published else {
             return .outdated
         }
         let way = stored.way(of: press.choice, keys: keys, from: known?.menuPlace)
@@ -76,7 +76,7 @@ extension RoutingState {
         guard level >= .fifth, case .callback(_, let data) = update.content,
             let press = ButtonPress(data: data), press.feature == .menu
         else { return false }
-        return [2, 4].contains(press.numbers.count) && menus[update.project]?.published != nil
+        return [2, 4].contains(press.numbers.count) && features.menus.all[update.project]?.published != nil
     }
 
     /// The session in the state `bot` that a press continues or begins; the caller stores it.

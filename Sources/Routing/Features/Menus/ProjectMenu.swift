@@ -46,11 +46,11 @@ extension ProjectMenu.Head: Coded {
 
 extension RoutingState {
     /// A project's menus; empty if none was ever saved.
-    public func menu(of project: ProjectID) -> ProjectMenu { menus[project] ?? ProjectMenu() }
+    public func menu(of project: ProjectID) -> ProjectMenu { features.menus.all[project] ?? ProjectMenu() }
 
     /// The menu that new conversations get; nil while there is none.
     public func activeMenu(of project: ProjectID) -> Menu? {
-        hasMenu(project) ? menus[project]?.published : nil
+        hasMenu(project) ? features.menus.all[project]?.published : nil
     }
 
     /// The commands that Telegram should list for a project's bot, without their slashes.
@@ -60,11 +60,8 @@ extension RoutingState {
 
     /// Whether a project's menu is published and switched on.
     public func hasMenu(_ project: ProjectID) -> Bool {
-        !menus.isEmpty && menus[project]?.head.isEnabled == true
+        !features.menus.all.isEmpty && features.menus.all[project]?.head.isEnabled == true
     }
-
-    /// Whether a project has a bot, which is either a program or a menu.
-    public func hasBot(_ project: ProjectID) -> Bool { hasProgram(project) || hasMenu(project) }
 
     private func refusalToEditMenu(of project: ProjectID, by: AgentID?) -> Refusal? {
         guard let state = lifecycle(of: .project(project)) else { return .notFound }
@@ -89,12 +86,12 @@ extension RoutingState {
     mutating func publishMenu(of project: ProjectID, by: AgentID?) -> Outcome {
         if let refusal = refusalToEditMenu(of: project, by: by) { return .refused(refusal) }
         guard !hasProgram(project) else { return .refused(.invalid(MenuCommand.conflict)) }
-        guard let menu = menus[project]?.draft, !menu.problems.contains(where: \.isBlocking) else {
+        guard let menu = features.menus.all[project]?.draft, !menu.problems.contains(where: \.isBlocking) else {
             return .refused(.invalid("draft"))
         }
-        let version = menus[project]!.version + 1
-        let older = menus[project]!.versions.keys.sorted()
-        let kept = older.filter { menus[project]!.conversations[$0] != nil }
+        let version = features.menus.all[project]!.version + 1
+        let older = features.menus.all[project]!.versions.keys.sorted()
+        let kept = older.filter { features.menus.all[project]!.conversations[$0] != nil }
             .suffix(Menu.Limits.olderVersions)
         for old in older where !kept.contains(old) { setMenu(nil, version: old, of: project) }
         setMenu(menu, version: version, of: project)
@@ -115,7 +112,7 @@ extension RoutingState {
 
     /// Forgets the menus of a deleted project. Its last conversations may still be in the index.
     mutating func removeMenus(of project: ProjectID) {
-        guard let versions = menus[project]?.versions.keys.sorted() else { return }
+        guard let versions = features.menus.all[project]?.versions.keys.sorted() else { return }
         for version in versions { setMenu(nil, version: version, of: project) }
         changeMenu(of: project) { $0 = ProjectMenu.Head() }
         scheduleBot(roomSlots[project]!)
@@ -129,14 +126,44 @@ extension RoutingState {
     private mutating func changeMenu(
         of project: ProjectID, _ change: (inout ProjectMenu.Head) -> Void
     ) {
-        change(&menus[project, default: ProjectMenu()].head)
-        draft.applied.write(.menu, project.rawValue, as: menus[project]!.head.encodedAlone())
+        change(&features.menus.all[project, default: ProjectMenu()].head)
+        draft.applied.write(.menu, project.rawValue, as: features.menus.all[project]!.head.encodedAlone())
         updateFileUse(in: project)
     }
 
     /// Stores or deletes a published version. The caller updates the use of files.
     mutating func setMenu(_ menu: Menu?, version: Int64, of project: ProjectID) {
-        menus[project]!.versions[version] = menu
+        features.menus.all[project]!.versions[version] = menu
         draft.applied.write(.menuVersion, project.rawValue, version, as: menu?.encodedAlone())
+    }
+
+    /// Traps if the index disagrees with the sessions, or a version is kept in vain. For tests.
+    func checkMenus() {
+        var expected: [ProjectID: ProjectMenu] = [:]
+        for id in sessions.sortedKeys {
+            guard let session = sessions[id], let place = session.menuPlace else { continue }
+            precondition(session.state == .bot && Set(place.path).count == place.path.count)
+            precondition((place.due != nil) == (place.hasAsked || place.delivery == .failed))
+            if let menu = features.menus.all[session.project]!.versions[place.version] {
+                let kind = menu.steps[Int(place.path.last!)].action.kind
+                precondition(kind == .buttons || kind == .question)
+            }
+            expected[session.project, default: ProjectMenu()]
+                .conversations[place.version, default: 0] += 1
+            if let due = place.due {
+                expected[session.project]!.dues.insert(QueuePlace(since: due, session: id))
+            }
+        }
+        for (project, menu) in features.menus.all {
+            let index = expected[project] ?? ProjectMenu()
+            precondition(level >= .fourth && !(menu.isEnabled && hasProgram(project)))
+            precondition(menu.conversations == index.conversations && menu.dues == index.dues)
+            precondition(expiries[.feature(.menu(project))] == menu.dues.first?.since)
+            precondition(menu.versions.count <= Menu.Limits.olderVersions + 1)
+            precondition((menu.published != nil) == (menu.version > 0))
+            for version in menu.versions.keys {
+                precondition(version == menu.version || menu.conversations[version] != nil)
+            }
+        }
     }
 }

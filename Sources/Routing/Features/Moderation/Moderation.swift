@@ -19,7 +19,7 @@ public struct Moderation: Hashable, Sendable {
 extension RoutingState {
     /// What a project does not want said.
     public func moderation(of project: ProjectID) -> Moderation {
-        records.moderation[project] ?? Moderation()
+        features.moderation.all[project] ?? Moderation()
     }
 
     /// Replaces a project's rules, and its wallet rule unless that is nil.
@@ -40,7 +40,7 @@ extension RoutingState {
             return .done(id: id.rawValue)
         }
         let moderation = Moderation(version: now.index, rules: rules, wallets: wallets)
-        records.moderation[id] = moderation
+        features.moderation.all[id] = moderation
         draft.applied.write(.moderation, id.rawValue, as: moderation.encodedAlone())
         draft.applied.events.append(.projectChanged(id))
         return .done(id: id.rawValue)
@@ -54,6 +54,17 @@ extension RoutingState {
         record(.moderated(by: agent, verdict), in: &session)
         store(session)
         return level >= .fourth ? .blocked : .done(id: id.rawValue)
+    }
+
+    /// Describes a project's rules for the audit log.
+    func addModerationFacts(of project: ProjectID, to facts: inout AuditFacts) {
+        for rule in moderation(of: project).rules {
+            let words = "\(rule.form), \(rule.way), \(rule.action)"
+            facts.add(Text("rule \(rule.text)"), Text(words))
+        }
+        let wallets = moderation(of: project).wallets
+        wallets.action.map { facts.add("walletAction", Text("\($0)")) }
+        for address in wallets.approved { facts.add(Text("wallet \(address)"), "approved") }
     }
 }
 

@@ -115,7 +115,7 @@ extension CustomerSchema {
 extension RoutingState {
     /// The fields and tags of a project's customers.
     public func customerSchema(of project: ProjectID) -> CustomerSchema {
-        records.schemas[project] ?? CustomerSchema()
+        features.profiles.schemas[project] ?? CustomerSchema()
     }
 }
 
@@ -128,11 +128,17 @@ extension RoutingState {
 
     /// `{customer.KEY}` for every field of a session's project.
     public func profilePlaceholders(for session: Session) -> [Placeholder] {
-        guard let schema = records.schemas[session.project], !schema.fields.isEmpty else {
+        guard let schema = features.profiles.schemas[session.project], !schema.fields.isEmpty else {
             return []
         }
         // The caller's copy may be newer than the stored session, or not stored yet.
         let isLatest = latest[session.chat] == session.id
         return schema.placeholders(of: isLatest ? session.profile : profile(of: session.chat))
+    }
+}
+
+extension JournalBase {
+    static func customerSchema(_: inout Self, _ row: LoadedRow) throws(WireError) -> [UInt8]? {
+        try CustomerSchema(row: row.value).forJournal.encodedAlone()
     }
 }

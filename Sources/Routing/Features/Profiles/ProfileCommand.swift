@@ -15,23 +15,6 @@ public enum ProfileCommand: Hashable, Sendable {
 extension Command {
     /// A command of customer profiles.
     public static func profile(_ command: ProfileCommand) -> Command { Command(command) }
-
-    /// The command, if it is of that family.
-    var asProfile: ProfileCommand? {
-        if case .family(let command) = self { command.base as? ProfileCommand } else { nil }
-    }
-}
-
-extension ProfileCommand {
-    /// The evicted sessions that the command needs.
-    func evictedSessions(in state: RoutingState) -> [SessionID] {
-        switch self {
-        case .setSchema: []
-        case .change(let chat, _, _): state.sessions.evicted.latest(of: chat).map { [$0] } ?? []
-        case .detach(let id): [id].filter(state.isEvicted)
-        case .purge(let ids): ids.prefix(ProfileLimits.purgedSessions).filter(state.isEvicted)
-        }
-    }
 }
 
 extension ProfileCommand: CommandFamily {
@@ -39,7 +22,7 @@ extension ProfileCommand: CommandFamily {
         switch self {
         case .setSchema(let id, let by, _):
             CommandTraits(
-                .fourth, by: by, audit: (.changedCustomerSchema, .project(id)),
+                .fourth, by: by, audit: (.changedCustomerSchema, .schema(of: id)),
                 on: .setting(Setting(.customerSchema, of: id)))
         case .change(_, let by, _): CommandTraits(.fourth, by: by)
         case .detach: CommandTraits(.fourth, isIdempotent: true)
@@ -68,6 +51,20 @@ extension ProfileCommand: CommandFamily {
             return [.customer(chat), .profile(chat.project, profile)]
         case .setSchema, .detach, .purge: return []
         }
+    }
+
+    func evictedSessions(in state: RoutingState) -> [SessionID] {
+        switch self {
+        case .setSchema: []
+        case .change(let chat, _, _): state.sessions.evicted.latest(of: chat).map { [$0] } ?? []
+        case .detach(let id): [id].filter(state.isEvicted)
+        case .purge(let ids): ids.prefix(ProfileLimits.purgedSessions).filter(state.isEvicted)
+        }
+    }
+
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self {
+        guard case .change(let chat, let by, let change) = self else { return self }
+        return .change(Chat(project: chat.project, user: replace(chat, index)), by: by, change)
     }
 
     func apply(to state: inout RoutingState) -> Outcome {
@@ -104,6 +101,24 @@ extension ProfileCommand: CommandFamily {
             self = .change(chat, by: try r.take(), try r.take())
         case .detach: self = .detach(try r.take())
         case .purge: self = .purge(try r.take())
+        }
+    }
+}
+
+extension AuditSubject {
+    fileprivate static func schema(of project: ProjectID) -> AuditSubject {
+        .part(of: project) { state, facts in
+            let schema = state.customerSchema(of: project)
+            facts.add("customerFields", Text(schema.fields.map(\.key.string).joined(", ")))
+            for field in schema.fields {
+                let words = [field.label.string, field.kind.word] + field.choices.map(\.string)
+                facts.add(Text("customerField \(field.key)"), Text(words.joined(", ")))
+            }
+            facts.add("customerTags", Text(schema.tags.map(\.name.string).joined(", ")))
+            for tag in schema.tags {
+                tag.pool.map { facts.add(Text("customerTagPool \(tag.name)"), $0.rawValue) }
+                facts.add(Text("customerTagPrefer \(tag.name)"), tag.prefer)
+            }
         }
     }
 }

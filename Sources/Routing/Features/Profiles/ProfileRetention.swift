@@ -12,7 +12,7 @@ extension RoutingState {
     public func sessionsToDetach(in project: ProjectID, at time: LogTime, after: SessionID? = nil)
         -> [SessionID]
     {
-        guard records.schemas[project] != nil,
+        guard features.profiles.schemas[project] != nil,
             let since = self.project(project)?.settings.sessionsKeptSince(at: time)
         else { return [] }
         let grace = min(Self.maxPostponementMilliseconds, time.milliseconds - since.milliseconds)

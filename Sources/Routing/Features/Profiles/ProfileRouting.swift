@@ -9,11 +9,11 @@ extension CustomerSchema {
     }
 }
 
-// How a customer's tags and earlier sessions affect routing.
+// How a customer's tags affect routing.
 extension RoutingState {
     /// The name of a tag; nil once it is removed.
     public func name(of tag: RoutingTag) -> Text? {
-        records.schemas[tag.project]?.tags.first { $0.number == tag.number }?.name
+        features.profiles.schemas[tag.project]?.tags.first { $0.number == tag.number }?.name
     }
 
     /// Gives a session that is in no queue the pool or preference of its customer's tags, unless a
@@ -23,7 +23,7 @@ extension RoutingState {
             (session.pool, session.prefer, session.routingTag) = (nil, MemberRule(), nil)
         }
         guard session.hasProfile, session.pool == nil, session.prefer.isEmpty,
-            let tag = records.schemas[session.project]?.routingTag(of: session.profile, in: self)
+            let tag = features.profiles.schemas[session.project]?.routingTag(of: session.profile, in: self)
         else { return }
         (session.pool, session.prefer, session.routingTag) = (tag.pool, tag.prefer, tag.number)
     }
@@ -41,30 +41,11 @@ extension RoutingState {
         }
     }
 
-    /// Moves the profile of a customer's previous session to their new one, and notes who served
-    /// them last.
+    /// Moves the profile of a customer's previous session to their new one.
     mutating func carryProfile(from previous: Session, to session: inout Session) {
-        if rooms[roomSlots[session.project]!].project.settings.preferPreviousAgent {
-            session.previousAgent = previous.lastOwner ?? previous.previousAgent
-        }
         guard previous.hasProfile else { return }
         var previous = previous
         swap(&session.packedProfile, &previous.packedProfile)
         store(previous)
-    }
-
-    /// The customer's previous agent, if the session has had no agent yet and that one is eligible.
-    /// An eligible agent whom a link or tag prefers comes first.
-    func previousAgent(for session: Session, among candidates: [Candidate], in slot: Int)
-        -> AgentID?
-    {
-        guard let agent = session.previousAgent, session.lastOwner == nil,
-            rooms[slot].project.settings.preferPreviousAgent
-        else { return nil }
-        let eligible = zip(rooms[slot].roster, candidates).filter(\.1.reasons.isEmpty).map(\.0)
-        guard let place = eligible.first(where: { $0.agent == agent }) else { return nil }
-        guard let preference = preference(of: session, in: slot), preference.passesOver(place)
-        else { return agent }
-        return eligible.allSatisfy(preference.passesOver) ? agent : nil
     }
 }

@@ -56,19 +56,6 @@ extension RoutingState {
         let remaining = old.tags.filter { tag in tags.contains { $0.number == tag.number } }
         guard remaining.count < old.tags.count else { return }
         let names = Set((remaining + tags).map(\.name))
-        for id in hooks.ofProject[project] ?? [] {
-            for delivery in hooks.queues[id]?.waiting ?? []
-            where delivery.what.kind == .customerUpdated {
-                let sequence = delivery.sequence
-                guard let known = hooks.queues[id]?.contents.all[sequence] else { continue }
-                var content = known
-                content.tagsBefore.removeAll { !names.contains($0) }
-                content.tags.removeAll { !names.contains($0) }
-                guard content != known else { continue }
-                _ = hooks.queues[id]?.contents.remove(sequence)
-                hooks.queues[id]?.contents.insert(content, for: sequence)
-                draft.applied.write(.hookContent, id.rawValue, sequence, as: content.encodedAlone())
-            }
-        }
+        keepTags(names, inQueuedEventsOf: project)
     }
 }

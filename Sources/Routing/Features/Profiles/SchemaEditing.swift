@@ -49,7 +49,7 @@ extension CustomerField {
 extension RoutingState {
     /// Changes whenever a project's schema does; nil while the schema is empty.
     public func customerSchemaRevision(of project: ProjectID) -> String? {
-        guard records.schemas[project]?.isEmpty == false else { return nil }
+        guard features.profiles.schemas[project]?.isEmpty == false else { return nil }
         return version(of: Setting(.customerSchema, of: project)).map { "\($0)" }
     }
 
@@ -68,7 +68,7 @@ extension RoutingState {
         }
         let schema = wanted.numbered(after: old)
         if schema != old {
-            records.schemas[id] = schema
+            features.profiles.schemas[id] = schema
             draft.applied.write(.customerSchema, id.rawValue, as: schema.encodedAlone())
             if level >= .fifth { purgeQueuedEvents(of: id, after: old) }
         }

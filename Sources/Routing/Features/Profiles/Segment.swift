@@ -47,12 +47,14 @@ extension Segment {
 extension RoutingState {
     /// A project's segments, oldest first.
     public func segments(of project: ProjectID) -> [Segment] {
-        records.segments.values.filter { $0.project == project }.sorted { $0.id < $1.id }
+        features.profiles.segments.values.filter { $0.project == project }.sorted { $0.id < $1.id }
     }
+
+    func hasSegment(_ id: SegmentID) -> Bool { features.profiles.segments[id] != nil }
 
     /// A segment of a project.
     public func segment(_ id: SegmentID, of project: ProjectID) -> Segment? {
-        records.segments[id].flatMap { $0.project == project ? $0 : nil }
+        features.profiles.segments[id].flatMap { $0.project == project ? $0 : nil }
     }
 
     /// Creates a segment, or replaces the one with `id`. A filter that does not fit the project is
@@ -72,7 +74,7 @@ extension RoutingState {
         let segment = Segment(
             id: id ?? SegmentID(now.index), project: project, name: name,
             filter: resolve(filter, in: project).filter)
-        records.segments[segment.id] = segment
+        features.profiles.segments[segment.id] = segment
         draft.applied.write(.segment, segment.id.rawValue, as: segment.encoded())
         return .done(id: segment.id.rawValue)
     }
@@ -80,7 +82,7 @@ extension RoutingState {
     mutating func removeSegment(_ id: SegmentID, of project: ProjectID, by: AgentID?) -> Outcome {
         guard isManager(by, of: project) else { return .refused(.forbidden) }
         guard segment(id, of: project) != nil else { return .refused(.notFound) }
-        records.segments[id] = nil
+        features.profiles.segments[id] = nil
         draft.applied.write(.segment, id.rawValue, as: nil)
         return .done(id: id.rawValue)
     }

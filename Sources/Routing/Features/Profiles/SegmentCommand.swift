@@ -22,15 +22,15 @@ extension SegmentCommand: CommandFamily {
         case .save(let id, let project, let by, _, _):
             return CommandTraits(
                 .fourth, by: by,
-                audit: (id == nil ? .createdSegment : .changedSegment, .project(project)),
+                audit: (id == nil ? .createdSegment : .changedSegment, .segments(of: project)),
                 on: id.map { .setting(Setting(.segment, of: $0)) })
         case .remove(let id, let project, let by):
             return CommandTraits(
-                .fourth, by: by, audit: (.removedSegment, .project(project)),
+                .fourth, by: by, audit: (.removedSegment, .segments(of: project)),
                 on: .setting(Setting(.segment, of: id)))
         case .recordExport(let project, let by, let customers, let segment):
             var traits = CommandTraits(
-                .fourth, by: by, audit: (.exportedCustomers, .project(project)))
+                .fourth, by: by, audit: (.exportedCustomers, .part(of: project) { _, _ in }))
             traits.audit?.details = [
                 AuditFact(field: "exportedCustomers", value: Text("\(customers)")),
                 AuditFact(field: "exportedSegment", value: segment),
@@ -46,6 +46,8 @@ extension SegmentCommand: CommandFamily {
     }
 
     var customerTraces: [CustomerTrace] { [] }
+    func evictedSessions(in state: RoutingState) -> [SessionID] { [] }
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
 
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {
@@ -82,6 +84,16 @@ extension SegmentCommand: CommandFamily {
         case .recordExport:
             self = .recordExport(
                 of: try r.take(), by: try r.take(), customers: try r.take(), segment: try r.take())
+        }
+    }
+}
+
+extension AuditSubject {
+    fileprivate static func segments(of project: ProjectID) -> AuditSubject {
+        .part(of: project) { state, facts in
+            for segment in state.segments(of: project) {
+                facts.add(Text("segment \(segment.name)"), segment.filter.summary)
+            }
         }
     }
 }

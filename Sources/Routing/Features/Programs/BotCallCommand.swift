@@ -30,6 +30,13 @@ extension BotCallCommand: CommandFamily {
         }
     }
 
+    func evictedSessions(in state: RoutingState) -> [SessionID] {
+        guard case .record(let chat, let message) = self else { return [] }
+        return state.evictedSessions(toRecord: message, in: chat)
+    }
+
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
+
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {
         case .record(let chat, let message):

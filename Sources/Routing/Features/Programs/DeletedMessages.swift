@@ -32,4 +32,13 @@ extension RoutingState {
         }
         return (found, nil)
     }
+
+    /// Notes a customer's message, so that its session is found if the program deletes it.
+    func noteDeletable(_ message: InboundMessage, in session: inout Session, _ slot: Int) {
+        if level >= .fifth,
+            rooms[slot].project.settings.botProgram.enabled || !session.deletedMessages.isEmpty
+        {
+            session.deletedMessages.noteMessage(message.messageID)
+        }
+    }
 }

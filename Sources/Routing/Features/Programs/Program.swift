@@ -80,10 +80,10 @@ extension ProgramWebhook: Coded {
 
 extension RoutingState {
     /// A project's program. It has only default values until the setting is first used.
-    public func program(of project: ProjectID) -> Program { programs[project] ?? Program() }
+    public func program(of project: ProjectID) -> Program { features.programs.all[project] ?? Program() }
 
     /// The projects that have or had a program, ascending.
-    public var programProjects: [ProjectID] { programs.keys.sorted() }
+    public var programProjects: [ProjectID] { features.programs.all.keys.sorted() }
 
     /// Whether a project's `botProgram` setting is on.
     public func hasProgram(_ project: ProjectID) -> Bool {
@@ -97,7 +97,7 @@ extension RoutingState {
 
     /// Changes a program and writes its row.
     mutating func changeProgram(of project: ProjectID, _ change: (inout Program) -> Void) {
-        change(&programs[project, default: Program()])
+        change(&features.programs.all[project, default: Program()])
         var writer = ByteWriter()
         Program.fields.encode(program(of: project), into: &writer)
         draft.applied.write(.program, project.rawValue, as: writer.bytes)
@@ -105,7 +105,7 @@ extension RoutingState {
 
     mutating func loadProgram(of project: ProjectID, value: [UInt8]) throws(WireError) {
         var reader = ByteReader(value)
-        try Program.fields.decode(into: &programs[project, default: Program()], from: &reader)
+        try Program.fields.decode(into: &features.programs.all[project, default: Program()], from: &reader)
         try reader.expectEnd()
     }
 
@@ -114,7 +114,7 @@ extension RoutingState {
     mutating func noteProgramChange(_ slot: Int, from before: ProjectSettings) {
         let (id, settings) = (rooms[slot].project.id, rooms[slot].project.settings)
         // Whoever had the old token may have chosen the address.
-        if settings.sealedToken != before.sealedToken, programs[id]?.webhook != nil {
+        if settings.sealedToken != before.sealedToken, features.programs.all[id]?.webhook != nil {
             replaceWebhook(of: id, with: nil)
         }
         // Turning the setting off starts no sync, which could take the bot back from the program.
@@ -139,9 +139,9 @@ extension RoutingState {
 
     /// Forgets the program of a deleted project.
     mutating func removeProgram(of project: ProjectID) {
-        guard programs[project] != nil else { return }
+        guard features.programs.all[project] != nil else { return }
         removeUpdates(of: project) { _ in true }
-        programs[project] = nil
+        features.programs.all[project] = nil
         draft.applied.write(.program, project.rawValue, as: nil)
     }
 
@@ -166,7 +166,7 @@ extension RoutingState {
 
     /// Traps if a backlog exceeds its bounds or has what it must withhold. For tests.
     func checkPrograms() {
-        for (id, program) in programs {
+        for (id, program) in features.programs.all {
             precondition(level >= .fourth && lifecycle(of: .project(id)) ?? .deleted != .deleted)
             precondition(program.backlog.surplus == nil)
             precondition(program.backlog.lapsed.allSatisfy(\.awaitsAnswer))
@@ -177,6 +177,18 @@ extension RoutingState {
                 guard hasProgram(id), queued.update.isConversation else { continue }
                 let chat = Chat(project: id, user: TelegramID(queued.update.lane))
                 precondition(!isWithPerson(chat), "the program and a person share a conversation")
+            }
+        }
+    }
+
+    /// A program's old offset then confirms no new update. The backlog keeps its IDs, so the offset
+    /// still confirms what the program got. Any project may have had a program in the lost history.
+    mutating func skipUpdateIDs(lost: Int64) {
+        guard level >= .fourth else { return }
+        for room in rooms where room.project.lifecycle != .deleted {
+            let seen = room.seen.intervals.last { $0.last <= Int32.max }?.last ?? 0
+            changeProgram(of: room.project.id) {
+                $0.lastID = NewHistory.updateID(after: max($0.lastID, seen), lost: lost)
             }
         }
     }

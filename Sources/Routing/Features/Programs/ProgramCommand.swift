@@ -20,16 +20,6 @@ public enum ProgramCommand: Hashable, Sendable {
 extension Command {
     /// A command for a bot program's updates.
     public static func program(_ command: ProgramCommand) -> Command { Command(command) }
-
-    /// The command, if it is of that family.
-    package var asProgram: ProgramCommand? {
-        if case .family(let command) = self { command.base as? ProgramCommand } else { nil }
-    }
-
-    /// The update in a `ProgramCommand.update`.
-    var programInbound: InboundUpdate? {
-        if case .update(let inbound, _, _)? = asProgram { inbound } else { nil }
-    }
 }
 
 extension ProgramCommand: CommandFamily {
@@ -62,6 +52,13 @@ extension ProgramCommand: CommandFamily {
         case .polled, .setWebhook, .finishDeliveries, .expire, .failDeliveries: []
         }
     }
+
+    func evictedSessions(in state: RoutingState) -> [SessionID] {
+        guard case .update(let update, _, _) = self else { return [] }
+        return state.evictedSessions(neededBy: .update(update))
+    }
+
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
 
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {

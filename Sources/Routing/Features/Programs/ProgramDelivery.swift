@@ -39,9 +39,9 @@ extension RoutingState {
     /// Applies `ProgramCommand.polled`.
     mutating func notePoll(of project: ProjectID, _ report: PollReport) -> Outcome {
         guard let slot = programSlot(project) else { return .refused(.notFound) }
-        guard programs[project]?.webhook == nil else { return .refused(.wrongState) }
+        guard features.programs.all[project]?.webhook == nil else { return .refused(.wrongState) }
         noteContact(slot, asking: report.allowedUpdates)
-        while let id = programs[project]?.backlog.first?.id, id <= report.confirmed {
+        while let id = features.programs.all[project]?.backlog.first?.id, id <= report.confirmed {
             if id <= report.skipped {
                 dropUpdate(id, of: project)
             } else {
@@ -50,7 +50,7 @@ extension RoutingState {
         }
         // The program is back, and the customer can press again.
         forgetLapsedPresses(of: project)
-        let claims = report.ticket != 0 && programs[project]?.poller == report.replacing
+        let claims = report.ticket != 0 && features.programs.all[project]?.poller == report.replacing
         changeProgram(of: project) { program in
             program.isPolling = true
             program.takenThrough = max(program.takenThrough, min(report.taken, program.lastID))
@@ -71,7 +71,7 @@ extension RoutingState {
             forgetLapsedPresses(of: project)
             for queued in program(of: project).backlog.page() { dropUpdate(queued.id, of: project) }
         }
-        if webhook != programs[project]?.webhook { replaceWebhook(of: project, with: webhook) }
+        if webhook != features.programs.all[project]?.webhook { replaceWebhook(of: project, with: webhook) }
         return .done(id: 0)
     }
 
@@ -79,7 +79,7 @@ extension RoutingState {
     mutating func finishDeliveries(
         of project: ProjectID, _ delivered: [Int64], failure: Text?
     ) -> Outcome {
-        guard programs[project] != nil else { return .refused(.notFound) }
+        guard features.programs.all[project] != nil else { return .refused(.notFound) }
         for id in delivered {
             forgetLapsedPresses(before: id, of: project)
             removeUpdate(id, of: project)
@@ -98,10 +98,10 @@ extension RoutingState {
     /// Applies `ProgramCommand.failDeliveries`.
     mutating func failDeliveries(of project: ProjectID, _ ids: [Int64]) -> Outcome {
         guard let slot = programSlot(project) else { return .refused(.notFound) }
-        guard programs[project]?.webhook != nil else { return .refused(.wrongState) }
+        guard features.programs.all[project]?.webhook != nil else { return .refused(.wrongState) }
         let timeout = rooms[slot].project.settings.botProgram.unreachableMilliseconds
         for id in ids {
-            guard var queued = programs[project]?.backlog[id], !queued.isOverdue else { continue }
+            guard var queued = features.programs.all[project]?.backlog[id], !queued.isOverdue else { continue }
             if let since = queued.failingSince {
                 guard since.adding(milliseconds: timeout) <= now.time else { continue }
                 queued.isOverdue = true
@@ -121,8 +121,8 @@ extension RoutingState {
 
     /// A customer no longer waits for an expired press once the program accepts a later request.
     private mutating func forgetLapsedPresses(before id: Int64, of project: ProjectID) {
-        guard programs[project]?.backlog.firstLapsed != nil,
-            let accepted = programs[project]?.backlog[id], accepted.awaitsAnswer
+        guard features.programs.all[project]?.backlog.firstLapsed != nil,
+            let accepted = features.programs.all[project]?.backlog[id], accepted.awaitsAnswer
         else { return }
         for press in program(of: project).backlog.updates(in: accepted.update.lane)
         where press.isLapsed && !press.isRequest && press.id < id {
@@ -151,7 +151,7 @@ extension RoutingState {
         let before = program(of: project).allowedUpdates
         let allowed = requested ?? before
         // Until the first call, updates of every kind were queued.
-        if programs[project]?.lastSeenAt == nil {
+        if features.programs.all[project]?.lastSeenAt == nil {
             removeUpdates(of: project) { !before.contains($0.kind) && !allowed.contains($0.kind) }
         }
         changeProgram(of: project) { [now] in

@@ -23,7 +23,7 @@ extension RoutingState {
         let queued = QueuedUpdate(id: id, at: now.time, awaitsAnswer: awaitsAnswer, update: update)
         // The program's first call may ask for any kind.
         let isWanted =
-            programs[project]?.lastSeenAt == nil
+            features.programs.all[project]?.lastSeenAt == nil
             || program(of: project).allowedUpdates.contains(update.kind)
         guard isWanted, !update.fields.isEmpty else {
             if isWanted { countDropped(1, of: project) }
@@ -43,7 +43,7 @@ extension RoutingState {
 
     /// Drops updates until the backlog is within its bounds.
     mutating func dropSurplus(of project: ProjectID) {
-        while let surplus = programs[project]?.backlog.surplus {
+        while let surplus = features.programs.all[project]?.backlog.surplus {
             dropUpdate(surplus, of: project)
             countDropped(1, of: project)
         }
@@ -52,7 +52,7 @@ extension RoutingState {
     /// Takes a customer's messages out of the backlog when a person gets the conversation. Their
     /// payments and presses stay.
     mutating func withholdBacklog(_ chat: Chat) {
-        for var queued in programs[chat.project]?.backlog.updates(in: chat.user.rawValue) ?? [] {
+        for var queued in features.programs.all[chat.project]?.backlog.updates(in: chat.user.rawValue) ?? [] {
             if queued.update.isConversation || queued.isLapsed {
                 removeUpdate(queued.id, of: chat.project)
             } else if queued.awaitsAnswer {
@@ -64,12 +64,12 @@ extension RoutingState {
 
     /// Whether a backlog holds data of a person, who need not have a session.
     public func hasProgramUpdates(of chat: Chat) -> Bool {
-        programs[chat.project]?.backlog.updates(of: chat.user).isEmpty == false
+        features.programs.all[chat.project]?.backlog.updates(of: chat.user).isEmpty == false
     }
 
     /// Whether `ProgramCommand.expire` has something to remove.
     public func hasExpiredUpdates(_ project: ProjectID, at time: LogTime) -> Bool {
-        guard let backlog = programs[project]?.backlog else { return false }
+        guard let backlog = features.programs.all[project]?.backlog else { return false }
         return isTooOld(backlog.first, in: project, at: time)
             || isTooOld(backlog.firstLapsed, in: project, at: time)
             || (level >= .fifth && backlog.outdated(at: time) != nil)
@@ -87,13 +87,13 @@ extension RoutingState {
     /// Applies `ProgramCommand.expire`.
     mutating func expireUpdates(of project: ProjectID) -> Outcome {
         let queries = level >= .fifth ? expireQueries(of: project) : 0
-        while let mark = programs[project]?.backlog.firstLapsed,
+        while let mark = features.programs.all[project]?.backlog.firstLapsed,
             isTooOld(mark, in: project, at: now.time)
         {
             removeUpdate(mark.id, of: project)
         }
         var count: Int64 = 0
-        while let oldest = programs[project]?.backlog.first,
+        while let oldest = features.programs.all[project]?.backlog.first,
             isTooOld(oldest, in: project, at: now.time)
         {
             dropUpdate(oldest.id, of: project)
@@ -107,10 +107,10 @@ extension RoutingState {
     /// have kept them either, so they do not count as dropped.
     private mutating func expireQueries(of project: ProjectID) -> Int64 {
         var count: Int64 = 0
-        while var queued = programs[project]?.backlog.outdated(at: now.time) {
+        while var queued = features.programs.all[project]?.backlog.outdated(at: now.time) {
             count += 1
             draft.applied.events.append(.programChanged(project, lane: queued.update.queue))
-            if queued.awaitsAnswer, programs[project]?.backlog.hasRoomForLapsed == true {
+            if queued.awaitsAnswer, features.programs.all[project]?.backlog.hasRoomForLapsed == true {
                 queued.update.fields = []
                 store(queued, of: project)
             } else {
@@ -122,7 +122,7 @@ extension RoutingState {
 
     /// Removes an update that the program has not confirmed. A customer's message leaves a mark.
     mutating func dropUpdate(_ id: Int64, of project: ProjectID) {
-        if let queued = programs[project]?.backlog[id],
+        if let queued = features.programs.all[project]?.backlog[id],
             let mark = mark(forDropped: queued, of: project)
         {
             store(mark, of: project)
@@ -135,7 +135,7 @@ extension RoutingState {
     /// The handover is a command of its own, because the journal does not have the backlog.
     private func mark(forDropped queued: QueuedUpdate, of project: ProjectID) -> QueuedUpdate? {
         guard level >= .fifth, queued.isRequest || queued.update.isEdit,
-            programs[project]?.backlog.hasRoomForLapsed ?? true
+            features.programs.all[project]?.backlog.hasRoomForLapsed ?? true
         else { return nil }
         var update = queued.update
         update.fields = []
@@ -143,17 +143,17 @@ extension RoutingState {
     }
 
     mutating func store(_ queued: QueuedUpdate, of project: ProjectID) {
-        programs[project]?.backlog.put(queued)
+        features.programs.all[project]?.backlog.put(queued)
         draft.applied.write(.programUpdate, project.rawValue, queued.id, as: queued.encoded())
     }
 
     mutating func removeUpdate(_ id: Int64, of project: ProjectID) {
-        guard programs[project]?.backlog.remove(id) == true else { return }
+        guard features.programs.all[project]?.backlog.remove(id) == true else { return }
         draft.applied.write(.programUpdate, project.rawValue, id, as: nil)
     }
 
     mutating func removeUpdates(of project: ProjectID, where isRemoved: (ProgramUpdate) -> Bool) {
-        let all = programs[project].map { $0.backlog.page() + $0.backlog.lapsed } ?? []
+        let all = features.programs.all[project].map { $0.backlog.page() + $0.backlog.lapsed } ?? []
         for queued in all where isRemoved(queued.update) {
             removeUpdate(queued.id, of: project)
         }
@@ -161,7 +161,7 @@ extension RoutingState {
 
     /// Tells the sender to look at every queue again.
     mutating func wakeLanes(of project: ProjectID) {
-        for queue in programs[project]?.backlog.queues ?? [] {
+        for queue in features.programs.all[project]?.backlog.queues ?? [] {
             draft.applied.events.append(.programChanged(project, lane: queue))
         }
     }

@@ -62,18 +62,13 @@ public enum PushCommand: Hashable, Sendable {
 extension Command {
     /// A command for Web Push.
     public static func push(_ command: PushCommand) -> Command { Command(command) }
-
-    /// The command, if it is of that family.
-    public var asPush: PushCommand? {
-        if case .family(let command) = self { command.base as? PushCommand } else { nil }
-    }
 }
 
 extension PushCommand: CommandFamily {
     var traits: CommandTraits {
         switch self {
         case .register(let by, _, _, _), .remove(_, let by):
-            CommandTraits(.fourth, by: by, audit: (.changedPushDevices, .agent(by)))
+            CommandTraits(.fourth, by: by, audit: (.changedPushDevices, .pushDevices(of: by)))
         case .test(_, let by): CommandTraits(.fourth, by: by)
         case .setKey, .finish: CommandTraits(.fourth, isIdempotent: true)
         }
@@ -99,6 +94,8 @@ extension PushCommand: CommandFamily {
     }
 
     var customerTraces: [CustomerTrace] { [] }
+    func evictedSessions(in state: RoutingState) -> [SessionID] { [] }
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
 
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {
@@ -139,6 +136,16 @@ extension PushCommand: CommandFamily {
         case .remove: self = .remove(try r.take(), by: try r.take())
         case .test: self = .test(try r.take(), by: try r.take())
         case .finish: self = .finish(try r.take())
+        }
+    }
+}
+
+extension AuditSubject {
+    fileprivate static func pushDevices(of agent: AgentID) -> AuditSubject {
+        .feature(agent.rawValue, project: { _, _ in nil }) { state, _, facts in
+            let devices = state.pushDevices(of: agent)
+            facts.add("pushDevices", devices.count)
+            facts.add("pushDevicesWithText", devices.count(where: \.registration.showsText))
         }
     }
 }

@@ -1,36 +1,23 @@
 import Wire
 
-/// The replicated state of Web Push.
-struct PushState: Equatable, Sendable {
-    /// The cluster's VAPID key, encrypted; empty until it is first needed.
-    var sealedKey: [UInt8] = []
-    var devices: [PushDeviceID: PushDevice] = [:]
-    /// Ascending. No list is empty.
-    var ofAgent: [AgentID: [PushDeviceID]] = [:]
-    /// Only for devices that have had a notification.
-    var queues: [PushDeviceID: PushQueue] = [:]
-    /// Oldest first, and only for agents with a device and a visible page. No list is empty.
-    var held: [AgentID: [HeldNotice]] = [:]
-}
-
 // How devices are registered, and how they end.
 extension RoutingState {
     /// The cluster's VAPID key, encrypted; empty if there is none yet.
-    public var sealedPushKey: [UInt8] { push.sealedKey }
+    public var sealedPushKey: [UInt8] { features.push.sealedKey }
 
     /// Whether an agent has a device that receives push notifications.
-    public func hasPushDevice(_ agent: AgentID) -> Bool { push.ofAgent[agent] != nil }
+    public func hasPushDevice(_ agent: AgentID) -> Bool { features.push.ofAgent[agent] != nil }
 
     /// The device with this ID, if it has not ended.
-    public func pushDevice(_ id: PushDeviceID) -> PushDevice? { push.devices[id] }
+    public func pushDevice(_ id: PushDeviceID) -> PushDevice? { features.push.devices[id] }
 
     /// An agent's devices, oldest first.
     public func pushDevices(of agent: AgentID) -> [PushDevice] {
-        push.ofAgent[agent, default: []].map { push.devices[$0]! }
+        features.push.ofAgent[agent, default: []].map { features.push.devices[$0]! }
     }
 
     /// All devices, oldest first.
-    public var pushDevices: [PushDevice] { push.devices.values.sorted { $0.id < $1.id } }
+    public var pushDevices: [PushDevice] { features.push.devices.values.sorted { $0.id < $1.id } }
 
     /// Whether an active project in which the agent has a permission sends push notifications.
     public func isPushAvailable(to agent: AgentID) -> Bool {
@@ -45,8 +32,8 @@ extension RoutingState {
         guard (1...FieldLimits.secret).contains(sealed.count) else {
             return .refused(.invalid("key"))
         }
-        guard push.sealedKey == old else { return .done(id: 0) }
-        push.sealedKey = sealed
+        guard features.push.sealedKey == old else { return .done(id: 0) }
+        features.push.sealedKey = sealed
         draft.applied.write(.pushKey, 0, as: Text(sealed).encodedAlone())
         return .done(id: 0)
     }
@@ -61,14 +48,14 @@ extension RoutingState {
         }
         guard registration.isWithinLimits else { return .refused(.invalid("device")) }
         // A subscription belongs to at most one device.
-        let known = push.devices.values.first {
+        let known = features.push.devices.values.first {
             $0.registration.endpointHash == registration.endpointHash
         }
         let own = known?.agent == agent ? known : nil
         let replaced = pushDevices(of: agent).first { $0.id == replaced && $0.id != own?.id }
         if own == nil, replaced == nil {
             guard isPushAvailable(to: agent) else { return .refused(.wrongState) }
-            guard push.ofAgent[agent, default: []].count < PushDevice.Limits.perAgent else {
+            guard features.push.ofAgent[agent, default: []].count < PushDevice.Limits.perAgent else {
                 return .refused(PushDevice.Limits.tooMany)
             }
         }
@@ -85,7 +72,7 @@ extension RoutingState {
 
     /// Applies `PushCommand.remove`.
     mutating func removePushDevice(_ id: PushDeviceID, by agent: AgentID) -> Outcome {
-        guard push.devices[id]?.agent == agent else { return .refused(.notFound) }
+        guard features.push.devices[id]?.agent == agent else { return .refused(.notFound) }
         endPushDevice(id)
         return .done(id: id.rawValue)
     }
@@ -99,13 +86,13 @@ extension RoutingState {
 
     /// Deletes a device with its waiting notifications.
     mutating func endPushDevice(_ id: PushDeviceID) {
-        let agent = push.devices.removeValue(forKey: id)!.agent
-        expiries.set(.pushDevice(id), nil)
+        let agent = features.push.devices.removeValue(forKey: id)!.agent
+        expiries.set(.feature(.pushDevice(id)), nil)
         draft.applied.write(.pushDevice, id.rawValue, as: nil)
-        if push.queues.removeValue(forKey: id) != nil { draft.pushQueues.note(id) }
-        push.ofAgent[agent]!.removeAll { $0 == id }
-        guard push.ofAgent[agent]!.isEmpty else { return }
-        push.ofAgent[agent] = nil
+        if features.push.queues.removeValue(forKey: id) != nil { features.push.changed.note(id) }
+        features.push.ofAgent[agent]!.removeAll { $0 == id }
+        guard features.push.ofAgent[agent]!.isEmpty else { return }
+        features.push.ofAgent[agent] = nil
         keep([HeldNotice](), of: agent)
         lastPushDeviceEnded(of: deskSlots[agent]!)
     }
@@ -124,10 +111,10 @@ extension RoutingState {
 
     /// Adds or replaces a device in memory. New devices come in ascending order.
     mutating func load(_ device: PushDevice) {
-        if push.devices.updateValue(device, forKey: device.id) == nil {
-            push.ofAgent[device.agent, default: []].append(device.id)
+        if features.push.devices.updateValue(device, forKey: device.id) == nil {
+            features.push.ofAgent[device.agent, default: []].append(device.id)
         }
-        expiries.set(.pushDevice(device.id), device.expiresAt)
+        expiries.set(.feature(.pushDevice(device.id)), device.expiresAt)
     }
 
     /// After log time was set back, limits each device's lifetime and ends its backoff.
@@ -138,12 +125,12 @@ extension RoutingState {
                 device.expiresAt = latest
                 store(device)
             }
-            guard push.queues[device.id] != nil else { continue }
-            push.queues[device.id]!.resetTimes(to: now.time)
-            draft.pushQueues.note(device.id)
+            guard features.push.queues[device.id] != nil else { continue }
+            features.push.queues[device.id]!.resetTimes(to: now.time)
+            features.push.changed.note(device.id)
         }
-        for agent in push.held.keys.sorted() {
-            var held = push.held[agent]!
+        for agent in features.push.held.keys.sorted() {
+            var held = features.push.held[agent]!
             for place in held.indices { held[place].entry.at = min(held[place].entry.at, now.time) }
             keep(held, of: agent)
         }
@@ -151,24 +138,24 @@ extension RoutingState {
 
     /// Traps if the devices, their index and their queues disagree. For tests.
     func checkPush() {
-        precondition(level >= .fourth || push == PushState())
-        precondition(push.devices.count == push.ofAgent.values.reduce(0) { $0 + $1.count })
+        precondition(level >= .fourth || features.push == PushFeature())
+        precondition(features.push.devices.count == features.push.ofAgent.values.reduce(0) { $0 + $1.count })
         precondition(
-            Set(push.devices.values.map(\.registration.endpointHash)).count == push.devices.count)
-        for (agent, ids) in push.ofAgent {
+            Set(features.push.devices.values.map(\.registration.endpointHash)).count == features.push.devices.count)
+        for (agent, ids) in features.push.ofAgent {
             precondition(desks[deskSlots[agent]!].account.isActive && ids == ids.sorted())
             precondition((1...PushDevice.Limits.perAgent).contains(ids.count))
-            precondition(ids.allSatisfy { push.devices[$0]!.agent == agent })
+            precondition(ids.allSatisfy { features.push.devices[$0]!.agent == agent })
         }
-        for (id, queue) in push.queues {
-            precondition(push.devices[id] != nil && queue.notices.count <= PushQueue.Limits.notices)
+        for (id, queue) in features.push.queues {
+            precondition(features.push.devices[id] != nil && queue.notices.count <= PushQueue.Limits.notices)
             for notice in queue.notices {
                 precondition(notice.kind.level <= level)
                 precondition(
                     queue.notices.count { $0.isReplaced(by: notice.kind, notice.session) } == 1)
             }
         }
-        for (agent, held) in push.held {
+        for (agent, held) in features.push.held {
             precondition(level >= .fifth && (1...HeldNotice.limit).contains(held.count))
             precondition(hasPushDevice(agent) && !desks[deskSlots[agent]!].connections.isEmpty)
         }

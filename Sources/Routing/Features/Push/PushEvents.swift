@@ -5,14 +5,14 @@ import Wire
 extension RoutingState {
     /// Queues a notification for each of an agent's devices, or leaves it to their visible page.
     @inline(__always)
-    mutating func notify(_ agent: AgentID, of kind: PushNotice.Kind, in session: Session) {
-        if !push.ofAgent.isEmpty, sendsPush(session.project) {
-            notify(agent, of: kind, about: session.id)
+    mutating func push(_ kind: Notice, to agent: AgentID, in session: Session) {
+        if !features.push.ofAgent.isEmpty, sendsPush(session.project) {
+            push(kind, to: agent, about: session.id)
         }
     }
 
     /// The same whatever the projects' settings say, for an event that may have no session.
-    mutating func notify(_ agent: AgentID, of kind: PushNotice.Kind, about session: SessionID?) {
+    mutating func push(_ kind: Notice, to agent: AgentID, about session: SessionID?) {
         guard hasPushDevice(agent), kind.level <= level else { return }
         if !isAtConsole(agent) {
             queuePush(kind, session, forDevicesOf: agent)
@@ -22,19 +22,19 @@ extension RoutingState {
     }
 
     /// Notifies a project's managers that a session missed its reply target or first reply.
-    mutating func notifyManagers(overdue session: Session) {
+    mutating func pushToManagers(overdue session: Session) {
         guard sendsPush(session.project) else { return }
-        for agent in push.ofAgent.keys.filter({ isManager($0, of: session.project) }).sorted() {
-            notify(agent, of: .overdue, in: session)
+        for agent in features.push.ofAgent.keys.filter({ isManager($0, of: session.project) }).sorted() {
+            push(.overdue, to: agent, in: session)
         }
     }
 
     /// Queues a notification for each of an agent's devices.
     mutating func queuePush(
-        _ kind: PushNotice.Kind, _ session: SessionID?, forDevicesOf agent: AgentID
+        _ kind: Notice, _ session: SessionID?, forDevicesOf agent: AgentID
     ) {
-        for id in push.ofAgent[agent, default: []] {
-            let waiting = push.queues[id]?.notices.first {
+        for id in features.push.ofAgent[agent, default: []] {
+            let waiting = features.push.queues[id]?.notices.first {
                 $0.isReplaced(by: kind, session) && now.time < $0.expiresAt
             }
             // The assignment may be of this command, whose session is not stored yet.
@@ -50,10 +50,10 @@ extension RoutingState {
     }
 
     private mutating func queuePush(
-        _ kind: PushNotice.Kind, _ session: SessionID?, for id: PushDeviceID
+        _ kind: Notice, _ session: SessionID?, for id: PushDeviceID
     ) {
-        push.queues[id, default: PushQueue()].add(kind, session, at: now.time, level: level)
-        draft.pushQueues.note(id)
+        features.push.queues[id, default: PushQueue()].add(kind, session, at: now.time, level: level)
+        features.push.changed.note(id)
     }
 
     private func sendsPush(_ project: ProjectID) -> Bool {
@@ -67,13 +67,13 @@ extension RoutingState {
 
     /// Applies `PushCommand.test`.
     mutating func testPushDevice(_ id: PushDeviceID, by agent: AgentID) -> Outcome {
-        guard push.devices[id]?.agent == agent else { return .refused(.notFound) }
+        guard features.push.devices[id]?.agent == agent else { return .refused(.notFound) }
         queuePush(.test, nil, for: id)
         return .done(id: id.rawValue)
     }
 
     /// A device's waiting notifications, backoff and last result.
-    public func pushQueue(of id: PushDeviceID) -> PushQueue { push.queues[id] ?? PushQueue() }
+    public func pushQueue(of id: PushDeviceID) -> PushQueue { features.push.queues[id] ?? PushQueue() }
 
     /// Whether a waiting notification is still worth sending, and its agent may still receive it.
     public func isDue(_ notice: PushNotice, for agent: AgentID, at time: LogTime) -> Bool {
@@ -83,7 +83,7 @@ extension RoutingState {
     }
 
     /// Whether an event still concerns an agent, who may still learn of it.
-    func matters(_ kind: PushNotice.Kind, _ id: SessionID?, to agent: AgentID, at time: LogTime)
+    func matters(_ kind: Notice, _ id: SessionID?, to agent: AgentID, at time: LogTime)
         -> Bool
     {
         guard !mustEnrol(agent) else { return false }
@@ -105,19 +105,19 @@ extension RoutingState {
 
     /// The sessions that a waiting or held notification reads when it is sent.
     var sessionsWithPendingPushes: Set<SessionID> {
-        let waiting = push.queues.values.flatMap(\.notices).filter { now.time < $0.expiresAt }
+        let waiting = features.push.queues.values.flatMap(\.notices).filter { now.time < $0.expiresAt }
         return Set(waiting.compactMap(\.session))
-            .union(push.held.values.joined().compactMap(\.session))
+            .union(features.push.held.values.joined().compactMap(\.session))
     }
 
     /// Applies `PushCommand.finish`. A repeated report changes nothing.
     mutating func finishPushes(_ reports: [PushReport]) -> Outcome {
-        for report in reports where push.devices[report.device] != nil {
+        for report in reports where features.push.devices[report.device] != nil {
             if report.endsDevice {
                 endPushDevice(report.device)
-            } else if push.queues[report.device]?.count(report, at: now.time, level: level) == true
+            } else if features.push.queues[report.device]?.count(report, at: now.time, level: level) == true
             {
-                draft.pushQueues.note(report.device)
+                features.push.changed.note(report.device)
             }
         }
         return .done(id: 0)
@@ -125,12 +125,13 @@ extension RoutingState {
 
     /// Writes the rows of the queues that changed, and wakes the sender.
     mutating func writePushRows() {
-        for id in draft.pushQueues.all {
+        guard !features.push.changed.isEmpty else { return }
+        for id in features.push.changed.all {
             draft.applied.write(.pushQueue, id.rawValue, as: pushQueueRow(id.rawValue))
-            if push.queues[id]?.notices.isEmpty == false {
+            if features.push.queues[id]?.notices.isEmpty == false {
                 draft.applied.events.append(.pushDue(id))
             }
         }
-        draft.pushQueues = Touched()
+        features.push.changed = Touched()
     }
 }

@@ -2,53 +2,10 @@ import Wire
 
 /// A notification that waits for a device. It has no text: the leader writes that when it sends.
 public struct PushNotice: Hashable, Sendable {
-    /// What happened.
-    public enum Kind: UInt8, Hashable, Sendable, CaseIterable {
-        /// The router or a colleague gave the agent a session.
-        case assigned = 0
-        /// The customer wrote in one of the agent's sessions.
-        case message = 1
-        /// A team note mentions the agent.
-        case mention = 2
-        /// A session that the agent manages missed its reply target or got no first reply.
-        case overdue = 3
-        /// The agent asked for a test.
-        case test = 4
-        /// The customer edited a message in a session that the agent has or completed.
-        case edited = 5
-        /// A snooze ended, and neither the agent nor the customer ended it.
-        case woke = 6
-        /// A session that the agent manages got a poor rating.
-        case ratedPoor = 7
-        /// The agent's availability on their phone reached its end.
-        case phoneExpired = 8
-        /// It ended because the agent did not open sessions in time.
-        case phoneMissed = 9
-        /// It ended because none of the agent's projects allows it any more.
-        case phoneDisallowed = 10
-        /// It was stopped, or the agent was set away.
-        case phoneStopped = 11
-        /// A reply of the agent, or one in their session, failed or may not have arrived.
-        case undelivered = 12
-
-        /// The lowest feature level that has this kind.
-        var level: FeatureLevel { rawValue <= Kind.test.rawValue ? .fourth : .fifth }
-
-        /// Whether it reports the end of the availability on a phone.
-        public var isPhoneEnd: Bool {
-            switch self {
-            case .phoneExpired, .phoneMissed, .phoneDisallowed, .phoneStopped: true
-            case .assigned, .message, .mention, .overdue, .test, .edited, .woke, .ratedPoor,
-                .undelivered:
-                false
-            }
-        }
-    }
-
     /// Ascends within one device.
     public let sequence: Int64
     /// What happened.
-    public let kind: Kind
+    public let kind: Notice
     /// Nil for a test and for the end of the availability on a phone.
     public let session: SessionID?
     /// When it was queued.
@@ -58,12 +15,12 @@ public struct PushNotice: Hashable, Sendable {
     public var expiresAt: LogTime { at.adding(milliseconds: PushQueue.Limits.expiryMilliseconds) }
 
     /// Whether a notification of this kind and session would take its place.
-    func isReplaced(by kind: Kind, _ session: SessionID?) -> Bool {
+    func isReplaced(by kind: Notice, _ session: SessionID?) -> Bool {
         self.session == session && self.kind.isPhoneEnd == kind.isPhoneEnd
     }
 }
 
-extension PushNotice.Kind {
+extension Notice {
     /// Whether a waiting notification of this kind says more than a later one in its session.
     func outranks(_ later: Self) -> Bool {
         switch later {
@@ -112,7 +69,7 @@ public struct PushQueue: Hashable, Sendable {
 
     /// Queues a notification in place of the session's waiting one.
     mutating func add(
-        _ kind: PushNotice.Kind, _ session: SessionID?, at now: LogTime, level: FeatureLevel
+        _ kind: Notice, _ session: SessionID?, at now: LogTime, level: FeatureLevel
     ) {
         notices.removeAll { $0.expiresAt <= now || $0.isReplaced(by: kind, session) }
         if notices.count == Limits.notices { notices.removeFirst() }

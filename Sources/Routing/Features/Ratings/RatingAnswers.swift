@@ -97,13 +97,13 @@ extension RoutingState {
         changeRated(request.session, beside: &holder) { state, rated in
             state.tellHooks(.rated, of: item, in: rated)
             state.record(.rating(item), in: &rated)
-            if let verdict { state.record(.moderated(by: nil, verdict), in: &rated) }
+            state.record(verdict: verdict, in: &rated)
         }
         if request.comments == 0 { thank(in: &holder) }
         request.comments += 1
         holder.rating.request = request
         // A bot program must not get an edit of the comment either.
-        if holder.withheldThrough != 0 || hasProgram(chat.project) {
+        if holder.withheldThrough != 0 || rooms[slot].project.settings.botProgram.enabled {
             holder.withhold(through: message.messageID)
         }
         store(holder)

@@ -28,17 +28,20 @@ extension RoutingState {
         listRatingDue(of: session)
     }
 
-    /// Adds a session to `ratingsDue`, if its question is scheduled.
+    /// Adds a session to the index, if its question is scheduled.
     mutating func listRatingDue(of session: Session) {
         guard let time = session.rating.dueAt else { return }
-        ratingsDue.insert(QueuePlace(since: time, session: session.id))
+        features.ratings.due.insert(QueuePlace(since: time, session: session.id))
     }
 
-    /// Removes a session from `ratingsDue`.
+    /// Removes a session from the index.
     mutating func unlistRatingDue(of session: Session) {
         guard let time = session.rating.dueAt else { return }
-        ratingsDue.remove(QueuePlace(since: time, session: session.id))
+        features.ratings.due.remove(QueuePlace(since: time, session: session.id))
     }
+
+    /// When the next question is due.
+    var nextRatingDue: LogTime? { features.ratings.due.first?.since }
 
     /// Queues the questions that are due, as far as the entry has outbox IDs. An entry with
     /// messages of its own leaves them to the next: the journal may shorten those messages, and a
@@ -46,7 +49,7 @@ extension RoutingState {
     mutating func askForRatings() {
         guard usedParts == 0 else { return }
         for _ in 0..<RatingLimits.duePerEntry {
-            guard let due = ratingsDue.first, due.since <= now.time,
+            guard let due = features.ratings.due.first, due.since <= now.time,
                 freeParts > Int(OutboxMessage.partsPerReply) / 4
             else { return }
             var session = sessions[due.session]!
@@ -143,10 +146,19 @@ extension RoutingState {
     /// Makes the questions due that `resetTime` left in the future.
     mutating func resetRatingTimes() {
         let present = QueuePlace(since: now.time, session: SessionID(.max))
-        for due in ratingsDue.ascending(after: present, limit: ratingsDue.count) {
+        for due in features.ratings.due.ascending(after: present, limit: features.ratings.due.count) {
             var session = sessions[due.session]!
             setRatingDue(now.time, of: &session)
             store(session)
+        }
+    }
+
+    /// A question for a rating that waited behind a failed reply is not sent.
+    mutating func withdrawRatingQuestion(of session: Session) {
+        guard let askedAt = session.rating.request?.askedAt else { return }
+        for message in outgoing.messages(of: session.chat)
+        where message.feature == .rating && message.at == askedAt && message.state == .queued {
+            settle(message.id, .withdrawn)
         }
     }
 }

@@ -61,7 +61,7 @@ extension ConversionCommand: CommandFamily {
         case .test(_, let by): CommandTraits(.fourth, by: by)
         case .finish: CommandTraits(.fourth, isIdempotent: true)
         case .recordExport(let id, let by, let from, let to):
-            CommandTraits(.fourth, by: by, audit: (.exportedConversions, .destination(id)))
+            CommandTraits(.fourth, by: by, audit: (.exportedConversions, .destination(id, isChanged: false)))
                 .adding([AuditFact(field: "from", value: from), AuditFact(field: "to", value: to)])
         }
     }
@@ -73,6 +73,8 @@ extension ConversionCommand: CommandFamily {
     }
 
     var customerTraces: [CustomerTrace] { [] }
+    func evictedSessions(in state: RoutingState) -> [SessionID] { [] }
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
 
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {
@@ -134,5 +136,33 @@ extension CommandTraits {
         var traits = self
         traits.audit?.details = details
         return traits
+    }
+}
+
+extension AuditSubject {
+    fileprivate static func destination(_ id: ConversionDestinationID?, isChanged: Bool = true)
+        -> AuditSubject
+    {
+        .feature(id?.rawValue, project: { $0.conversionDestination(.init($1))?.project }) {
+            state, id, facts in
+            guard isChanged, let destination = state.conversionDestination(.init(id)) else { return }
+            let settings = destination.settings
+            let rules = settings.events.map { rule in
+                guard case .outcome(let key) = rule.trigger else {
+                    return "\(rule.trigger.kind.word): \(rule.name)"
+                }
+                return "outcome \(key): \(rule.name)"
+            }
+            facts.add("name", settings.name)
+            facts.add("type", Text(settings.kind.word))
+            facts.add("enabled", settings.isEnabled)
+            facts.add("conversionEvents", Text(rules.joined(", ")))
+            facts.add("sendContactDetails", settings.sendsContactDetails)
+            facts.add("host", settings.host)
+            facts.add("pixelId", settings.pixelID)
+            facts.add("testEventCode", settings.testEventCode)
+            let secret: Text = settings.kind == .meta ? "accessToken" : "url"
+            facts.add(secret, secret: destination.sealedSecret)
+        }
     }
 }

@@ -4,12 +4,12 @@ import Wire
 extension RoutingState {
     /// The number of conversions that wait for a destination.
     public func conversionCount(for id: ConversionDestinationID) -> Int {
-        conversions.queues[id]?.all.count ?? 0
+        features.revenue.queues[id]?.all.count ?? 0
     }
 
     /// What all destinations add up to.
     public var conversionTotals: (waiting: Int, lost: UInt64) {
-        conversions.destinations.values.reduce((0, 0)) {
+        features.revenue.destinations.values.reduce((0, 0)) {
             ($0.0 + conversionCount(for: $1.id), $0.1 + $1.givenUp + $1.dropped)
         }
     }
@@ -25,19 +25,19 @@ extension RoutingState {
 
     /// The lanes that have conversions, by destination and then by age.
     public var conversionLanes: [(destination: ConversionDestinationID, lane: Int64)] {
-        conversions.queues.keys.sorted().flatMap { id in lanes(of: id).map { (id, $0) } }
+        features.revenue.queues.keys.sorted().flatMap { id in lanes(of: id).map { (id, $0) } }
     }
 
     private func lanes(of id: ConversionDestinationID) -> [Int64] {
-        (conversions.queues[id]?.lanes ?? [:]).sorted { $0.value[0] < $1.value[0] }.map(\.key)
+        (features.revenue.queues[id]?.lanes ?? [:]).sorted { $0.value[0] < $1.value[0] }.map(\.key)
     }
 
     /// The oldest conversion of a lane after a sequence number; nil if the lane must not run.
     public func nextConversion(
         for id: ConversionDestinationID, in lane: Int64, after sequence: Int64
     ) -> Conversion? {
-        guard let queue = conversions.queues[id],
-            lane == Conversion.testLane || conversions.destinations[id]!.settings.isEnabled
+        guard let queue = features.revenue.queues[id],
+            lane == Conversion.testLane || features.revenue.destinations[id]!.settings.isEnabled
         else { return nil }
         return queue.lanes[lane]?.first { $0 > sequence }.flatMap { queue.all[$0] }
     }
@@ -51,20 +51,20 @@ extension RoutingState {
     private func retryState(of conversion: Conversion, for id: ConversionDestinationID)
         -> RetryState
     {
-        conversion.edition == conversions.destinations[id]?.edition
+        conversion.edition == features.revenue.destinations[id]?.edition
             ? conversion.retry : RetryState()
     }
 
     /// The latest attempts to send to a destination.
     public func history(ofDestination id: ConversionDestinationID) -> DeliveryHistory {
-        conversions.histories[id] ?? DeliveryHistory()
+        features.revenue.histories[id] ?? DeliveryHistory()
     }
 
     /// The sessions that a project's waiting conversions read, and that are therefore not evicted.
     func sessionsWithPendingConversions(in project: ProjectID) -> Set<SessionID> {
         var ids: Set<SessionID> = []
         for destination in conversionDestinations(of: project) {
-            for conversion in (conversions.queues[destination.id]?.all ?? [:]).values {
+            for conversion in (features.revenue.queues[destination.id]?.all ?? [:]).values {
                 guard let id = conversion.subject?.session else { continue }
                 ids.insert(id)
                 // The latest session has the profile.
@@ -84,21 +84,21 @@ extension RoutingState {
         var changed: [ConversionDestinationID] = []
         for report in reports {
             let (id, attempt) = (report.destination, report.attempt)
-            guard var conversion = conversions.queues[id]?.all[attempt.sequence] else { continue }
+            guard var conversion = features.revenue.queues[id]?.all[attempt.sequence] else { continue }
             conversion.retry = retryState(of: conversion, for: id)
-            conversion.edition = conversions.destinations[id]!.edition
+            conversion.edition = features.revenue.destinations[id]!.edition
             guard conversion.retry.count(attempt, at: now.time, policy: Hook.retryPolicy) else {
                 continue
             }
             let isRetried = count(attempt, of: conversion, for: id)
-            conversions.histories[id, default: DeliveryHistory()].record(
+            features.revenue.histories[id, default: DeliveryHistory()].record(
                 attempt, kind: conversion.kind.rawValue, at: now.time,
                 retryAt: isRetried ? conversion.retry.notBefore : nil)
             if isRetried {
                 store(conversion, for: id)
             } else {
-                conversions.queues[id]!.remove(conversion)
-                if conversions.queues[id]!.all.isEmpty { conversions.queues[id] = nil }
+                features.revenue.queues[id]!.remove(conversion)
+                if features.revenue.queues[id]!.all.isEmpty { features.revenue.queues[id] = nil }
                 draft.applied.write(.conversion, id.rawValue, conversion.sequence, as: nil)
             }
             changed.note(id)
@@ -107,7 +107,7 @@ extension RoutingState {
         for id in changed {
             writeDestination(id)
             draft.applied.write(
-                .conversionHistory, id.rawValue, as: conversions.histories[id]?.encodedAlone())
+                .conversionHistory, id.rawValue, as: features.revenue.histories[id]?.encodedAlone())
         }
         return .done(id: counted)
     }
@@ -118,27 +118,27 @@ extension RoutingState {
     ) -> Bool {
         guard conversion.kind != .test else { return false }
         switch attempt.result {
-        case .delivered: conversions.destinations[id]!.delivered += 1
-        case .gone: conversions.destinations[id]!.skipped += 1
+        case .delivered: features.revenue.destinations[id]!.delivered += 1
+        case .gone: features.revenue.destinations[id]!.skipped += 1
         case .failed:
             guard Hook.retryPolicy.hasExpired(queuedAt: conversion.at, now: now.time) else {
                 return true
             }
-            conversions.destinations[id]!.givenUp += 1
+            features.revenue.destinations[id]!.givenUp += 1
         }
         return false
     }
 
     /// Stores a new or failed conversion, and wakes its lane.
     mutating func store(_ conversion: Conversion, for id: ConversionDestinationID) {
-        conversions.queues[id, default: ConversionQueue()].put(conversion)
+        features.revenue.queues[id, default: ConversionQueue()].put(conversion)
         draft.applied.write(.conversion, id.rawValue, conversion.sequence, as: conversion.encoded())
         draft.applied.events.append(.conversionDue(id, lane: conversion.lane))
     }
 
     /// Makes all of a destination's conversions due, without rewriting their rows.
     mutating func endBackoffs(of id: ConversionDestinationID) {
-        conversions.destinations[id]!.edition &+= 1
+        features.revenue.destinations[id]!.edition &+= 1
         writeDestination(id)
         for lane in lanes(of: id) { draft.applied.events.append(.conversionDue(id, lane: lane)) }
     }

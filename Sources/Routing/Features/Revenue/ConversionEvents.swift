@@ -5,7 +5,7 @@ import Wire
 extension RoutingState {
     /// Whether a project has a conversion destination, enabled or not.
     func hasDestinations(_ project: ProjectID) -> Bool {
-        !conversions.ofProject.isEmpty && conversions.ofProject[project] != nil
+        !features.revenue.ofProject.isEmpty && features.revenue.ofProject[project] != nil
     }
 
     /// A click's token came back for the first time.
@@ -18,12 +18,13 @@ extension RoutingState {
     /// A session got an agent or a link. An entry can bring both in either order, so
     /// `convertReachedPersons` looks at the session afterwards.
     mutating func noteAgentOrLink(of session: Session) {
-        if hasDestinations(session.project) { draft.converting.note(session.id) }
+        if hasDestinations(session.project) { features.revenue.converting.note(session.id) }
     }
 
     /// Reports the noted sessions that have an agent, unless their click was reported before.
     mutating func convertReachedPersons() {
-        for id in draft.converting {
+        guard !features.revenue.converting.isEmpty else { return }
+        for id in features.revenue.converting {
             guard var session = sessions[id], session.state == .assigned,
                 let touch = session.customersLastTouch, touch.via == .own,
                 session.reportedClickAt.map({ $0 < touch.clickedAt }) ?? true
@@ -34,7 +35,7 @@ extension RoutingState {
             session.reportedClickAt = touch.clickedAt
             store(session)
         }
-        draft.converting.removeAll(keepingCapacity: true)
+        features.revenue.converting.removeAll(keepingCapacity: true)
     }
 
     /// An outcome was recorded (`old` is nil) or corrected. Platforms cannot take an event back, so
@@ -58,14 +59,14 @@ extension RoutingState {
             guard settings.isEnabled, settings.kind != .google, settings.name(of: trigger) != nil,
                 queueConversion(subject, for: destination.id) == nil
             else { continue }
-            conversions.destinations[destination.id]!.dropped += 1
-            draft.droppedConversions.note(destination.id)
+            features.revenue.destinations[destination.id]!.dropped += 1
+            features.revenue.full.note(destination.id)
         }
     }
 
     /// Applies `ConversionCommand.test`.
     mutating func testDestination(_ id: ConversionDestinationID, by: AgentID?) -> Outcome {
-        guard let destination = conversions.destinations[id] else { return .refused(.notFound) }
+        guard let destination = features.revenue.destinations[id] else { return .refused(.notFound) }
         guard isManager(by, of: destination.project) else { return .refused(.forbidden) }
         guard destination.settings.kind != .google, !destination.sealedSecret.isEmpty else {
             return .refused(.wrongState)
@@ -84,20 +85,21 @@ extension RoutingState {
         typealias Limits = ConversionDestination.Limits
         let limit = subject?.outcome == nil ? Limits.pendingBeforeOutcomes : Limits.pending
         guard subject == nil || conversionCount(for: id) < limit,
-            draft.conversions < HookDelivery.perEntry
+            features.revenue.queuedCount < HookDelivery.perEntry
         else { return nil }
         let conversion = Conversion(
-            sequence: now.index * HookDelivery.perEntry + draft.conversions, at: now.time,
+            sequence: now.index * HookDelivery.perEntry + features.revenue.queuedCount, at: now.time,
             subject: subject)
-        draft.conversions += 1
+        features.revenue.queuedCount += 1
         store(conversion, for: id)
         return conversion.sequence
     }
 
-    /// Call at the end of an entry that queued or dropped a conversion.
+    /// Call at the end of an entry.
     mutating func writeConversionRows() {
-        for id in draft.droppedConversions { writeDestination(id) }
-        draft.droppedConversions.removeAll()
-        draft.conversions = 0
+        guard features.revenue.queuedCount > 0 || !features.revenue.full.isEmpty else { return }
+        for id in features.revenue.full { writeDestination(id) }
+        features.revenue.full.removeAll()
+        features.revenue.queuedCount = 0
     }
 }

@@ -34,31 +34,12 @@ extension Command {
     public static func outcomes(_ command: OutcomeCommand) -> Command { Command(command) }
 }
 
-extension OutcomeCommand {
-    /// The evicted sessions that the command needs.
-    func evictedSessions(in state: RoutingState) -> [SessionID] {
-        var ids: [SessionID]
-        switch self {
-        case .setTypes, .replayHolder: return []
-        case .correct(_, let id, _, _): ids = [id]
-        case .record(let id, _, let entry):
-            guard let project = state.sessions.project(of: id) else { return [] }
-            ids = state.sessions(withTransaction: entry.transactionID, in: project)
-            ids.note(id)
-        case .recordForCustomer(let chat, _, let entry):
-            ids = state.sessions(withTransaction: entry.transactionID, in: chat.project)
-            if let latest = state.sessions.evicted.latest(of: chat) { ids.note(latest) }
-        }
-        return ids.filter(state.isEvicted)
-    }
-}
-
 extension OutcomeCommand: CommandFamily {
     var traits: CommandTraits {
         switch self {
         case .setTypes(let id, let by, _):
             CommandTraits(
-                .fourth, by: by, audit: (.changedOutcomeTypes, .project(id)),
+                .fourth, by: by, audit: (.changedOutcomeTypes, .outcomeTypes(of: id)),
                 on: .setting(Setting(.outcomeTypes, of: id)))
         case .record(_, let by, _), .recordForCustomer(_, let by, _), .replayHolder(_, let by):
             CommandTraits(.fourth, by: by)
@@ -81,6 +62,27 @@ extension OutcomeCommand: CommandFamily {
         case .recordForCustomer(let chat, _, _), .replayHolder(let chat, _): [.customer(chat)]
         case .setTypes, .correct: []
         }
+    }
+
+    func evictedSessions(in state: RoutingState) -> [SessionID] {
+        var ids: [SessionID]
+        switch self {
+        case .setTypes, .replayHolder: return []
+        case .correct(_, let id, _, _): ids = [id]
+        case .record(let id, _, let entry):
+            guard let project = state.sessions.project(of: id) else { return [] }
+            ids = state.sessions(withTransaction: entry.transactionID, in: project)
+            ids.note(id)
+        case .recordForCustomer(let chat, _, let entry):
+            ids = state.sessions(withTransaction: entry.transactionID, in: chat.project)
+            if let latest = state.sessions.evicted.latest(of: chat) { ids.note(latest) }
+        }
+        return ids.filter(state.isEvicted)
+    }
+
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self {
+        guard case .replayHolder(let chat, let by) = self else { return self }
+        return .replayHolder(Chat(project: chat.project, user: replace(chat, index)), by: by)
     }
 
     func apply(to state: inout RoutingState) -> Outcome {
@@ -143,5 +145,32 @@ extension OutcomeChange: Coded {
         type = try Text?(from: &reader)
         amount = try Money??(from: &reader)
         isVoided = try Bool?(from: &reader)
+    }
+}
+
+extension AuditSubject {
+    fileprivate static func outcomeTypes(of project: ProjectID) -> AuditSubject {
+        .part(of: project) { state, facts in
+            let outcomes = state.outcomeTypes(of: project)
+            facts.add("outcomeTypes", Text(outcomes.types.map(\.key.string).joined(", ")))
+            for type in outcomes.types {
+                facts.add(Text("outcomeType \(type.key)"), Text("\(type.name), \(type.kind.word)"))
+            }
+            facts.add("attributionDays", outcomes.attributionDays)
+            facts.add("paymentOutcome", outcomes.payment ?? "")
+            facts.add("refundOutcome", outcomes.refund ?? "")
+        }
+    }
+
+    fileprivate static func outcome(_ id: OutcomeID, in session: SessionID) -> AuditSubject {
+        .feature(session.rawValue, project: { $0.sessions.project(of: SessionID($1)) }) {
+            state, _, facts in
+            guard let session = state.sessions[session], let outcome = session.outcome(id) else {
+                return
+            }
+            let key = state.outcomeTypes(of: session.project).type(number: outcome.type)?.key.string
+            let words = [key, outcome.amount?.description, outcome.isVoided ? "voided" : nil]
+            facts.add(Text("outcome \(id)"), Text(words.compactMap { $0 }.joined(", ")))
+        }
     }
 }

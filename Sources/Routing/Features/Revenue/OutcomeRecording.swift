@@ -43,7 +43,7 @@ extension RoutingState {
 
     /// Takes a payment or refund message and records its outcome, even if the flood limit or a
     /// block keeps the message from agents.
-    mutating func receive(_ arrival: inout Arrival, paying payment: TelegramPayment, in slot: Int)
+    mutating func recordPayment(_ payment: TelegramPayment, _ arrival: inout Arrival, in slot: Int)
         -> SessionID
     {
         let chat = Chat(project: rooms[slot].project.id, user: arrival.message.user)
@@ -135,7 +135,9 @@ extension RoutingState {
         credit.firstTouch = credited(session.customersFirstTouch)
         credit.lastTouch = credited(session.customersLastTouch)
         credit.agent = agent
-        credit.broadcast = creditedBroadcast(in: session, types)
+        credit.broadcast = session.broadcastMark.receipt.flatMap {
+            now.time <= $0.at.adding(milliseconds: types.attributionMilliseconds) ? $0.broadcast : nil
+        }
         return credit
     }
 
@@ -192,7 +194,7 @@ extension RoutingState {
             content.transactionID = new.transactionID
         }
         convert(from: old, to: new, in: session)
-        countBroadcastRevenue(from: old, to: new)
+        didChangeOutcome(from: old, to: new)
     }
 
     /// Removes the transaction IDs of a session that is erased. The amounts stay for reports.

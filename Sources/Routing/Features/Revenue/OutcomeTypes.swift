@@ -3,12 +3,12 @@ import Wire
 extension RoutingState {
     /// A project's outcome types and attribution window.
     public func outcomeTypes(of project: ProjectID) -> OutcomeTypes {
-        records.outcomeTypes[project] ?? OutcomeTypes()
+        features.revenue.outcomeTypes[project] ?? OutcomeTypes()
     }
 
     /// Changes whenever a project's outcome types do; nil while it has none.
     public func outcomeTypesRevision(of project: ProjectID) -> String? {
-        guard records.outcomeTypes[project]?.types.isEmpty == false else { return nil }
+        guard features.revenue.outcomeTypes[project]?.types.isEmpty == false else { return nil }
         return version(of: Setting(.outcomeTypes, of: project)).map { "\($0)" }
     }
 
@@ -22,7 +22,7 @@ extension RoutingState {
         let old = outcomeTypes(of: id)
         let new = wanted.numbered(after: old)
         if new != old {
-            records.outcomeTypes[id] = new
+            features.revenue.outcomeTypes[id] = new
             draft.applied.write(.outcomeTypes, id.rawValue, as: new.encodedAlone())
         }
         draft.applied.events.append(.projectChanged(id))

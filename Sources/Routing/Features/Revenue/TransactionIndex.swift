@@ -13,7 +13,7 @@ extension RoutingState {
 
     /// The sessions that may have an outcome with a transaction ID, oldest first.
     public func sessions(withTransaction id: Text, in project: ProjectID) -> [SessionID] {
-        guard !id.isEmpty, let index = records.transactions[project] else { return [] }
+        guard !id.isEmpty, let index = features.revenue.transactions[project] else { return [] }
         return index.values(of: Self.hash(ofTransaction: id)).map(SessionID.init)
     }
 
@@ -41,7 +41,7 @@ extension RoutingState {
 
     /// Removes a session from the index without knowing its transaction IDs. Reads the whole index.
     mutating func unindexLostTransactions(of session: Session) {
-        let hashes = records.transactions[session.project]?.keys(of: session.id.rawValue) ?? []
+        let hashes = features.revenue.transactions[session.project]?.keys(of: session.id.rawValue) ?? []
         changeIndex(of: session, hashes: hashes) { $0.remove($1, changed: $2) }
     }
 
@@ -66,14 +66,14 @@ extension RoutingState {
         of session: Session, hashes: [Int64],
         _ change: (inout PackedPairs, PackedPairs.Pair, PackedPairs.Change) -> Void
     ) {
-        var index = records.transactions.removeValue(forKey: session.project) ?? PackedPairs()
+        var index = features.revenue.transactions.removeValue(forKey: session.project) ?? PackedPairs()
         var pages: [Int64: [UInt8]?] = [:]
         for hash in hashes {
             change(&index, (hash, session.id.rawValue)) {
                 pages[$0] = .some($1)
             }
         }
-        if !index.isEmpty { records.transactions[session.project] = index }
+        if !index.isEmpty { features.revenue.transactions[session.project] = index }
         for (key, bytes) in pages.sorted(by: { $0.key < $1.key }) {
             draft.applied.write(.transactionIndex, session.project.rawValue, key, as: bytes)
         }

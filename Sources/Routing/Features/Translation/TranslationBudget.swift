@@ -61,13 +61,13 @@ extension RoutingState {
 
     /// Takes a charge back, unless another day's count has begun.
     mutating func refund(_ characters: UInt32, of day: Int64, to project: ProjectID) {
-        guard var usage = records.translations[project]?.usage, usage.day == day else { return }
+        guard var usage = features.translation.all[project]?.usage, usage.day == day else { return }
         usage.characters = max(0, usage.characters - Int64(characters))
         setUsage(usage, project)
     }
 
     private mutating func setUsage(_ usage: TranslationUsage, _ project: ProjectID) {
-        records.translations[project]?.usage = usage
+        features.translation.all[project]?.usage = usage
         draft.applied.write(.translationUsage, project.rawValue, as: usage.encodedAlone())
     }
 }

@@ -110,7 +110,7 @@ extension RoutingState {
         guard !isClaimed else { return .pending }
         guard translation(of: project).claims.count < TranslationLimits.claims else { return .busy }
         guard charge(claim.message.characters, to: project) else { return .overBudget }
-        records.translations[project]?.claims.append(claim)
+        features.translation.all[project]?.claims.append(claim)
         draft.applied.write(.translationClaim, project.rawValue, claim.id, as: claim.encoded())
         return .granted
     }
@@ -151,7 +151,7 @@ extension RoutingState {
         -> [TranslationClaim]
     {
         let removed = translation(of: project).claims.filter(matches)
-        records.translations[project]?.claims.removeAll(where: matches)
+        features.translation.all[project]?.claims.removeAll(where: matches)
         for claim in removed {
             draft.applied.write(.translationClaim, project.rawValue, claim.id, as: nil)
         }
@@ -160,8 +160,8 @@ extension RoutingState {
 
     /// Traps if a message has two claims, or a deleted project has settings. For tests.
     func checkTranslations() {
-        precondition(level >= .fourth || records.translations.isEmpty)
-        for (project, stored) in records.translations {
+        precondition(level >= .fourth || features.translation.all.isEmpty)
+        for (project, stored) in features.translation.all {
             precondition(lifecycle(of: .project(project)) ?? .deleted != .deleted)
             precondition(stored.usage.characters >= 0)
             precondition(stored.claims.count <= TranslationLimits.claims)

@@ -16,25 +16,11 @@ public enum TranslationCommand: Hashable, Sendable {
     case charge(ProjectID, by: AgentID, characters: UInt32)
     /// Takes back the charge for a draft that was not translated.
     case refund(ProjectID, day: Int64, characters: UInt32)
-
-    /// The session that must be in memory.
-    var session: SessionID? {
-        switch self {
-        case .claim(let request, _): request.session
-        case .store(_, let id): id
-        case .configure, .release, .charge, .refund: nil
-        }
-    }
 }
 
 extension Command {
     /// A command for translation.
     public static func translation(_ command: TranslationCommand) -> Command { Command(command) }
-
-    /// The command, if it is one for translation.
-    public var asTranslation: TranslationCommand? {
-        if case .family(let family) = self { family.base as? TranslationCommand } else { nil }
-    }
 }
 
 extension TranslationCommand: CommandFamily {
@@ -42,7 +28,7 @@ extension TranslationCommand: CommandFamily {
         switch self {
         case .configure(let project, let by, _, _):
             CommandTraits(
-                .fourth, by: by, audit: (.changedTranslation, .project(project)),
+                .fourth, by: by, audit: (.changedTranslation, .translation(of: project)),
                 on: .setting(Setting(.translation, of: project)))
         case .claim(_, let by), .charge(_, let by, _): CommandTraits(.fourth, by: by)
         case .store, .release: CommandTraits(.fourth, isIdempotent: true)
@@ -58,6 +44,16 @@ extension TranslationCommand: CommandFamily {
         case .configure, .claim, .release, .charge, .refund: []
         }
     }
+
+    func evictedSessions(in state: RoutingState) -> [SessionID] {
+        switch self {
+        case .claim(let request, _): [request.session].filter(state.isEvicted)
+        case .store(_, let id): [id].filter(state.isEvicted)
+        case .configure, .release, .charge, .refund: []
+        }
+    }
+
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
 
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {
@@ -110,6 +106,20 @@ extension TranslationCommand: CommandFamily {
         case .release: self = .release(try r.take(), in: try r.take(), token: try r.take())
         case .charge: self = .charge(try r.take(), by: try r.take(), characters: try r.take())
         case .refund: self = .refund(try r.take(), day: try r.take(), characters: try r.take())
+        }
+    }
+}
+
+extension AuditSubject {
+    fileprivate static func translation(of project: ProjectID) -> AuditSubject {
+        .part(of: project) { state, facts in
+            let stored = state.translation(of: project)
+            facts.add("enabled", stored.settings.isEnabled)
+            facts.add("translationService", Text(stored.settings.service.word))
+            facts.add("url", stored.settings.url)
+            facts.add("translationModel", stored.settings.model)
+            facts.add("dailyCharacters", stored.settings.dailyCharacters)
+            facts.add("apiKey", secret: stored.sealedKey)
         }
     }
 }

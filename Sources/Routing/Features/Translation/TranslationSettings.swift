@@ -24,29 +24,17 @@ public struct ProjectTranslation: Equatable, Sendable {
         (settings, sealedKey) = (try reader.take(), try reader.blob())
         try reader.expectEnd()
     }
-
-    /// The facts that the audit log compares.
-    var auditFacts: [AuditFact] {
-        [
-            AuditFact(field: "enabled", value: settings.isEnabled ? "yes" : "no"),
-            AuditFact(field: "translationService", value: Text(settings.service.word)),
-            AuditFact(field: "url", value: settings.url),
-            AuditFact(field: "translationModel", value: settings.model),
-            AuditFact(field: "dailyCharacters", value: Text("\(settings.dailyCharacters)")),
-            AuditFact(field: "apiKey", value: Text(sealedKey), isSecret: true),
-        ].filter { !$0.value.isEmpty }
-    }
 }
 
 extension RoutingState {
     /// A project's translation settings, key and budget use.
     public func translation(of project: ProjectID) -> ProjectTranslation {
-        records.translations[project] ?? ProjectTranslation()
+        features.translation.all[project] ?? ProjectTranslation()
     }
 
     /// Whether a project's texts may be sent to its translation service.
     public func translates(_ project: ProjectID) -> Bool {
-        records.translations[project]?.settings.isEnabled == true
+        features.translation.all[project]?.settings.isEnabled == true
             && lifecycle(of: .project(project)) == .active
     }
 
@@ -65,7 +53,7 @@ extension RoutingState {
         // Otherwise a change of the URL would reveal the key to that URL's owner.
         if !settings.hasSameRecipient(as: stored.settings) { stored.sealedKey = [] }
         (stored.settings, stored.sealedKey) = (settings, sealedKey ?? stored.sealedKey)
-        records.translations[project] = stored
+        features.translation.all[project] = stored
         draft.applied.write(.translationSettings, project.rawValue, as: stored.configurationRow)
         draft.applied.events.append(.projectChanged(project))
         return .done(id: project.rawValue)
@@ -74,19 +62,19 @@ extension RoutingState {
     /// Replaces the API key with the same key under another cluster key.
     mutating func resealTranslationKey(_ secret: Resealing) {
         let project = ProjectID(secret.id)
-        guard var stored = records.translations[project], stored.sealedKey == secret.old else {
+        guard var stored = features.translation.all[project], stored.sealedKey == secret.old else {
             return
         }
         stored.sealedKey = secret.new
-        records.translations[project] = stored
+        features.translation.all[project] = stored
         draft.applied.write(.translationSettings, secret.id, as: stored.configurationRow)
     }
 
     /// Removes the settings, key, budget use and claims of a deleted project.
     mutating func removeTranslation(of project: ProjectID) {
-        guard records.translations[project] != nil else { return }
+        guard features.translation.all[project] != nil else { return }
         removeClaims(of: project) { _ in true }
-        records.translations[project] = nil
+        features.translation.all[project] = nil
         draft.applied.write(.translationSettings, project.rawValue, as: nil)
         draft.applied.write(.translationUsage, project.rawValue, as: nil)
     }

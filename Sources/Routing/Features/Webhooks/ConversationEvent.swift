@@ -127,7 +127,7 @@ extension RoutingState {
 
     /// A reply or an automatic message has reached a new delivery state.
     mutating func tellHooks(settled message: OutboxMessage) {
-        guard !hooks.ofProject.isEmpty, message.act.target == nil else { return }
+        guard !features.hooks.ofProject.isEmpty, message.act.target == nil else { return }
         let (kind, failure, isUncertain): (HookDelivery.Kind, Text, Bool)
         switch message.state {
         case .sent: (kind, failure, isUncertain) = (.messageSent, "", false)
@@ -180,11 +180,11 @@ extension RoutingState {
         event.isWithBot = session.isOfBot
         var content = HookContent(session: session.id)
         describe(&event, &content)
-        tell(hooks.ofProject[session.project]!, .conversation(event), content)
+        tell(features.hooks.ofProject[session.project]!, .conversation(event), content)
     }
 
     private func hasSubscriber(to kind: HookDelivery.Kind, in project: ProjectID) -> Bool {
-        guard !hooks.ofProject.isEmpty, let ids = hooks.ofProject[project] else { return false }
-        return ids.contains { hooks.all[$0]!.settings.subscribes(to: kind) }
+        guard !features.hooks.ofProject.isEmpty, let ids = features.hooks.ofProject[project] else { return false }
+        return ids.contains { features.hooks.all[$0]!.settings.subscribes(to: kind) }
     }
 }

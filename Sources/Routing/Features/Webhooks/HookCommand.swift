@@ -50,6 +50,8 @@ extension HookCommand: CommandFamily {
     }
 
     var customerTraces: [CustomerTrace] { [] }
+    func evictedSessions(in state: RoutingState) -> [SessionID] { [] }
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
 
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {
@@ -101,6 +103,21 @@ extension HookCommand: CommandFamily {
         case .passOverDelivery:
             self = .passOverDelivery(try r.take(), of: try r.take(), by: try r.take())
         case .finishDeliveries: self = .finishDeliveries(try r.take())
+        }
+    }
+}
+
+extension AuditSubject {
+    fileprivate static func hook(_ id: HookID?) -> AuditSubject {
+        .feature(id?.rawValue, project: { $0.hook(HookID($1))?.project }) { state, id, facts in
+            guard let hook = state.hook(HookID(id)) else { return }
+            facts.add("project", hook.project.rawValue)
+            facts.add("url", hook.settings.url)
+            facts.add("events", hook.settings.events.rawValue)
+            facts.add("enabled", hook.settings.isEnabled)
+            // Absent while off, because the entries of levels 2 and 3 do not have it.
+            if hook.settings.includesContent { facts.add("includeContent", true) }
+            facts.add("secret", secret: hook.sealedSecret)
         }
     }
 }

@@ -82,7 +82,7 @@ struct HookContents: Equatable, Sendable {
 extension RoutingState {
     /// The content of a queued event; nil from the moment that its customer's erasure begins.
     public func content(of delivery: HookDelivery, to hook: HookID) -> HookContent? {
-        guard let content = hooks.queues[hook]?.contents.all[delivery.sequence],
+        guard let content = features.hooks.queues[hook]?.contents.all[delivery.sequence],
             let session = sessions[content.session], !isForgotten(session)
         else { return nil }
         return content
@@ -90,8 +90,8 @@ extension RoutingState {
 
     /// Deletes the content of a session's queued events.
     mutating func removeHookContent(of session: Session) {
-        for id in hooks.ofProject[session.project] ?? [] {
-            for sequence in hooks.queues[id]?.contents.sequences(of: session.id) ?? [] {
+        for id in features.hooks.ofProject[session.project] ?? [] {
+            for sequence in features.hooks.queues[id]?.contents.sequences(of: session.id) ?? [] {
                 removeContent(of: sequence, from: id)
             }
         }
@@ -99,7 +99,33 @@ extension RoutingState {
 
     /// Deletes the content of one event, if it has any.
     mutating func removeContent(of sequence: Int64, from id: HookID) {
-        guard hooks.queues[id]?.contents.remove(sequence) == true else { return }
+        guard features.hooks.queues[id]?.contents.remove(sequence) == true else { return }
         draft.applied.write(.hookContent, id.rawValue, sequence, as: nil)
+    }
+
+    /// An outgoing webhook reads its session's customer when it is sent.
+    func sessionsWithPendingHooks(in project: ProjectID) -> Set<SessionID> {
+        let deliveries = features.hooks.ofProject[project, default: []].flatMap {
+            features.hooks.queues[$0]?.waiting ?? []
+        }
+        return Set(deliveries.compactMap(\.what.session))
+    }
+
+    /// Deletes all other tags from a project's queued `customer.updated` events.
+    mutating func keepTags(_ names: Set<Text>, inQueuedEventsOf project: ProjectID) {
+        for id in features.hooks.ofProject[project] ?? [] {
+            for delivery in features.hooks.queues[id]?.waiting ?? []
+            where delivery.what.kind == .customerUpdated {
+                let sequence = delivery.sequence
+                guard let known = features.hooks.queues[id]?.contents.all[sequence] else { continue }
+                var content = known
+                content.tagsBefore.removeAll { !names.contains($0) }
+                content.tags.removeAll { !names.contains($0) }
+                guard content != known else { continue }
+                _ = features.hooks.queues[id]?.contents.remove(sequence)
+                features.hooks.queues[id]?.contents.insert(content, for: sequence)
+                draft.applied.write(.hookContent, id.rawValue, sequence, as: content.encodedAlone())
+            }
+        }
     }
 }

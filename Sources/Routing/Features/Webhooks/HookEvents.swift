@@ -5,13 +5,13 @@ import Wire
 extension RoutingState {
     /// A session became an agent's.
     mutating func tellHooks(assigned session: Session, to agent: AgentID) {
-        guard !hooks.ofProject.isEmpty, let ids = hooks.ofProject[session.project] else { return }
+        guard !features.hooks.ofProject.isEmpty, let ids = features.hooks.ofProject[session.project] else { return }
         tell(ids, .assigned(session.id, to: agent, version: session.version))
     }
 
     /// A session ended.
     mutating func tellHooks(completed session: Session) {
-        guard !hooks.ofProject.isEmpty, let ids = hooks.ofProject[session.project] else { return }
+        guard !features.hooks.ofProject.isEmpty, let ids = features.hooks.ofProject[session.project] else { return }
         tell(
             ids,
             .completed(session.id, lastOwner: session.lastOwner, version: session.version))
@@ -19,13 +19,13 @@ extension RoutingState {
 
     /// A session missed the reply target.
     mutating func tellHooks(overdue session: Session) {
-        guard let ids = hooks.ofProject[session.project] else { return }
+        guard let ids = features.hooks.ofProject[session.project] else { return }
         tell(ids, .overdue(session.id, owner: session.owner, version: session.version))
     }
 
     /// A person clicked on a link.
     mutating func tellHooks(of click: Click, on link: Link) {
-        guard !hooks.ofProject.isEmpty, let ids = hooks.ofProject[link.settings.project] else {
+        guard !features.hooks.ofProject.isEmpty, let ids = features.hooks.ofProject[link.settings.project] else {
             return
         }
         tell(ids, .clicked(link.id, click.key, at: click.at))
@@ -34,7 +34,7 @@ extension RoutingState {
     /// Queues an event for those of the hooks that subscribe to it.
     mutating func tell(_ ids: [HookID], _ what: HookDelivery.What, _ content: HookContent? = nil) {
         for id in ids {
-            let settings = hooks.all[id]!.settings
+            let settings = features.hooks.all[id]!.settings
             guard settings.subscribes(to: what.kind) else { continue }
             _ = tell(id, what, content?.permitted(by: settings))
         }
@@ -46,35 +46,35 @@ extension RoutingState {
     mutating func tell(_ id: HookID, _ what: HookDelivery.What, _ content: HookContent? = nil)
         -> Int64?
     {
-        guard draft.deliveries < HookDelivery.perEntry else {
-            hooks.all[id]!.dropped += 1
-            draft.hooks.note(id)
+        guard features.hooks.queuedCount < HookDelivery.perEntry else {
+            features.hooks.all[id]!.dropped += 1
+            features.hooks.changed.note(id)
             return nil
         }
-        let sequence = now.index * HookDelivery.perEntry + draft.deliveries
-        draft.deliveries += 1
+        let sequence = now.index * HookDelivery.perEntry + features.hooks.queuedCount
+        features.hooks.queuedCount += 1
         let delivery = HookDelivery(sequence: sequence, at: now.time, what: what)
-        hooks.queues[id, default: HookQueue()].append(delivery)
+        features.hooks.queues[id, default: HookQueue()].append(delivery)
         draft.applied.write(.hookDelivery, id.rawValue, sequence, as: delivery.encoded())
         if let content {
-            hooks.queues[id]!.contents.insert(content, for: sequence)
+            features.hooks.queues[id]!.contents.insert(content, for: sequence)
             draft.applied.write(.hookContent, id.rawValue, sequence, as: content.encodedAlone())
         }
-        while let evicted = hooks.queues[id]?.excess(at: level) {
+        while let evicted = features.hooks.queues[id]?.excess(at: level) {
             _ = take(evicted, from: id)
-            hooks.all[id]!.dropped += 1
-            draft.hooks.note(id)
+            features.hooks.all[id]!.dropped += 1
+            features.hooks.changed.note(id)
             if evicted == sequence { return nil }
         }
-        draft.hooked.note(id)
+        features.hooks.woken.note(id)
         return sequence
     }
 
     /// Takes a delivery out of its queue; false: it does not wait any more.
     mutating func take(_ sequence: Int64, from id: HookID) -> Bool {
-        guard hooks.queues[id]?.remove(sequence) == true else { return false }
+        guard features.hooks.queues[id]?.remove(sequence) == true else { return false }
         removeContent(of: sequence, from: id)
-        if hooks.queues[id]!.count == 0 { hooks.queues[id] = nil }
+        if features.hooks.queues[id]!.count == 0 { features.hooks.queues[id] = nil }
         draft.applied.write(.hookDelivery, id.rawValue, sequence, as: nil)
         return true
     }
@@ -85,24 +85,24 @@ extension RoutingState {
         var recorded: [HookID] = []
         for report in reports {
             let (id, attempt) = (report.hook, report.attempt)
-            guard let delivery = hooks.queues[id]?[attempt.sequence],
-                hooks.all[id]!.retry.count(attempt, at: now.time, policy: Hook.retryPolicy)
+            guard let delivery = features.hooks.queues[id]?[attempt.sequence],
+                features.hooks.all[id]!.retry.count(attempt, at: now.time, policy: Hook.retryPolicy)
             else { continue }
             switch attempt.result {
             case .delivered:
                 _ = take(attempt.sequence, from: id)
-                hooks.all[id]!.delivered += 1
-                hooks.all[id]!.lastDelivered = now.time
+                features.hooks.all[id]!.delivered += 1
+                features.hooks.all[id]!.lastDelivered = now.time
             case .failed(let reason): failed(id, reason)
             case .gone(let reason):
                 failed(id, reason)
-                hooks.all[id]!.settings.isEnabled = false
+                features.hooks.all[id]!.settings.isEnabled = false
             }
             if level >= .fourth {
                 recordAttempt(report, of: delivery)
                 recorded.note(id)
             }
-            draft.hooks.note(id)
+            features.hooks.changed.note(id)
             counted += 1
         }
         for id in recorded { writeHistory(ofHook: id) }
@@ -111,25 +111,26 @@ extension RoutingState {
 
     /// Notes a failure, and gives up the deliveries that have expired.
     private mutating func failed(_ id: HookID, _ reason: Text) {
-        hooks.all[id]!.lastFailed = now.time
-        hooks.all[id]!.lastError = reason.prefix(bytes: Hook.Limits.reason)
-        while let oldest = hooks.queues[id]?.next(after: 0),
+        features.hooks.all[id]!.lastFailed = now.time
+        features.hooks.all[id]!.lastError = reason.prefix(bytes: Hook.Limits.reason)
+        while let oldest = features.hooks.queues[id]?.next(after: 0),
             Hook.retryPolicy.hasExpired(queuedAt: oldest.at, now: now.time)
         {
             _ = take(oldest.sequence, from: id)
-            hooks.all[id]!.givenUp += 1
+            features.hooks.all[id]!.givenUp += 1
         }
     }
 
     /// Writes the rows of hooks that were touched, and tells the sender.
     mutating func writeHookRows() {
-        for id in draft.hooks {
-            draft.applied.write(.hook, id.rawValue, as: hooks.all[id]?.encoded())
-            draft.hooked.note(id)
+        guard !features.hooks.changed.isEmpty || !features.hooks.woken.isEmpty else { return }
+        for id in features.hooks.changed {
+            draft.applied.write(.hook, id.rawValue, as: features.hooks.all[id]?.encoded())
+            features.hooks.woken.note(id)
         }
-        for id in draft.hooked { draft.applied.events.append(.hookChanged(id)) }
-        draft.hooks.removeAll(keepingCapacity: true)
-        draft.hooked.removeAll(keepingCapacity: true)
-        draft.deliveries = 0
+        for id in features.hooks.woken { draft.applied.events.append(.hookChanged(id)) }
+        features.hooks.changed.removeAll(keepingCapacity: true)
+        features.hooks.woken.removeAll(keepingCapacity: true)
+        features.hooks.queuedCount = 0
     }
 }

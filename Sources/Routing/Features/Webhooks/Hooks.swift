@@ -1,47 +1,30 @@
 import Wire
 
-/// All hooks, and what waits to be posted to them.
-struct Hooks: Equatable, Sendable {
-    var all: [HookID: Hook] = [:]
-    /// By project, in order of creation.
-    var ofProject: [ProjectID: [HookID]] = [:]
-    /// Nothing waits for a hook that is not here.
-    var queues: [HookID: HookQueue] = [:]
-    /// From level 4, the latest attempts of each hook that has had any.
-    var histories: [HookID: DeliveryHistory] = [:]
-
-    /// Takes a hook in.
-    mutating func add(_ hook: Hook) {
-        all[hook.id] = hook
-        ofProject[hook.project, default: []].append(hook.id)
-    }
-}
-
 // What managers do with hooks, and what the sender finds. Events are made in `HookEvents.swift`.
 extension RoutingState {
     /// A project's hooks, in order of creation.
     public func hooks(of project: ProjectID) -> [Hook] {
-        (hooks.ofProject[project] ?? []).map { hooks.all[$0]! }
+        (features.hooks.ofProject[project] ?? []).map { features.hooks.all[$0]! }
     }
     /// A hook.
-    public func hook(_ id: HookID) -> Hook? { hooks.all[id] }
+    public func hook(_ id: HookID) -> Hook? { features.hooks.all[id] }
     /// Hooks for which something waits, ascending.
-    public var waitingHooks: [HookID] { hooks.queues.keys.sorted() }
+    public var waitingHooks: [HookID] { features.hooks.queues.keys.sorted() }
     /// How many deliveries wait for a hook.
-    public func waitingCount(for hook: HookID) -> Int { hooks.queues[hook]?.count ?? 0 }
+    public func waitingCount(for hook: HookID) -> Int { features.hooks.queues[hook]?.count ?? 0 }
     /// The oldest deliveries that wait for a hook after one; 0: from the first.
     public func deliveries(
         to hook: HookID, after sequence: Int64, limit: Int
     ) -> [HookDelivery] {
-        Array(hooks.queues[hook]?.page(after: sequence, limit: limit) ?? [])
+        Array(features.hooks.queues[hook]?.page(after: sequence, limit: limit) ?? [])
     }
     /// The oldest delivery that waits for a hook after one; 0: the first.
     public func delivery(to hook: HookID, after sequence: Int64) -> HookDelivery? {
-        hooks.queues[hook]?.next(after: sequence)
+        features.hooks.queues[hook]?.next(after: sequence)
     }
     /// What all hooks add up to: waiting, given up, dropped.
     public var hookTotals: (waiting: Int, givenUp: UInt64, dropped: UInt64) {
-        hooks.all.values.reduce((hooks.queues.values.reduce(0) { $0 + $1.count }, 0, 0)) {
+        features.hooks.all.values.reduce((features.hooks.queues.values.reduce(0) { $0 + $1.count }, 0, 0)) {
             ($0.0, $0.1 + $1.givenUp, $0.2 + $1.dropped)
         }
     }
@@ -58,14 +41,14 @@ extension RoutingState {
         guard !secret.isEmpty, secret.count <= Hook.Limits.secret else {
             return .refused(.invalid("secret"))
         }
-        guard (hooks.ofProject[project]?.count ?? 0) < Hook.Limits.perProject else {
+        guard (features.hooks.ofProject[project]?.count ?? 0) < Hook.Limits.perProject else {
             return .refused(Hook.Limits.tooMany)
         }
         let hook = Hook(
             id: HookID(now.index), project: project, createdAt: now.time, settings: settings,
             sealedSecret: secret)
-        hooks.add(hook)
-        draft.hooks.note(hook.id)
+        features.hooks.add(hook)
+        features.hooks.changed.note(hook.id)
         return .done(id: hook.id.rawValue)
     }
 
@@ -73,22 +56,22 @@ extension RoutingState {
     mutating func updateHook(
         _ id: HookID, by: AgentID?, _ settings: HookSettings, _ secret: [UInt8]
     ) -> Outcome {
-        guard let hook = hooks.all[id] else { return .refused(.notFound) }
+        guard let hook = features.hooks.all[id] else { return .refused(.notFound) }
         guard isManager(by, of: hook.project) else { return .refused(.forbidden) }
         if let why = settings.refusal { return .refused(.invalid(why)) }
         guard secret.count <= Hook.Limits.secret else { return .refused(.invalid("secret")) }
-        hooks.all[id]!.settings = settings
-        if !secret.isEmpty { hooks.all[id]!.sealedSecret = secret }
-        hooks.all[id]!.retry = RetryState()
-        draft.hooks.note(id)
+        features.hooks.all[id]!.settings = settings
+        if !secret.isEmpty { features.hooks.all[id]!.sealedSecret = secret }
+        features.hooks.all[id]!.retry = RetryState()
+        features.hooks.changed.note(id)
         return .done(id: id.rawValue)
     }
 
     /// A hook is no more, nor what waited for it.
     mutating func removeHook(_ id: HookID, by: AgentID?) -> Outcome {
-        guard let hook = hooks.all[id] else { return .refused(.notFound) }
+        guard let hook = features.hooks.all[id] else { return .refused(.notFound) }
         guard isManager(by, of: hook.project) else { return .refused(.forbidden) }
-        if let queue = hooks.queues.removeValue(forKey: id) {
+        if let queue = features.hooks.queues.removeValue(forKey: id) {
             for delivery in queue.waiting {
                 draft.applied.write(.hookDelivery, id.rawValue, delivery.sequence, as: nil)
             }
@@ -96,17 +79,17 @@ extension RoutingState {
                 draft.applied.write(.hookContent, id.rawValue, sequence, as: nil)
             }
         }
-        if hooks.histories.removeValue(forKey: id) != nil { writeHistory(ofHook: id) }
-        hooks.all[id] = nil
-        hooks.ofProject[hook.project]!.removeAll { $0 == id }
-        if hooks.ofProject[hook.project]!.isEmpty { hooks.ofProject[hook.project] = nil }
-        draft.hooks.note(id)
+        if features.hooks.histories.removeValue(forKey: id) != nil { writeHistory(ofHook: id) }
+        features.hooks.all[id] = nil
+        features.hooks.ofProject[hook.project]!.removeAll { $0 == id }
+        if features.hooks.ofProject[hook.project]!.isEmpty { features.hooks.ofProject[hook.project] = nil }
+        features.hooks.changed.note(id)
         return .done(id: id.rawValue)
     }
 
     /// A manager tries a hook; the outcome has the delivery's number.
     mutating func pingHook(_ id: HookID, by: AgentID?) -> Outcome {
-        guard let hook = hooks.all[id] else { return .refused(.notFound) }
+        guard let hook = features.hooks.all[id] else { return .refused(.notFound) }
         guard isManager(by, of: hook.project) else { return .refused(.forbidden) }
         guard hook.settings.isEnabled else { return .refused(.wrongState) }
         guard let sequence = tell(id, .ping) else { return .refused(.wrongState) }
@@ -117,13 +100,48 @@ extension RoutingState {
     mutating func passOver(
         _ sequence: Int64, of id: HookID, by: AgentID?
     ) -> Outcome {
-        guard let hook = hooks.all[id] else { return .refused(.notFound) }
+        guard let hook = features.hooks.all[id] else { return .refused(.notFound) }
         guard isManager(by, of: hook.project) else { return .refused(.forbidden) }
         guard take(sequence, from: id) else { return .refused(.notFound) }
-        hooks.all[id]!.givenUp += 1
-        hooks.all[id]!.retry = RetryState()
-        draft.hooks.note(id)
+        features.hooks.all[id]!.givenUp += 1
+        features.hooks.all[id]!.retry = RetryState()
+        features.hooks.changed.note(id)
         return .done(id: sequence)
+    }
+
+    /// Traps if the hooks, their queues and their histories disagree. For tests.
+    func checkHooks() {
+        precondition(features.hooks.changed.isEmpty && features.hooks.woken.isEmpty && features.hooks.queuedCount == 0)
+        precondition(features.hooks.all.count == features.hooks.ofProject.values.reduce(0) { $0 + $1.count })
+        precondition(features.hooks.histories.keys.allSatisfy { features.hooks.all[$0] != nil })
+        for (id, queue) in features.hooks.queues {
+            precondition(features.hooks.all[id] != nil && (1...Hook.Limits.pending).contains(queue.count))
+            let numbers = queue.waiting.map(\.sequence)
+            precondition(zip(numbers, numbers.dropFirst()).allSatisfy { $0 < $1 })
+            precondition(queue.excess(at: level) == nil)
+            for (sequence, content) in queue.contents.all {
+                precondition(queue[sequence]?.what.session == content.session)
+                precondition(isErased(content.session) == false)
+            }
+        }
+    }
+
+    /// Ends the backoffs that `resetTime` left in the future.
+    mutating func resetHookTimes() {
+        for id in features.hooks.all.keys.sorted() where features.hooks.all[id]!.notBefore ?? now.time > now.time {
+            features.hooks.all[id]!.retry.notBefore = nil
+            features.hooks.changed.note(id)
+        }
+    }
+
+    /// Removes a deleted project's hooks. Each costs 1 plus the length of its queue.
+    mutating func removeHooks(of project: ProjectID, _ budget: inout Int) {
+        while budget > 0, let id = features.hooks.ofProject[project]?.first {
+            budget -= 1 + waitingCount(for: id)
+            let outcome = removeHook(id, by: nil)
+            precondition(outcome.isDone, "the cluster may remove any hook")
+            noteChange(by: .hooks(.removeHook(id, by: nil)))
+        }
     }
 }
 

@@ -145,12 +145,3 @@ extension OrderedSet: Equatable {
         a.count == b.count && (a.chunks == b.chunks || a.ascending() == b.ascending())
     }
 }
-
-extension Array where Element: Equatable {
-    /// Appends an element unless it is there.
-    mutating func note(_ element: Element) {
-        if last == element { return }
-        if count > 1, contains(element) { return }
-        append(element)
-    }
-}

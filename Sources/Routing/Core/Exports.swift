@@ -1,0 +1,2 @@
+// The values of `RoutingModel` appear throughout this module's interface.
+@_exported import RoutingModel

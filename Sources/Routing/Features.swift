@@ -1,0 +1,497 @@
+import Wire
+
+// The only file through which the core reaches the features; `make lint` checks that.
+//
+// Nodes compare a digest of their rows in the order of writing, also while they run different
+// releases. So the order of existing calls is fixed, and a new feature's call goes last.
+
+/// The state of every feature.
+struct Features: Equatable, Sendable {
+    var programs = ProgramFeature()
+    var broadcasts = BroadcastFeature()
+    var menus = MenuFeature()
+    var push = PushFeature()
+    var ratings = RatingFeature()
+    var hooks = WebhookFeature()
+    var revenue = RevenueFeature()
+    var profiles = ProfileFeature()
+    var translation = TranslationFeature()
+    var moderation = ModerationFeature()
+
+    static let all: [any Feature.Type] = [
+        ProgramFeature.self, BroadcastFeature.self, MenuFeature.self, PushFeature.self,
+        RatingFeature.self, WebhookFeature.self, RevenueFeature.self, ProfileFeature.self,
+        TranslationFeature.self, ModerationFeature.self,
+    ]
+
+    static func definition(of table: RowTable) -> TableDefinition {
+        let found = all.compactMap { $0.tables[table] }
+        precondition(found.count == 1, "\(found.count) features define the table \(table)")
+        return found[0]
+    }
+
+    /// Some features answer an event before the core's own rows, and all the others after them.
+    enum Phase { case early, late }
+
+    fileprivate static func answering(_ phase: Phase, early: any Feature.Type...)
+        -> [any Feature.Type]
+    {
+        all.filter { feature in early.contains { $0 == feature } == (phase == .early) }
+    }
+}
+
+/// A feature's deadline.
+enum FeatureTimer: Hashable, Comparable, Sendable {
+    case menu(ProjectID)
+    case pushDevice(PushDeviceID)
+}
+
+// MARK: Events that every feature answers
+
+extension RoutingState {
+    mutating func announceErasure(of chat: Chat, latest: Session?, _ phase: Features.Phase) {
+        for feature in Features.answering(phase, early: ProgramFeature.self) {
+            feature.erase(chat, latest: latest, in: &self)
+        }
+    }
+
+    mutating func announceErasure(of session: inout Session, _ phase: Features.Phase) {
+        for feature in Features.answering(phase, early: RatingFeature.self, RevenueFeature.self) {
+            feature.erase(&session, in: &self)
+        }
+    }
+
+    mutating func announceDeletion(of session: Session, _ phase: Features.Phase) {
+        for feature in Features.answering(phase, early: BroadcastFeature.self) {
+            feature.delete(session, in: &self)
+        }
+    }
+
+    mutating func announceDeletion(of project: ProjectID, _ phase: Features.Phase) {
+        for feature in Features.answering(phase, early: BroadcastFeature.self, MenuFeature.self) {
+            feature.delete(project, in: &self)
+        }
+    }
+
+    mutating func announceRestore(lost: Int64, _ phase: Features.Phase) {
+        for feature in Features.answering(phase, early: ProgramFeature.self) {
+            feature.restoreBackup(lost: lost, in: &self)
+        }
+    }
+
+    mutating func announceTimeReset(_ phase: Features.Phase) {
+        let features = Features.answering(
+            phase, early: ProgramFeature.self, PushFeature.self, RatingFeature.self)
+        for feature in features { feature.resetTime(in: &self) }
+    }
+}
+
+// MARK: The steps of a log entry
+
+extension RoutingState {
+    var nextFeatureDeadline: LogTime? { nextRatingDue }
+
+    mutating func fire(_ timer: FeatureTimer) {
+        switch timer {
+        case .menu(let project): noteMenuDue(in: roomSlots[project]!)
+        case .pushDevice(let id): endPushDevice(id)
+        }
+    }
+
+    mutating func willPerformCommand() { handOverFromMenus() }
+    mutating func didPerformCommand() { replayMenuDeliveries() }
+
+    mutating func queueDueMessages(after command: Command) {
+        if nextRatingDue != nil, !command.queuesBroadcast { askForRatings() }
+    }
+
+    /// The last chance to change a session.
+    mutating func willWriteRows() { convertReachedPersons() }
+
+    mutating func writeFeatureRows() {
+        writeHookRows()
+        writeConversionRows()
+        writePushRows()
+    }
+}
+
+// MARK: What customers send
+
+extension Command {
+    /// The chat of a customer's update.
+    public var updatedChat: Chat? {
+        if case .update(let update) = self { return update.chat }
+        if case .update(let update, _, _)? = of(ProgramCommand.self) { return update.chat }
+        return nil
+    }
+}
+
+extension RoutingState {
+    /// A program would never get this update. The ingress repeats it as a `ProgramCommand`.
+    func refusal(ofPlain update: InboundUpdate) -> Refusal? {
+        hasProgram(update.project) && lifecycle(of: .project(update.project)) == .active
+            ? .wrongState : nil
+    }
+
+    /// Whether an update has an effect although it opens no session and its customer has none.
+    func worksWithoutSession(_ update: InboundUpdate) -> Bool { isWorkingMenuPress(update) }
+
+    func evictedFeatureSessions(neededBy update: InboundUpdate, besides known: [SessionID])
+        -> [SessionID]
+    {
+        var ids = evictedRatedSession(neededBy: update).map { [$0] } ?? []
+        guard let payment = update.payment else { return ids }
+        for id in sessions(withTransaction: payment.chargeID, in: update.project)
+        where isEvicted(id) && !known.contains(id) { ids.note(id) }
+        return ids
+    }
+
+    /// Nil unless a feature takes the message in place of the conversation.
+    mutating func featureTakes(_ message: InboundMessage, of update: InboundUpdate, in slot: Int)
+        -> Outcome?
+    {
+        guard !message.extras.isEmpty, isRatingComment(update, at: now.time) else { return nil }
+        return takeComment(message, update.verdict, in: slot)
+    }
+
+    mutating func receivePayment(_ payment: TelegramPayment, _ arrival: inout Arrival, in slot: Int)
+        -> SessionID
+    {
+        recordPayment(payment, &arrival, in: slot)
+    }
+
+    /// Passes a press to its feature, which records in the history whatever it accepts.
+    mutating func receive(
+        _ press: ButtonPress, from user: TelegramID, _ presser: Presser?, in slot: Int
+    ) -> PressResult {
+        guard press.feature == .subscription || !rooms[slot].barred.contains(user) else {
+            return .outdated
+        }
+        switch press.feature {
+        case .menu: return pressMenuButton(press.numbers, from: user, presser, in: slot)
+        case .rating: return rate(press.numbers, from: user, in: slot)
+        case .broadcast: return pressBroadcastButton(press, from: user, in: slot)
+        case .subscription: return pressSubscriptionButton(press.numbers, from: user, in: slot)
+        }
+    }
+
+    mutating func willRecord(_ arrival: Arrival, in session: inout Session, _ slot: Int) {
+        noteDeletable(arrival.message, in: &session, slot)
+        if session.hasBroadcastMark || arrival.choice != nil {
+            noteBroadcastAnswer(arrival, in: &session)
+        }
+        tellHooks(received: arrival.message, arrival.verdict, in: session)
+    }
+
+    mutating func didEditMessage(of user: TelegramID, in slot: Int) {
+        if level >= .fifth { followEditInMenu(by: user, in: slot) }
+    }
+
+    mutating func didBar(_ chat: Chat) { withdrawBroadcasts(to: chat) }
+    mutating func didCount(_ click: Click, on link: Link) { tellHooks(of: click, on: link) }
+
+    /// A click's token came back for the first time.
+    mutating func didStart(_ session: Session, by touch: Touch) {
+        convert(start: touch, in: session)
+    }
+}
+
+// MARK: The life of a session
+
+extension RoutingState {
+    /// A customer's new session follows their previous one.
+    mutating func carryOver(from previous: Session, to session: inout Session) {
+        session.broadcastBox = previous.broadcastBox
+        if previous.hasRating { session.rating.request = previous.rating.request }
+        carryProfile(from: previous, to: &session)
+    }
+
+    mutating func didOpen(_ session: Session, by touch: Touch?) {
+        tellHooks(opened: session, by: touch)
+    }
+
+    mutating func willReopen(_ session: Session, by agent: AgentID? = nil) {
+        tellHooks(reopening: session, by: agent)
+    }
+
+    /// A chat waits for an agent or has one from now on.
+    mutating func didReachAgents(_ chat: Chat) { withholdBacklog(chat) }
+    func willRoute(_ session: inout Session) { followTags(&session) }
+
+    mutating func didEnqueue(_ session: Session, because cause: Decision.Cause) {
+        tellHooks(unassigned: session, because: cause)
+    }
+
+    mutating func didAssign(_ session: Session, to agent: AgentID) {
+        tellHooks(assigned: session, to: agent)
+        noteAgentOrLink(of: session)
+    }
+
+    mutating func didTag(_ session: Session, by agent: AgentID?, before: [Text]) {
+        tellHooks(tagged: session, by: agent, before: before)
+    }
+
+    mutating func didMissReplyTarget(_ session: Session) {
+        tellHooks(overdue: session)
+        pushToManagers(overdue: session)
+    }
+
+    /// An outcome was recorded (`old` is nil) or corrected.
+    mutating func didChangeOutcome(from old: CustomerOutcome?, to new: CustomerOutcome) {
+        countBroadcastRevenue(from: old, to: new)
+    }
+
+    /// The conversation has moved on since a comment was asked for.
+    func willClose(_ session: inout Session) {
+        if level >= .fifth, session.hasRating { session.rating.request?.prompt = nil }
+    }
+
+    mutating func didClose(_ session: Session, wasWithBot: Bool) {
+        if wasWithBot {
+            tellHooks(.botCompleted, in: session) { event, _ in event.isWithBot = true }
+        }
+        if !session.isBotOnly { tellHooks(completed: session) }
+    }
+
+    /// From now on, the press that brought a person is a new request and no double tap.
+    func didEndWithAgents(_ session: inout Session) {
+        if level >= .fifth { session.menuProgress = nil }
+    }
+
+    /// A session was completed, or the last undelivered reply of a completed one is on its way.
+    mutating func didFinish(_ session: inout Session, in slot: Int) {
+        scheduleRating(of: &session, in: slot)
+    }
+}
+
+// MARK: Messages to customers
+
+extension RoutingState {
+    func didReply(in session: inout Session, by agent: AgentID, _ slot: Int) {
+        noteReplyToRate(in: &session, by: agent, slot)
+    }
+
+    func featurePlaceholders(for session: Session) -> [Placeholder] {
+        profilePlaceholders(for: session)
+    }
+
+    /// The customer has got a message that their next one may answer, from no agent.
+    func didSendLaterMessage(in session: inout Session) { overtakeCommentPrompt(in: &session) }
+
+    /// Returns true if the message is a feature's, which has applied the result of its call.
+    mutating func featureFinishes(_ message: OutboxMessage, _ result: DeliveryResult) -> Bool {
+        guard message.origin != nil else { return false }
+        finishSending(ofBroadcast: message, result)
+        return true
+    }
+
+    /// A message became `sent`, `failed`, `uncertain` or `withdrawn`. An uncertain one can still
+    /// become `sent`.
+    mutating func didSettle(_ message: OutboxMessage) {
+        if let broadcast = message.broadcast { broadcastSettled(message, of: broadcast) }
+        if message.origin == nil { tellHooks(settled: message) }
+    }
+
+    /// Follows `didSettle` for the last message of a prompt.
+    mutating func didSettlePrompt(_ message: OutboxMessage, of feature: ButtonPress.Feature) {
+        switch feature {
+        case .menu: menuPromptSettled(message)
+        case .rating: ratingPromptSettled(message)
+        case .broadcast, .subscription: break
+        }
+    }
+
+    mutating func didFailReply(in session: Session) { withdrawRatingQuestion(of: session) }
+
+    /// An erasure takes a message out of the outbox.
+    mutating func willDiscard(_ message: OutboxMessage) { countDiscarded(message) }
+}
+
+// MARK: A project's bot, which is a program or a menu
+
+extension RoutingState {
+    /// Whether a project has a bot.
+    public func hasBot(_ project: ProjectID) -> Bool { hasProgram(project) || hasMenu(project) }
+
+    /// Whether the bot takes the place of the welcome message.
+    func botGreets(_ project: ProjectID) -> Bool { hasMenu(project) }
+
+    /// After how long a silent conversation with the bot ends; 0 without a bot.
+    func botIdleSeconds(in slot: Int) -> Int64 {
+        if rooms[slot].project.settings.botProgram.enabled {
+            return Int64(rooms[slot].project.settings.botProgram.idleSeconds)
+        }
+        return hasMenu(rooms[slot].project.id) ? Int64(Menu.Limits.idleSeconds) : 0
+    }
+
+    mutating func receiveWithBot(_ update: InboundUpdate, asks: HandoverCause?) -> Outcome {
+        receiveForBot(update, asks: asks).outcome
+    }
+
+    /// Nil unless the bot takes a message of a customer without an open session. `isNew` is false
+    /// if the message would reopen the previous one.
+    mutating func offerToBot(
+        _ arrival: Arrival, _ chat: Chat, after previous: Session?, isNew: Bool, in slot: Int
+    ) -> SessionID? {
+        if rooms[slot].project.settings.botProgram.enabled {
+            return openForBot(arrival, chat, after: previous, in: slot)
+        }
+        guard let start = menuStart(for: arrival, in: chat.project, isNew: isNew) else { return nil }
+        return openInMenu(arrival, at: start, chat, after: previous, in: slot)
+    }
+
+    /// A message has joined a session in the state `bot`.
+    mutating func continueWithBot(_ arrival: Arrival, _ session: inout Session, in slot: Int) {
+        if hasMenu(session.project) {
+            continueMenu(arrival, &session, in: slot)
+        } else if hasProgram(session.project) {
+            setMenuPlace(nil, of: &session)
+        } else {
+            route(&session, Handover(.disabled), in: slot)
+        }
+    }
+
+    /// Hands over a session that the bot did not lead to a person itself.
+    mutating func leaveBot(_ session: inout Session, _ cause: HandoverCause) {
+        handOverFromMenu(&session, cause)
+    }
+
+    /// Returns true if the bot hands an idle session over, so that it must not be completed.
+    mutating func handsOverWhenIdle(_ session: inout Session, in slot: Int) -> Bool {
+        makeDueInMenu(&session, in: slot)
+    }
+
+    mutating func didListWithBot(_ session: Session) { listInMenu(session) }
+    mutating func willUnlistWithBot(_ session: inout Session) { setMenuPlace(nil, of: &session) }
+    mutating func didResetIdleTime(of session: inout Session) { resetMenuTime(of: &session) }
+    mutating func didReopenWithBot(_ session: Session) { tellHooks(.reopened, in: session) }
+
+    mutating func willRecord(_ message: BotMessage, in session: Session) {
+        tellHooks(fromBot: message, in: session)
+    }
+
+    mutating func didHandOver(_ session: Session, _ cause: HandoverCause, by agent: AgentID?) {
+        tellHooks(.handover, in: session) { event, _ in
+            (event.handoverCause, event.agent, event.isWithBot) = (cause, agent, false)
+        }
+    }
+
+    mutating func didReturnToBot(_ session: inout Session, by agent: AgentID, in slot: Int) {
+        tellHooks(.returnedToBot, in: session) { event, _ in event.agent = agent }
+        resumeMenu(&session, in: slot)
+    }
+}
+
+// MARK: Reaching agents whose consoles are closed
+
+extension RoutingState {
+    func canNotify(_ agent: AgentID) -> Bool { hasPushDevice(agent) }
+
+    mutating func notify(_ agent: AgentID, of notice: Notice, in session: Session) {
+        push(notice, to: agent, in: session)
+    }
+
+    mutating func notify(_ agent: AgentID, of notice: Notice, about session: SessionID?) {
+        push(notice, to: agent, about: session)
+    }
+
+    mutating func notifyManagers(overdue session: Session) { pushToManagers(overdue: session) }
+
+    /// Whether a notification waits for a page to confirm it.
+    var holdsNotices: Bool { hasHeldNotices }
+
+    func holdsNotices(for agent: AgentID, in progress: PageProgress) -> Bool {
+        hasHeldNotices(for: agent, in: progress)
+    }
+
+    mutating func didShow(_ progress: PageProgress, to agent: AgentID) {
+        forgetHeldNotices(of: agent, shown: progress)
+    }
+
+    mutating func didLoseLastPage(of agent: AgentID) { pushHeldNotices(of: agent) }
+
+    mutating func didEndSignIns(of agent: AgentID, where isEnded: (Int64) -> Bool) {
+        endPushDevices(of: agent, whereSignIn: isEnded)
+    }
+}
+
+// MARK: Configuration
+
+extension RoutingState {
+    func featureRefusal(of settings: ProjectSettings, in project: ProjectID) -> Refusal? {
+        settings.botProgram.enabled && hasMenu(project) ? .invalid(MenuCommand.conflict) : nil
+    }
+
+    mutating func didChangeSettings(in slot: Int, from before: ProjectSettings) {
+        noteProgramChange(slot, from: before)
+    }
+
+    /// What the audit log compares of a project, besides the core's part.
+    func addFeatureFacts(of project: ProjectID, to facts: inout AuditFacts) {
+        addModerationFacts(of: project, to: &facts)
+        facts.add("programWebhook", program(of: project).webhook?.origin ?? "")
+    }
+
+    /// Whether a feature's object that had a version is gone.
+    func isRemoved(_ setting: Setting) -> Bool {
+        switch setting.kind {
+        case .hook: hook(HookID(setting.number)) == nil
+        case .conversionDestination: conversionDestination(.init(setting.number)) == nil
+        case .segment: !hasSegment(SegmentID(setting.number))
+        case .broadcast: broadcast(BroadcastID(setting.number)) == nil
+        default: false  // Nothing else is ever removed.
+        }
+    }
+
+    /// Adds a placeholder for a dry run.
+    mutating func assumeHook(named name: Text, in project: ProjectID) {
+        // Every feature level that has outgoing webhooks has this event.
+        let settings = HookSettings(url: Text("https://\(name).invalid"), events: .assigned)
+        _ = createHook(by: nil, project, settings, [0])
+    }
+
+    func featureFiles(of project: ProjectID) -> [StoredFileID] {
+        menu(of: project).pictures
+            + broadcasts(of: project).compactMap { $0.state.hasEnded ? nil : $0.content.file }
+    }
+
+    func mayStoreFiles(_ agent: AgentID?, in project: ProjectID) -> Bool {
+        isManager(agent, of: project) || mayBroadcast(agent, in: project)
+    }
+
+    /// Whether a deleted project has queues that `removeQueues` has not reached.
+    func hasQueuesLeft(in project: ProjectID) -> Bool {
+        !hooks(of: project).isEmpty || hasDestinations(project)
+    }
+
+    mutating func removeQueues(of project: ProjectID, _ budget: inout Int) {
+        removeHooks(of: project, &budget)
+        removeDestinations(of: project, &budget)
+    }
+}
+
+// MARK: Eviction and retention
+
+extension RoutingState {
+    mutating func didLoad(_ session: Session) { if session.hasRating { listRatingDue(of: session) } }
+    mutating func willUnload(_ session: Session) { unlistRatingDue(of: session) }
+    mutating func didRebuild(_ session: Session) { unindexLostTransactions(of: session) }
+    func hasFeatureTimer(_ session: Session) -> Bool { session.rating.dueAt != nil }
+
+    /// The part of `Feature.sessionsInUse` that can grow while an eviction is being committed.
+    func sessionsNewlyInUse(in project: ProjectID) -> Set<SessionID> {
+        sessionsWithPendingConversions(in: project)
+    }
+
+    /// Whether a project needs the IDs that ad platforms give to clicks.
+    func reportsClicks(of project: ProjectID) -> Bool { hasDestinations(project) }
+
+    func attributionMilliseconds(in project: ProjectID) -> Int64 {
+        outcomeTypes(of: project).attributionMilliseconds
+    }
+
+    /// Whether a project still has all the tags and fields of a profile.
+    func isInSchema(_ profile: CustomerProfile, of project: ProjectID) -> Bool {
+        customerSchema(of: project).purged(profile) == profile
+    }
+}

@@ -1,0 +1,54 @@
+import Wire
+
+/// Broadcasts: one message to each customer of a segment, and the customers who unsubscribed.
+///
+/// Uses: Profiles, Programs.
+struct BroadcastFeature: Feature {
+    var all: [BroadcastID: Broadcast] = [:]
+    /// Pairs of an unsubscribed customer and a broadcast, for the projects that have some.
+    var unsubscribed: [ProjectID: PackedPairs] = [:]
+
+    static let commands: [any CommandFamily.Type] = [BroadcastCommand.self]
+    static let tables: [RowTable: TableDefinition] = [
+        .broadcast: .loaded(.major, journal: .redact(JournalBase.broadcast), customerData: false) {
+            state, row throws(WireError) in
+            let id = BroadcastID(row.major)
+            state.features.broadcasts.all[id] = try Broadcast(id: id, value: row.value)
+        },
+        .broadcastProgress: .owned(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+            let progress = try BroadcastProgress(alone: row.value)
+            state.features.broadcasts.all[BroadcastID(row.major)]?.progress = progress
+        },
+        .unsubscribed: .loaded(.majorAndMinor, journal: .omit, customerData: true) {
+            state, row throws(WireError) in
+            try state.features.broadcasts.unsubscribed[ProjectID(row.major), default: PackedPairs()]
+                .load(firstKey: row.minor, bytes: row.value)
+        },
+    ]
+
+    static func hasData(of chat: Chat, in state: RoutingState) -> Bool {
+        state.isUnsubscribed(chat.user, of: chat.project)
+    }
+    static func erase(_ chat: Chat, latest: Session?, in state: inout RoutingState) {
+        state.forgetUnsubscribed(chat)
+    }
+    static func erase(_ session: inout Session, in state: inout RoutingState) {}
+    static func delete(_ session: Session, in state: inout RoutingState) {
+        state.withdrawBroadcasts(to: session.chat, in: session.id)
+    }
+    static func sessionsInUse(of project: ProjectID, in state: RoutingState) -> Set<SessionID> {
+        []
+    }
+    static func archive(_ project: ProjectID, in state: inout RoutingState) {
+        state.haltBroadcasts(of: project)
+    }
+    static func delete(_ project: ProjectID, in state: inout RoutingState) {
+        state.removeBroadcasts(of: project)
+    }
+    static func restoreBackup(lost: Int64, in state: inout RoutingState) {
+        state.holdUnfinishedBroadcasts()
+    }
+    static func resetTime(in state: inout RoutingState) {}
+    static func reseal(_ secret: Resealing, in state: inout RoutingState) {}
+    static func checkInvariants(of state: RoutingState) { state.checkBroadcasts() }
+}

@@ -1,0 +1,26 @@
+import Wire
+
+extension RoutingState {
+    /// Whether somebody else's update in a backlog names a person who has no session.
+    public func isNamedInBacklog(_ chat: Chat) -> Bool {
+        guard level >= .fifth, let backlog = features.programs.all[chat.project]?.backlog else { return false }
+        let redaction = UpdateRedaction(of: chat.user, nil)
+        return backlog.page().contains { redaction.redacted($0.update.fields) != nil }
+    }
+
+    /// Removes a person's own updates, and from level 5 the person from the updates of others.
+    /// `session` is their latest.
+    mutating func eraseFromBacklog(_ chat: Chat, _ session: Session?) {
+        let before = features.programs.all[chat.project]?.backlog.page() ?? []
+        removeUpdates(of: chat.project) { $0.user == chat.user }
+        guard level >= .fifth else { return }
+        let redaction = UpdateRedaction(of: chat.user, session, seenIn: before)
+        for var queued in features.programs.all[chat.project]?.backlog.page() ?? [] {
+            guard let fields = redaction.redacted(queued.update.fields) else { continue }
+            queued.update.fields = fields
+            store(queued, of: chat.project)
+        }
+        // A placeholder can be longer than the name that it replaces.
+        dropSurplus(of: chat.project)
+    }
+}
