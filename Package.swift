@@ -124,8 +124,8 @@ let package = Package(
             swiftSettings: strict),
         // Lets the conformance tests drive HTTP and WebSocket from Python.
         .executableTarget(
-            name: "http-probe", dependencies: ["HTTP", "Wire"], path: "Tests/Probes/http-probe",
-            swiftSettings: strict),
+            name: "http-probe", dependencies: ["Crypto", "HTTP", "Wire"],
+            path: "Tests/Probes/http-probe", swiftSettings: strict),
         // Measures what a log entry, a row and a click cost on a disk.
         .executableTarget(
             name: "storage-cost", dependencies: ["Storage", "Raft", "Routing", "Wire"],
@@ -140,7 +140,7 @@ let package = Package(
             path: "Tests/Probes/webhook-load", swiftSettings: strict),
         // Plays customers, the Bot API and agents for `make bench-desk`.
         .executableTarget(
-            name: "desk-load", dependencies: ["HTTP", "Transport", "Wire"],
+            name: "desk-load", dependencies: ["Crypto", "HTTP", "Transport", "Wire"],
             path: "Tests/Probes/desk-load", swiftSettings: strict),
         // Measures what one decision of the router costs.
         .executableTarget(
@@ -152,7 +152,7 @@ let package = Package(
         tests("RaftTests", ["Raft", "Wire"]),
         tests(
             "RoutingTests", ["Raft", "Routing", "RoutingModel", "Storage", "Wire"], fixtures: true),
-        tests("HTTPTests", ["HTTP", "Wire"]),
+        tests("HTTPTests", ["Crypto", "HTTP", "Wire"]),
         tests("TelegramTests", ["Telegram", "Wire"]),
         tests("ReplicaTests", ["Replica", "Raft", "Routing", "Wire", "Simulation"]),
         tests("CryptoTests", ["Crypto"]),

@@ -171,9 +171,13 @@ public struct Chat: ShardKey, Comparable, Sendable {
 }
 
 /// The log index and log time of the entry that is being applied.
-struct Moment: Equatable, Sendable {
+package struct Moment: Equatable, Sendable {
     /// The log index.
-    var index: Int64 = 0
+    package var index: Int64 = 0
     /// Log time.
-    var time = LogTime(milliseconds: 0)
+    package var time = LogTime(milliseconds: 0)
+
+    package init(index: Int64 = 0, time: LogTime = LogTime(milliseconds: 0)) {
+        (self.index, self.time) = (index, time)
+    }
 }

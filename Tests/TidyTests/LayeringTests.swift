@@ -7,7 +7,8 @@ import Testing
     static let layers = [
         ["CLinux", "CChecksum", "CSQLite", "COpenSSL", "EmbedAssets"],
         ["Wire", "Crypto", "Transport", "Console"],
-        ["Raft", "Routing", "HTTP", "Telegram"],
+        ["Raft", "RoutingModel", "HTTP", "Telegram"],
+        ["Routing"],
         ["Replica", "Storage", "Base"],
         ["HTTPService", "Peers", "AdminCLI", "APIModels"],
         ["Jobs"],
@@ -17,7 +18,7 @@ import Testing
         ["roundhouse", "telegram-standin"],
     ]
     static let modules = layers.flatMap(\.self)
-    static let pure = ["Wire", "Raft", "Routing", "HTTP", "Telegram", "Replica"]
+    static let pure = ["Wire", "Raft", "RoutingModel", "Routing", "HTTP", "Telegram", "Replica"]
     private static let system: Set = ["Foundation", "Glibc", "Dispatch", "Synchronization"]
 
     /// Everything that the files of each module import.

@@ -49,7 +49,7 @@ private func serve(_ parts: [ArraySlice<UInt8>]) -> [Said] {
                 while let request = try server.nextRequest() {
                     said.append(.request(request))
                     var out: [UInt8] = []
-                    let upgrade = try? WebSocketHandshake.response(to: request)
+                    let upgrade = try? WebSocketHandshake.response(to: request) { $0 }
                     let response = upgrade ?? HTTPResponse(status: 200, body: request.body)
                     server.respond(response, into: &out)
                     checkResponse(response, to: request, out)
@@ -165,7 +165,7 @@ private func checkTexts(_ bytes: [UInt8]) {
     _ = URLEncoding.items(bytes)
     var headers = HTTPHeaders()
     headers.append(name: [UInt8(ascii: "a")], value: bytes)
-    _ = (headers.hasToken("A", "b"), headers.first("a"), WebSocketHandshake.accept(key: bytes))
+    _ = (headers.hasToken("A", "b"), headers.first("a"), Base64.decode(bytes))
 }
 
 // MARK: - Entry

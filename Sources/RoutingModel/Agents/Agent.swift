@@ -5,39 +5,44 @@ public struct Agent: Hashable, Sendable {
     /// The log index that created it.
     public let id: AgentID
     /// What is typed at sign-in.
-    public internal(set) var login: Text
+    public package(set) var login: Text
     /// Display name.
-    public internal(set) var name: Text
+    public package(set) var name: Text
     /// Encoded scrypt hash.
-    public internal(set) var passwordHash: Text
+    public package(set) var passwordHash: Text
     /// Whether the agent administers the whole installation.
-    public internal(set) var isAdmin: Bool
+    public package(set) var isAdmin: Bool
     /// A deactivated agent is given nothing and can't sign in.
-    public internal(set) var isActive = true
+    public package(set) var isActive = true
     /// Open sessions over all projects; 0 is no limit.
-    public internal(set) var openLimit: UInt32 = Agent.defaultOpenLimit
+    public package(set) var openLimit: UInt32 = Agent.defaultOpenLimit
     /// New sessions a minute over all projects; 0 is no limit.
-    public internal(set) var newPerMinute: UInt32 = Agent.defaultNewPerMinute
+    public package(set) var newPerMinute: UInt32 = Agent.defaultNewPerMinute
     /// Declared availability: the agent said that they take nothing now.
-    public internal(set) var isAway = false
+    public package(set) var isAway = false
     /// The last sign-in; nil before the first.
-    public internal(set) var lastSignIn: LogTime?
+    public package(set) var lastSignIn: LogTime?
     /// When the last console connection went; nil while one lives, and before the first.
-    public internal(set) var offlineSince: LogTime?
+    public package(set) var offlineSince: LogTime?
     /// Since when they are online; nil while they are not, and before the second level.
-    public internal(set) var onlineSince: LogTime?
+    public package(set) var onlineSince: LogTime?
     /// How long they were online before that, in milliseconds.
-    public internal(set) var onlineMilliseconds: Int64 = 0
+    public package(set) var onlineMilliseconds: Int64 = 0
     /// The client networks of the latest sign-ins; empty before level 3.
-    public internal(set) var networks = KnownNetworks()
+    public package(set) var networks = KnownNetworks()
     /// A hash that look-alike logins share; nil for accounts from before level 3 and for the first.
     /// The proposing node computes it, so that `apply` does not depend on Unicode tables.
-    var loginKey: UInt64?
+    package var loginKey: UInt64?
     /// Whether the holder of an API token may be able to sign in, because a token or another such
     /// account created the account, set its password or made it an administrator. From level 4 on.
-    public internal(set) var isTokenManaged = false
+    public package(set) var isTokenManaged = false
     /// A deleted account is inactive for good, and has no login or password.
-    var isDeleted = false
+    package var isDeleted = false
+
+    package init(id: AgentID, login: Text, name: Text, passwordHash: Text, isAdmin: Bool) {
+        (self.id, self.login, self.name, self.passwordHash) = (id, login, name, passwordHash)
+        self.isAdmin = isAdmin
+    }
 
     /// A deactivated account counts as archived.
     public var lifecycle: Lifecycle { isDeleted ? .deleted : isActive ? .active : .archived }
@@ -59,13 +64,19 @@ public struct SignIn: Hashable, Sendable {
     /// When.
     public let at: LogTime
     /// When it was last used, as far as the log knows.
-    public internal(set) var lastUsed: LogTime
+    public package(set) var lastUsed: LogTime
     /// It ends after this long without use; an open console counts as use.
     public let idleMilliseconds: Int64
     /// It ends here in any case.
     public let endsAt: LogTime
     /// The browser or program; nil for a sign-in from before level 3.
-    public internal(set) var client: SignInClient?
+    public package(set) var client: SignInClient?
+
+    package init(id: Int64, agent: AgentID, tokenHash: [UInt8], at: LogTime, lastUsed: LogTime, idleMilliseconds: Int64, endsAt: LogTime, client: SignInClient? = nil) {
+        (self.id, self.agent, self.tokenHash, self.at) = (id, agent, tokenHash, at)
+        (self.lastUsed, self.idleMilliseconds, self.endsAt) = (lastUsed, idleMilliseconds, endsAt)
+        self.client = client
+    }
 
     /// When it ends if nothing more happens.
     public var expires: LogTime {
@@ -89,16 +100,16 @@ public struct SignInClient: Hashable, Sendable {
         self.address = address
     }
 
-    var isWithinLimits: Bool { max(userAgent.utf8.count, address.utf8.count) <= Self.maxBytes }
+    package var isWithinLimits: Bool { max(userAgent.utf8.count, address.utf8.count) <= Self.maxBytes }
 }
 
 extension SignInClient: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(userAgent)
         writer.put(address)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(userAgent: try reader.take(), address: try reader.take())
     }
 }

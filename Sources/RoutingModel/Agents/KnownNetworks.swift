@@ -2,10 +2,10 @@
 /// sign-ins elsewhere do not lock the account out of these networks.
 public struct KnownNetworks: Hashable, Sendable {
     /// Networks remembered per account.
-    static let limit = 8
+    package static let limit = 8
 
     /// Oldest first.
-    var hashes: [UInt64] = []
+    package var hashes: [UInt64] = []
 
     /// No networks.
     public init() {}

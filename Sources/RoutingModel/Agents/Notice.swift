@@ -30,7 +30,7 @@ public enum Notice: UInt8, Hashable, Sendable, CaseIterable {
     case undelivered = 12
 
     /// The lowest feature level that has this kind.
-    var level: FeatureLevel { rawValue <= Self.test.rawValue ? .fourth : .fifth }
+    package var level: FeatureLevel { rawValue <= Self.test.rawValue ? .fourth : .fifth }
 
     /// Whether it reports the end of the availability on a phone.
     public var isPhoneEnd: Bool {

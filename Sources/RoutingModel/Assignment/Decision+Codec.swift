@@ -6,7 +6,7 @@ extension Decision: Coded {
     /// Beside the cause: `customerTag` follows the first two bytes.
     private static let tagBit: UInt8 = 0x40
 
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.u8(cause.rawValue | (isOverride ? 0x80 : 0) | (customerTag == nil ? 0 : Self.tagBit))
         let isLonger = pool != nil || tier != nil
         writer.u8(way.rawValue | mode.rawValue << 4, isLonger: isLonger)
@@ -31,7 +31,7 @@ extension Decision: Coded {
         writer.put(tier)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
         let first = try reader.u8()
         let (second, isLonger) = try reader.u8OrLonger()
@@ -111,6 +111,6 @@ extension Candidate {
 }
 
 extension Decision.Cause: Coded {
-    func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
-    init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
+    package func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
+    package init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
 }

@@ -19,18 +19,18 @@ public struct MemberRule: Hashable, Sendable {
 }
 
 extension MemberRule: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(agents)
         writer.put(tags)
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(agents: try reader.take(), tags: try reader.take())
     }
 }
 
 extension MemberRule {
     /// What can't be as it is.
-    var refusal: Text? {
+    package var refusal: Text? {
         if agents.count > FieldLimits.members { return "agents" }
         if tags.count > FieldLimits.tags || !tags.allSatisfy(\.isTag) { return "tags" }
         return nil
@@ -39,10 +39,10 @@ extension MemberRule {
 
 extension Text {
     /// What a language's tag begins with.
-    static let languagePrefix: Text = "lang:"
+    package static let languagePrefix: Text = "lang:"
 
     /// Whether this can be a tag: some lower-case bytes without space, control or comma.
-    var isTag: Bool {
+    package var isTag: Bool {
         !isEmpty && utf8.count <= FieldLimits.tag
             && utf8.allSatisfy { byte in
                 byte > 0x20 && byte != 0x7f && byte != UInt8(ascii: ",")
@@ -51,7 +51,7 @@ extension Text {
     }
 
     /// Whether this can be a language in BCP 47: letters, digits and hyphens, in lower case.
-    var isLanguage: Bool {
+    package var isLanguage: Bool {
         !isEmpty && utf8.count <= FieldLimits.language
             && utf8.allSatisfy { byte in
                 switch byte {
@@ -71,5 +71,5 @@ extension Text {
     }
 
     /// A language's first subtag: `pt` of `pt-br`.
-    var primarySubtag: ArraySlice<UInt8> { utf8.prefix { $0 != UInt8(ascii: "-") } }
+    package var primarySubtag: ArraySlice<UInt8> { utf8.prefix { $0 != UInt8(ascii: "-") } }
 }

@@ -31,24 +31,28 @@ public struct Pool: Hashable, Sendable {
     /// Whose members it names.
     public let project: ProjectID
     /// Name and rule.
-    public internal(set) var settings: PoolSettings
+    public package(set) var settings: PoolSettings
     /// Whether a member that it names is active and may answer. While nobody is, it is as if the
     /// whole project were named.
-    public internal(set) var isManned = false
+    public package(set) var isManned = false
+
+    package init(id: PoolID, project: ProjectID, settings: PoolSettings) {
+        (self.id, self.project, self.settings) = (id, project, settings)
+    }
 
     /// How many a project has at most: one bit each, and one for the project's own.
-    static let limit = 48
+    package static let limit = 48
 }
 
 extension PoolID: Coded {}
 
 extension PoolSettings: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.text(name)
         writer.put(only)
         writer.put(untilMilliseconds)
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             name: try reader.text(), only: try reader.take(),
             untilMilliseconds: try reader.take())
@@ -56,13 +60,13 @@ extension PoolSettings: Coded {
 }
 
 extension Pool {
-    func encoded() -> [UInt8] {
+    package func encoded() -> [UInt8] {
         var writer = ByteWriter(capacity: 64)
         writer.put(project)
         writer.put(settings)
         return writer.bytes
     }
-    init(id: PoolID, value: [UInt8]) throws(WireError) {
+    package init(id: PoolID, value: [UInt8]) throws(WireError) {
         var reader = ByteReader(value)
         self.init(id: id, project: try reader.take(), settings: try reader.take())
         try reader.expectEnd()
@@ -71,7 +75,7 @@ extension Pool {
 
 extension PoolSettings {
     /// What can't be as it is.
-    fileprivate var refusal: Text? {
+    package var refusal: Text? {
         if name.isEmpty || name.utf8.count > FieldLimits.name { return "name" }
         if only.isEmpty { return "only" }
         if let untilMilliseconds,

@@ -19,7 +19,7 @@ public enum AttemptResult: Hashable, Sendable {
         }
     }
 
-    func isSkipped(milliseconds: UInt32?) -> Bool {
+    package func isSkipped(milliseconds: UInt32?) -> Bool {
         if case .gone = self { milliseconds == nil } else { false }
     }
 }
@@ -58,7 +58,7 @@ public struct AttemptReport: Hashable, Sendable {
     public var isSkipped: Bool { result.isSkipped(milliseconds: milliseconds) }
 
     /// Whether a field of level 4 is set.
-    var hasExtras: Bool { !Self.extras.areDefault(in: self) }
+    package var hasExtras: Bool { !Self.extras.areDefault(in: self) }
 
     private static let extras = ExtraFields<AttemptReport>([
         .init(1, \.status), .init(2, \.milliseconds),
@@ -66,7 +66,7 @@ public struct AttemptReport: Hashable, Sendable {
 }
 
 extension AttemptReport: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         let hasExtras = hasExtras
         writer.put(sequence)
         writer.put(failures)
@@ -74,7 +74,7 @@ extension AttemptReport: Coded {
         if hasExtras { Self.extras.encode(self, into: &writer) }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         (sequence, failures) = (try reader.take(), try reader.take())
         let start = reader.offset
         let (tag, isLonger) = try reader.u8OrLonger()
@@ -86,9 +86,9 @@ extension AttemptReport: Coded {
 }
 
 extension AttemptResult: Coded {
-    func encode(into writer: inout ByteWriter) { encode(into: &writer, isLonger: false) }
+    package func encode(into writer: inout ByteWriter) { encode(into: &writer, isLonger: false) }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
         let tag = try reader.u8()
         try self.init(tag: tag, at: start, from: &reader)

@@ -70,12 +70,12 @@ public struct DeliveryHistory: Hashable, Sendable {
 }
 
 extension DeliveryHistory: Coded {
-    func encode(into writer: inout ByteWriter) { writer.put(attempts) }
-    init(from reader: inout ByteReader) throws(WireError) { attempts = try reader.take() }
+    package func encode(into writer: inout ByteWriter) { writer.put(attempts) }
+    package init(from reader: inout ByteReader) throws(WireError) { attempts = try reader.take() }
 }
 
 extension DeliveryHistory.Attempt: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(at)
         writer.put(sequence)
         writer.u8(kind)
@@ -86,7 +86,7 @@ extension DeliveryHistory.Attempt: Coded {
         writer.put(retryAt)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             at: try reader.take(), sequence: try reader.take(), kind: try reader.u8(),
             number: try reader.take(), result: try reader.take(), status: try reader.take(),

@@ -22,9 +22,9 @@ public struct RetryPolicy: Sendable {
 /// The backoff of one ordering key.
 public struct RetryState: Hashable, Sendable {
     /// Consecutive failed attempts.
-    public internal(set) var failures: UInt32 = 0
+    public package(set) var failures: UInt32 = 0
     /// The earliest time of the next attempt; nil: at once.
-    public internal(set) var notBefore: LogTime?
+    public package(set) var notBefore: LogTime?
 
     /// The state of a key that has not failed.
     public init() {}

@@ -2,39 +2,45 @@ import Wire
 
 /// A field of something configured, with its value as text. A secret's value is compared and never
 /// written anywhere.
-struct AuditFact: Equatable {
-    var field: Text
-    var value: Text
-    var isSecret = false
+package struct AuditFact: Equatable {
+    package var field: Text
+    package var value: Text
+    package var isSecret = false
+
+    package init(field: Text, value: Text, isSecret: Bool = false) {
+        (self.field, self.value, self.isSecret) = (field, value, isSecret)
+    }
 }
 
 /// Facts being collected.
-struct AuditFacts {
-    var list: [AuditFact] = []
+package struct AuditFacts {
+    package var list: [AuditFact] = []
 
-    mutating func add(_ field: Text, _ value: Text) {
+    package init() {}
+
+    package mutating func add(_ field: Text, _ value: Text) {
         if !value.isEmpty { list.append(AuditFact(field: field, value: value)) }
     }
-    mutating func add(_ field: Text, _ value: Bool) { add(field, value ? "yes" : "no") }
-    mutating func add(_ field: Text, _ value: some BinaryInteger) { add(field, Text("\(value)")) }
-    mutating func add(_ field: Text, seconds milliseconds: Int64?) {
+    package mutating func add(_ field: Text, _ value: Bool) { add(field, value ? "yes" : "no") }
+    package mutating func add(_ field: Text, _ value: some BinaryInteger) { add(field, Text("\(value)")) }
+    package mutating func add(_ field: Text, seconds milliseconds: Int64?) {
         add(field, milliseconds.map { Text("\(Double($0) / 1000)") } ?? "never")
     }
-    mutating func add(_ field: Text, _ rule: MemberRule) {
+    package mutating func add(_ field: Text, _ rule: MemberRule) {
         add(field, Text((rule.agents.map { "\($0)" } + rule.tags.map(\.string)).joined(" ")))
     }
-    mutating func add(_ field: Text, secret: [UInt8]) {
+    package mutating func add(_ field: Text, secret: [UInt8]) {
         guard !secret.isEmpty else { return }
         list.append(AuditFact(field: field, value: Text(secret), isSecret: true))
     }
 }
 
 extension [String] {
-    func joined(_ separator: String) -> String { joined(separator: separator) }
+    package func joined(_ separator: String) -> String { joined(separator: separator) }
 }
 
 extension AuditFacts {
-    mutating func add(_ settings: ProjectSettings, at level: FeatureLevel) {
+    package mutating func add(_ settings: ProjectSettings, at level: FeatureLevel) {
         add("name", settings.name)
         add("botUsername", settings.botUsername)
         add("token", secret: settings.sealedToken)
@@ -82,7 +88,7 @@ extension AuditFacts {
         }
     }
 
-    mutating func add(_ book: DeskBook) {
+    package mutating func add(_ book: DeskBook) {
         add("tags", Text(book.tags.map(\.string).joined(", ")))
         for reply in book.canned {
             add(Text("cannedReply \(reply.name)"), reply.text)
@@ -97,14 +103,14 @@ extension AuditFacts {
         }
     }
 
-    mutating func add(_ pool: Pool) {
+    package mutating func add(_ pool: Pool) {
         add("project", pool.project.rawValue)
         add("name", pool.settings.name)
         add("only", pool.settings.only)
         add("untilSeconds", seconds: pool.settings.untilMilliseconds)
     }
 
-    mutating func add(_ link: Link) {
+    package mutating func add(_ link: Link) {
         let settings = link.settings
         add("code", settings.code)
         add("name", settings.name)
@@ -131,7 +137,7 @@ extension AuditFacts {
 
 extension Permissions {
     /// As the API names them.
-    var auditWords: [String] {
+    package var auditWords: [String] {
         let all: [(Permissions, String)] = [
             (.view, "view"), (.reply, "reply"), (.transfer, "transfer"), (.manage, "manage"),
             (.broadcast, "broadcast"),
@@ -142,7 +148,7 @@ extension Permissions {
 
 extension Localized {
     /// The default text, then a line for each version.
-    var auditText: Text {
+    package var auditText: Text {
         versions.reduce(standard) { Text("\($0)\n\($1.language): \($1.text)") }
     }
 }

@@ -142,6 +142,10 @@ public struct AuditLine: Hashable, Sendable {
         public var after: Text
         /// Whether its values are secrets, which are never here.
         public var isSecret: Bool
+
+        package init(field: Text, before: Text, after: Text, isSecret: Bool) {
+            (self.field, self.before, self.after, self.isSecret) = (field, before, after, isSecret)
+        }
     }
     /// Bounds of a line.
     public enum Limits {
@@ -167,6 +171,11 @@ public struct AuditLine: Hashable, Sendable {
     public var changes: [Change]
     /// How many more there are.
     public var more: UInt32
+
+    package init(at: LogTime, actor: AgentID? = nil, token: APITokenID? = nil, act: Act, subject: Int64, project: ProjectID? = nil, changes: [Change], more: UInt32) {
+        (self.at, self.actor, self.token, self.act, self.subject) = (at, actor, token, act, subject)
+        (self.project, self.changes, self.more) = (project, changes, more)
+    }
 }
 
 extension AuditLine {
@@ -196,13 +205,13 @@ extension AuditLine {
 }
 
 extension AuditLine.Change: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.text(field)
         writer.text(before)
         writer.text(after)
         writer.bool(isSecret)
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             field: try reader.text(), before: try reader.text(), after: try reader.text(),
             isSecret: try reader.bool())
@@ -211,7 +220,7 @@ extension AuditLine.Change: Coded {
 
 extension AuditLine.Act {
     /// Whether a `SecurityCommand` did it.
-    var isAboutSignIn: Bool {
+    package var isAboutSignIn: Bool {
         [
             .enabledTwoFactor, .removedTwoFactor, .replacedRecoveryCodes, .usedRecoveryCode,
             .changedTwoFactorPolicy, .endedSignIns,

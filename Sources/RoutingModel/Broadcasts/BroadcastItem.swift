@@ -27,16 +27,20 @@ public struct BroadcastItem: Hashable, Sendable {
     public var broadcast: BroadcastID
     /// The text that is answered; otherwise empty.
     public var text: Text = ""
+
+    package init(event: Event, broadcast: BroadcastID, text: Text = "") {
+        (self.event, self.broadcast, self.text) = (event, broadcast, text)
+    }
 }
 
 extension BroadcastItem: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(event)
         writer.put(broadcast)
         writer.put(text)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             event: try reader.takeCase(), broadcast: try reader.take(), text: try reader.take())
     }
@@ -55,15 +59,17 @@ public struct BroadcastOrigin: Hashable, Sendable {
     public var id: BroadcastID
     /// Whether the message is a trial.
     public var isTrial: Bool
+
+    package init(id: BroadcastID, isTrial: Bool) { (self.id, self.isTrial) = (id, isTrial) }
 }
 
 extension BroadcastOrigin: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(id)
         writer.put(isTrial)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(id: try reader.take(), isTrial: try reader.take())
     }
 }

@@ -1,7 +1,7 @@
 import Wire
 
 /// A value with one encoding in commands and rows.
-protocol Coded {
+package protocol Coded {
     /// Appends the value.
     func encode(into writer: inout ByteWriter)
     /// Reads a value back.
@@ -10,20 +10,20 @@ protocol Coded {
 
 extension ByteWriter {
     /// A coded value.
-    @inline(__always) mutating func put(_ value: some Coded) { value.encode(into: &self) }
+    @inline(__always) package mutating func put(_ value: some Coded) { value.encode(into: &self) }
 
     /// An enumeration's number.
-    mutating func put<T: RawRepresentable>(_ value: T) where T.RawValue == UInt8 {
+    package mutating func put<T: RawRepresentable>(_ value: T) where T.RawValue == UInt8 {
         u8(value.rawValue)
     }
 }
 
 extension ByteReader {
     /// A coded value.
-    mutating func take<T: Coded>() throws(WireError) -> T { try T(from: &self) }
+    package mutating func take<T: Coded>() throws(WireError) -> T { try T(from: &self) }
 
     /// An enumeration's number; an unknown one is an error.
-    mutating func takeCase<T: RawRepresentable>() throws(WireError) -> T
+    package mutating func takeCase<T: RawRepresentable>() throws(WireError) -> T
     where T.RawValue == UInt8 {
         let start = offset
         let raw = try u8()
@@ -34,17 +34,17 @@ extension ByteReader {
     }
 
     /// Moves past so many varints.
-    mutating func skipNumbers(_ number: Int) throws(WireError) {
+    package mutating func skipNumbers(_ number: Int) throws(WireError) {
         for _ in 0..<number { _ = try varint() }
     }
 
     /// Moves past so many counted texts.
-    mutating func skipTexts(_ number: Int) throws(WireError) {
+    package mutating func skipTexts(_ number: Int) throws(WireError) {
         for _ in 0..<number { try skip(count()) }
     }
 
     /// The error for a tag that this version does not know, which was read at `start`.
-    func unknown(_ tag: UInt8, at start: Int) -> WireError {
+    package func unknown(_ tag: UInt8, at start: Int) -> WireError {
         WireError(.unknownTag(UInt64(tag)), offset: start)
     }
 }
@@ -54,22 +54,22 @@ extension ByteReader {
 // follows. So each value has one encoding, whatever the level.
 extension ByteWriter {
     /// A number below 128, and whether more fields than at first follow.
-    mutating func u8(_ number: UInt8, isLonger: Bool) {
+    package mutating func u8(_ number: UInt8, isLonger: Bool) {
         u8(number & 0x7f | (isLonger ? 0x80 : 0))
     }
 }
 
 extension ByteReader {
     /// A number below 128, and whether more fields than at first follow.
-    mutating func u8OrLonger() throws(WireError) -> (UInt8, isLonger: Bool) {
+    package mutating func u8OrLonger() throws(WireError) -> (UInt8, isLonger: Bool) {
         let byte = try u8()
         return (byte & 0x7f, byte & 0x80 != 0)
     }
 }
 
 extension Coded where Self: Identifier {
-    func encode(into writer: inout ByteWriter) { writer.zigzag(rawValue) }
-    init(from reader: inout ByteReader) throws(WireError) { self.init(try reader.zigzag()) }
+    package func encode(into writer: inout ByteWriter) { writer.zigzag(rawValue) }
+    package init(from reader: inout ByteReader) throws(WireError) { self.init(try reader.zigzag()) }
 }
 
 extension ProjectID: Coded {}
@@ -85,62 +85,62 @@ extension OutboxID: Coded {}
 extension TelegramID: Coded {}
 
 extension LogTime: Coded {
-    func encode(into writer: inout ByteWriter) { writer.zigzag(milliseconds) }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package func encode(into writer: inout ByteWriter) { writer.zigzag(milliseconds) }
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(milliseconds: try reader.zigzag())
     }
 }
 
 extension Text: Coded {
-    func encode(into writer: inout ByteWriter) { writer.text(self) }
-    init(from reader: inout ByteReader) throws(WireError) { self = try reader.text() }
+    package func encode(into writer: inout ByteWriter) { writer.text(self) }
+    package init(from reader: inout ByteReader) throws(WireError) { self = try reader.text() }
 }
 
 extension UInt64: Coded {
-    func encode(into writer: inout ByteWriter) { writer.varint(self) }
-    init(from reader: inout ByteReader) throws(WireError) { self = try reader.varint() }
+    package func encode(into writer: inout ByteWriter) { writer.varint(self) }
+    package init(from reader: inout ByteReader) throws(WireError) { self = try reader.varint() }
 }
 
 extension UInt32: Coded {
-    func encode(into writer: inout ByteWriter) { writer.varint(UInt64(self)) }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package func encode(into writer: inout ByteWriter) { writer.varint(UInt64(self)) }
+    package init(from reader: inout ByteReader) throws(WireError) {
         self = UInt32(try reader.count(limit: Int(UInt32.max)))
     }
 }
 
 extension UInt8: Coded {
-    func encode(into writer: inout ByteWriter) { writer.u8(self) }
-    init(from reader: inout ByteReader) throws(WireError) { self = try reader.u8() }
+    package func encode(into writer: inout ByteWriter) { writer.u8(self) }
+    package init(from reader: inout ByteReader) throws(WireError) { self = try reader.u8() }
 }
 
 extension Int64: Coded {
-    func encode(into writer: inout ByteWriter) { writer.zigzag(self) }
-    init(from reader: inout ByteReader) throws(WireError) { self = try reader.zigzag() }
+    package func encode(into writer: inout ByteWriter) { writer.zigzag(self) }
+    package init(from reader: inout ByteReader) throws(WireError) { self = try reader.zigzag() }
 }
 
 extension Bool: Coded {
-    func encode(into writer: inout ByteWriter) { writer.bool(self) }
-    init(from reader: inout ByteReader) throws(WireError) { self = try reader.bool() }
+    package func encode(into writer: inout ByteWriter) { writer.bool(self) }
+    package init(from reader: inout ByteReader) throws(WireError) { self = try reader.bool() }
 }
 
 /// A truth value for the presence, and the value if there is one.
 extension Optional: Coded where Wrapped: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.bool(self != nil)
         if let self { writer.put(self) }
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self = try reader.bool() ? try Wrapped(from: &reader) : nil
     }
 }
 
 /// A count and the values; each takes at least one byte, which bounds the count.
 extension Array: Coded where Element: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.varint(UInt64(count))
         for element in self { writer.put(element) }
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let count = try reader.count(limit: reader.remaining)
         self.init()
         reserveCapacity(count)
@@ -149,20 +149,20 @@ extension Array: Coded where Element: Coded {
 }
 
 extension FeatureLevel: Coded {
-    func encode(into writer: inout ByteWriter) { writer.put(rawValue) }
-    init(from reader: inout ByteReader) throws(WireError) { self.init(try reader.take()) }
+    package func encode(into writer: inout ByteWriter) { writer.put(rawValue) }
+    package init(from reader: inout ByteReader) throws(WireError) { self.init(try reader.take()) }
 }
 
 extension Coded {
     /// The value of a row of its own.
-    init(alone value: [UInt8]) throws(WireError) {
+    package init(alone value: [UInt8]) throws(WireError) {
         var reader = ByteReader(value)
         try self.init(from: &reader)
         try reader.expectEnd()
     }
 
     /// The value as a row of its own.
-    func encodedAlone() -> [UInt8] {
+    package func encodedAlone() -> [UInt8] {
         var writer = ByteWriter()
         writer.put(self)
         return writer.bytes

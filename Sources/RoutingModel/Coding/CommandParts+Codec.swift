@@ -1,14 +1,14 @@
 import Wire
 
 extension Member: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(agent)
         writer.u8(permissions.rawValue, isLonger: !tags.isEmpty)
         writer.bool(isInScope)
         if !tags.isEmpty { writer.put(tags) }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let agent: AgentID = try reader.take()
         let (permissions, isLonger) = try reader.u8OrLonger()
         self.init(
@@ -22,7 +22,7 @@ extension Member: Coded {
 }
 
 extension AssignOffline: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         switch self {
         case .never: writer.u8(0)
         case .after(let milliseconds):
@@ -31,7 +31,7 @@ extension AssignOffline: Coded {
         }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
         let tag = try reader.u8()
         switch tag {
@@ -43,7 +43,7 @@ extension AssignOffline: Coded {
 }
 
 extension ProjectSettings: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         let more = more
         writer.text(name)
         writer.text(botUsername)
@@ -116,7 +116,7 @@ extension ProjectSettings: Coded {
         }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             name: try reader.text(), botUsername: try reader.text(),
             sealedToken: try reader.blob(), sealedSecret: try reader.blob())
@@ -139,7 +139,7 @@ extension ProjectSettings: Coded {
 }
 
 extension LinkSettings: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.text(code)
         writer.text(name)
         writer.put(project)
@@ -152,7 +152,7 @@ extension LinkSettings: Coded {
         writer.text(language)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             code: try reader.text(), name: try reader.text(), project: try reader.take(),
             isEnabled: try reader.bool(), expires: try reader.take())
@@ -168,22 +168,22 @@ extension LinkSettings: Coded {
     }
 
     /// Whether it says anything about who is given its sessions.
-    var routes: Bool { pool != nil || !prefer.isEmpty || !language.isEmpty }
+    package var routes: Bool { pool != nil || !prefer.isEmpty || !language.isEmpty }
 }
 
 extension ClickKey: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.u64(epoch)
         writer.varint(sequence)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(epoch: try reader.u64(), sequence: try reader.varint())
     }
 }
 
 extension Click: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(key)
         writer.put(link)
         writer.put(at)
@@ -193,7 +193,7 @@ extension Click: Coded {
         tracking?.encode(into: &writer)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             key: try reader.take(), link: try reader.take(), at: try reader.take(),
             node: try reader.varint(), flag: .human)
@@ -208,7 +208,7 @@ extension Click: Coded {
 }
 
 extension DeliveryResult: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         switch self {
         case .sent(let messageID):
             writer.u8(1)
@@ -235,7 +235,7 @@ extension DeliveryResult: Coded {
         }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
         let tag = try reader.u8()
         switch tag {

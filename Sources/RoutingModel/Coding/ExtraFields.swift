@@ -9,23 +9,23 @@ import Wire
 /// The encoding is a count, then pairs of a field number and length-prefixed bytes. Numbers ascend
 /// and defaults are omitted, so each value has one encoding, which a new field does not change.
 /// A released field keeps its number, type and default.
-struct ExtraFields<Root>: Sendable {
+package struct ExtraFields<Root>: Sendable {
     /// One property of `Root` and its number.
-    struct Field: Sendable {
-        typealias Path<Value> = any WritableKeyPath<Root, Value> & Sendable
+    package struct Field: Sendable {
+        package typealias Path<Value> = any WritableKeyPath<Root, Value> & Sendable
 
-        let number: Int
+        package let number: Int
         let isDefault: @Sendable (Root) -> Bool
-        let reset: @Sendable (inout Root) -> Void
+        package let reset: @Sendable (inout Root) -> Void
         /// Called only for a value other than the default.
-        let write: @Sendable (Root, inout ByteWriter) -> Void
-        let read: @Sendable (inout Root, inout ByteReader) throws(WireError) -> Void
+        package let write: @Sendable (Root, inout ByteWriter) -> Void
+        package let read: @Sendable (inout Root, inout ByteReader) throws(WireError) -> Void
     }
 
     private let fields: [Field]
 
     /// The fields, in any order.
-    init(_ fields: [Field]) {
+    package init(_ fields: [Field]) {
         self.fields = fields.sorted { $0.number < $1.number }
         let numbers = [0] + self.fields.map(\.number)
         precondition(
@@ -34,10 +34,10 @@ struct ExtraFields<Root>: Sendable {
     }
 
     /// Whether every field has its default, so that the encoding is a count of 0.
-    func areDefault(in root: Root) -> Bool { fields.allSatisfy { $0.isDefault(root) } }
+    package func areDefault(in root: Root) -> Bool { fields.allSatisfy { $0.isDefault(root) } }
 
     /// Appends the fields that differ from their defaults.
-    func encode(_ root: Root, into writer: inout ByteWriter) {
+    package func encode(_ root: Root, into writer: inout ByteWriter) {
         let present = fields.filter { !$0.isDefault(root) }
         writer.varint(UInt64(present.count))
         for field in present {
@@ -49,7 +49,7 @@ struct ExtraFields<Root>: Sendable {
     }
 
     /// Sets every field of `root`: to the value that is read, or else to its default.
-    func decode(into root: inout Root, from reader: inout ByteReader) throws(WireError) {
+    package func decode(into root: inout Root, from reader: inout ByteReader) throws(WireError) {
         for field in fields { field.reset(&root) }
         var previous = 0
         for _ in 0..<(try reader.count(limit: reader.remaining)) {
@@ -79,7 +79,7 @@ struct ExtraFields<Root>: Sendable {
 
 extension ExtraFields.Field {
     /// A value that is omitted when it is nil.
-    init<Value: Coded & Sendable>(_ number: Int, _ path: Path<Value?>) {
+    package init<Value: Coded & Sendable>(_ number: Int, _ path: Path<Value?>) {
         self.init(
             number: number,
             isDefault: { $0[keyPath: path] == nil },
@@ -93,7 +93,7 @@ extension ExtraFields.Field {
     }
 
     /// A value that is omitted when it equals `standard`.
-    init<Value: Coded & Equatable & Sendable>(
+    package init<Value: Coded & Equatable & Sendable>(
         _ number: Int, _ path: Path<Value>, default standard: Value
     ) {
         self.init(
@@ -107,7 +107,7 @@ extension ExtraFields.Field {
     }
 
     /// A case of an enum, omitted when it equals `standard`.
-    init<Value: RawRepresentable & Sendable>(
+    package init<Value: RawRepresentable & Sendable>(
         _ number: Int, case path: Path<Value>, default standard: Value
     ) where Value.RawValue == UInt8 {
         self.init(

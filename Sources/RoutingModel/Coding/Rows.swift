@@ -4,7 +4,7 @@ import Wire
 // level stand at the end, and are written from that level on; a row that ends before them is older.
 
 extension Agent {
-    func encoded(at level: FeatureLevel) -> [UInt8] {
+    package func encoded(at level: FeatureLevel) -> [UInt8] {
         var writer = ByteWriter(capacity: 64 + passwordHash.utf8.count)
         writer.text(login)
         writer.text(name)
@@ -31,7 +31,7 @@ extension Agent {
         return writer.bytes
     }
 
-    init(id: AgentID, value: [UInt8]) throws(WireError) {
+    package init(id: AgentID, value: [UInt8]) throws(WireError) {
         var reader = ByteReader(value)
         self.init(
             id: id, login: try reader.take(), name: try reader.take(),
@@ -59,7 +59,7 @@ extension Agent {
 }
 
 extension SignIn {
-    func encoded() -> [UInt8] {
+    package func encoded() -> [UInt8] {
         var writer = ByteWriter(capacity: 64)
         writer.blob(tokenHash)
         writer.put(at)
@@ -70,7 +70,7 @@ extension SignIn {
         return writer.bytes
     }
 
-    init(agent: AgentID, id: Int64, value: [UInt8]) throws(WireError) {
+    package init(agent: AgentID, id: Int64, value: [UInt8]) throws(WireError) {
         var reader = ByteReader(value)
         self.init(
             id: id, agent: agent, tokenHash: try reader.blob(), at: try reader.take(),
@@ -82,7 +82,7 @@ extension SignIn {
 }
 
 extension Project {
-    func encoded() -> [UInt8] {
+    package func encoded() -> [UInt8] {
         var writer = ByteWriter(capacity: 256)
         writer.put(createdAt)
         writer.put(settings)
@@ -96,7 +96,7 @@ extension Project {
         return writer.bytes
     }
 
-    init(id: ProjectID, value: [UInt8]) throws(WireError) {
+    package init(id: ProjectID, value: [UInt8]) throws(WireError) {
         var reader = ByteReader(value)
         self.init(
             id: id, createdAt: try reader.take(), settings: try reader.take(),
@@ -108,7 +108,7 @@ extension Project {
 }
 
 extension Link {
-    func encoded(at level: FeatureLevel) -> [UInt8] {
+    package func encoded(at level: FeatureLevel) -> [UInt8] {
         var writer = ByteWriter(capacity: 64)
         writer.put(createdAt)
         writer.put(settings)
@@ -123,7 +123,7 @@ extension Link {
         return writer.bytes
     }
 
-    init(id: LinkID, value: [UInt8]) throws(WireError) {
+    package init(id: LinkID, value: [UInt8]) throws(WireError) {
         var reader = ByteReader(value)
         self.init(id: id, createdAt: try reader.take(), settings: try reader.take())
         humanClicks = try reader.take()
@@ -139,7 +139,7 @@ extension Link {
 }
 
 extension Touch: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(link)
         writer.put(key)
         writer.put(clickedAt)
@@ -148,7 +148,7 @@ extension Touch: Coded {
         writer.bool(isPending)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             link: try reader.take(), key: try reader.take(), clickedAt: try reader.take(),
             startedAt: try reader.take(), via: try reader.takeCase(),
@@ -157,7 +157,7 @@ extension Touch: Coded {
 }
 
 extension DeliveryState: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         switch self {
         case .queued: writer.u8(0)
         case .sending(let epoch):
@@ -176,7 +176,7 @@ extension DeliveryState: Coded {
         }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
         let tag = try reader.u8()
         switch tag {
@@ -199,7 +199,7 @@ extension OutboxMessage {
         .init(9, \.original),
     ])
 
-    func encoded() -> [UInt8] {
+    package func encoded() -> [UInt8] {
         let hasExtras = !Self.extras.areDefault(in: self)
         var writer = ByteWriter(capacity: 48 + text.utf8.count)
         writer.put(session)
@@ -230,7 +230,7 @@ extension OutboxMessage {
         return writer.bytes
     }
 
-    init(id: OutboxID, value: [UInt8]) throws(WireError) {
+    package init(id: OutboxID, value: [UInt8]) throws(WireError) {
         var reader = ByteReader(value)
         self.init(
             id: id, session: try reader.take(), ordinal: try reader.take(),
@@ -255,7 +255,7 @@ extension OutboxMessage {
 }
 
 extension OutboxMessage.Act: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         switch self {
         case .send: writer.u8(0)
         case .edit(let target):
@@ -273,7 +273,7 @@ extension OutboxMessage.Act: Coded {
         }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
         let tag = try reader.u8()
         switch tag {

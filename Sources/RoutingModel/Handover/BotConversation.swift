@@ -3,30 +3,30 @@ import Wire
 extension Session {
     /// Whether the session was open, and only with the bot. One that `recordForBot` created was
     /// never open and is never reopened, because a replay of the journal does not have it.
-    var hadOnlyBotConversation: Bool { isBotOnly && version > 1 }
+    package var hadOnlyBotConversation: Bool { isBotOnly && version > 1 }
 
     /// Keeps edits of the customer's messages up to this one from the bot.
-    mutating func withhold(through messageID: Int64) {
+    package mutating func withhold(through messageID: Int64) {
         withheldThrough = max(withheldThrough, messageID)
     }
 
     /// The same for all messages before this one.
-    fileprivate mutating func withhold(before message: InboundMessage) {
+    package mutating func withhold(before message: InboundMessage) {
         withhold(through: max(message.messageID, 1) - 1)
     }
 
     /// Whether a person had the session while the project had no bot, so that no message was noted.
     /// The customer's first message to the bot then sets the boundary.
-    fileprivate var withholdsAllEdits: Bool { !isBotOnly && withheldThrough == 0 }
+    package var withholdsAllEdits: Bool { !isBotOnly && withheldThrough == 0 }
 
-    fileprivate func withholds(editOf messageID: Int64) -> Bool {
+    package func withholds(editOf messageID: Int64) -> Bool {
         withholdsAllEdits || messageID <= withheldThrough
     }
 }
 
 extension InboundUpdate {
     /// The kind of its message, if that reports a payment or a refund.
-    var paymentKind: Text? {
+    package var paymentKind: Text? {
         guard case .message(let message) = content, message.isPayment else { return nil }
         return message.kind
     }
@@ -34,7 +34,7 @@ extension InboundUpdate {
 
 extension InboundMessage {
     /// Whether it reports a payment or a refund.
-    var isPayment: Bool { kind == "successful_payment" || kind == "refunded_payment" }
+    package var isPayment: Bool { kind == "successful_payment" || kind == "refunded_payment" }
 }
 
 extension Session {

@@ -84,12 +84,12 @@ public struct Handover: Hashable, Sendable {
 }
 
 extension HandoverCause: Coded {
-    func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
-    init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
+    package func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
+    package init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
 }
 
 extension HandoverRequest: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         cause.encode(into: &writer)
         writer.put(pool)
         writer.put(tags)
@@ -97,7 +97,7 @@ extension HandoverRequest: Coded {
         writer.put(note)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             try reader.takeCase(), pool: try reader.take(), tags: try reader.take(),
             language: try reader.take(), note: try reader.take())
@@ -105,14 +105,14 @@ extension HandoverRequest: Coded {
 }
 
 extension Handover: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         cause.encode(into: &writer)
         writer.put(by)
         writer.put(tags)
         writer.put(note)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             try reader.takeCase(), by: try reader.take(), tags: try reader.take(),
             note: try reader.take())

@@ -6,14 +6,14 @@ public indirect enum Presser: Hashable, Sendable {
     case customer(name: Text, username: Text, language: Text)
 
     /// Without the names, which no routing decision reads.
-    var forJournal: Presser {
+    package var forJournal: Presser {
         switch self {
         case .customer(_, _, let language): .customer(name: "", username: "", language: language)
         }
     }
 
     /// Gives a session the customer's names and language.
-    func describe(_ session: inout Session) {
+    package func describe(_ session: inout Session) {
         switch self {
         case .customer(let name, let username, let language):
             if !name.isEmpty { (session.name, session.username) = (name, username) }
@@ -25,14 +25,14 @@ public indirect enum Presser: Hashable, Sendable {
 }
 
 extension Presser: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         switch self {
         case .customer(let name, let username, let language):
             for text in [name, username, language] { writer.text(text) }
         }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self = .customer(
             name: try reader.text(), username: try reader.text(), language: try reader.text())
     }

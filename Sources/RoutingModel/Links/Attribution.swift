@@ -10,11 +10,11 @@ public struct EarlierTouches: Hashable, Sendable {
 }
 
 extension EarlierTouches: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(first)
         writer.put(last)
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(first: try reader.take(), last: try reader.take())
     }
 }
@@ -39,7 +39,7 @@ extension Session {
     }
 
     /// What a next session of the customer carries along.
-    var touchesForNext: EarlierTouches? {
+    package var touchesForNext: EarlierTouches? {
         guard var first = customersFirstTouch, var last = customersLastTouch else { return nil }
         // Whether the click has come is told where the click led to.
         (first.isPending, last.isPending) = (false, false)

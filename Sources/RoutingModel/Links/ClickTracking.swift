@@ -57,12 +57,12 @@ extension ClickTracking: Coded {
     private static let extras = ExtraFields<ClickTracking>(
         Kind.allCases.map { .init(Int($0.rawValue) + 1, \.[$0], default: "") })
 
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.bool(hasOptedOut)
         Self.extras.encode(self, into: &writer)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(hasOptedOut: try reader.bool())
         try Self.extras.decode(into: &self, from: &reader)
     }
@@ -70,5 +70,5 @@ extension ClickTracking: Coded {
 
 extension [Click] {
     /// Whether any has tracking, which needs level 4.
-    var haveTracking: Bool { contains { $0.tracking != nil } }
+    package var haveTracking: Bool { contains { $0.tracking != nil } }
 }

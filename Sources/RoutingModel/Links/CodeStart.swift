@@ -4,7 +4,7 @@ import Wire
 /// a click on that link and the return of its token.
 public struct CodeStart: Hashable, Sendable {
     /// Stands between the code and an ad network's click ID.
-    static let separator = Array("__".utf8)
+    package static let separator = Array("__".utf8)
 
     /// The link.
     public var link: LinkID
@@ -28,13 +28,13 @@ public struct CodeStart: Hashable, Sendable {
 }
 
 extension CodeStart: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(link)
         for text in [value, clickID, query] { writer.text(text) }
         writer.u64(fingerprint)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             link: try reader.take(), value: try reader.text(), clickID: try reader.text(),
             query: try reader.text(), fingerprint: try reader.u64())
@@ -43,7 +43,7 @@ extension CodeStart: Coded {
 
 extension ClickKey {
     /// The epoch of the clicks that start values stand for. Their sequence is the log index.
-    static let startValueEpoch: UInt64 = 0
+    package static let startValueEpoch: UInt64 = 0
 
     /// Whether the click stands for a start value, and so never passed through a spool.
     public var isOfStartValue: Bool { epoch == Self.startValueEpoch }

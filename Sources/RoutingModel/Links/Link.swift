@@ -7,19 +7,23 @@ public struct Link: Hashable, Sendable {
     /// When it was created.
     public let createdAt: LogTime
     /// Code, name, target.
-    public internal(set) var settings: LinkSettings
+    public package(set) var settings: LinkSettings
     /// Clicks by people.
-    public internal(set) var humanClicks: UInt64 = 0
+    public package(set) var humanClicks: UInt64 = 0
     /// Clicks by HEAD requests, prefetches and preview bots.
-    public internal(set) var otherClicks: UInt64 = 0
+    public package(set) var otherClicks: UInt64 = 0
     /// Tokens of this link that came back with a `/start`, each counted once.
-    public internal(set) var starts: UInt64 = 0
+    public package(set) var starts: UInt64 = 0
     /// What it does with a click.
-    public internal(set) var terms = LinkTerms()
+    public package(set) var terms = LinkTerms()
     /// Counts changes of settings and terms; who edits says which one they saw.
-    public internal(set) var version: UInt64 = 1
+    public package(set) var version: UInt64 = 1
     /// The link's own state; see `RoutingState.effectiveLifecycle`.
-    public internal(set) var lifecycle = Lifecycle.active
+    public package(set) var lifecycle = Lifecycle.active
+
+    package init(id: LinkID, createdAt: LogTime, settings: LinkSettings, terms: LinkTerms = LinkTerms()) {
+        (self.id, self.createdAt, self.settings, self.terms) = (id, createdAt, settings, terms)
+    }
 
     /// Whether clicks on it may lead to a project's bot, as it is now.
     public func leads(to project: ProjectID) -> Bool {
@@ -50,6 +54,11 @@ public struct Touch: Hashable, Sendable {
     public var via: Via
     /// The click's row has not arrived yet.
     public var isPending: Bool
+
+    package init(link: LinkID, key: ClickKey, clickedAt: LogTime, startedAt: LogTime, via: Via, isPending: Bool) {
+        (self.link, self.key, self.clickedAt, self.startedAt) = (link, key, clickedAt, startedAt)
+        (self.via, self.isPending) = (via, isPending)
+    }
 }
 
 /// A link's settings.
@@ -88,5 +97,5 @@ public struct LinkSettings: Hashable, Sendable {
 
 extension Touch {
     /// How many touches a session keeps.
-    static let limit = 16
+    package static let limit = 16
 }

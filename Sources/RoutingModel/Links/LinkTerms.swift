@@ -65,14 +65,14 @@ public struct LinkTerms: Hashable, Sendable {
     public static let maxRules = 32
 
     /// The lowest feature level that has these terms.
-    var level: FeatureLevel { Self.extras.areDefault(in: self) ? .second : .fourth }
+    package var level: FeatureLevel { Self.extras.areDefault(in: self) ? .second : .fourth }
 
     private static let extras = ExtraFields<LinkTerms>([.init(1, \.programStart, default: "")])
     /// The bit beside `addresses` that announces `extras`.
     private static let extrasFlag: UInt8 = 0x40
 
     /// What can't be as it is.
-    var refusal: Text? {
+    package var refusal: Text? {
         guard programStart.utf8.count <= Self.maxBytes else { return "programStart" }
         guard utm.count == Self.utmNames.count,
             utm.allSatisfy({ $0.utf8.count <= Self.maxBytes })
@@ -89,7 +89,7 @@ public struct LinkTerms: Hashable, Sendable {
 }
 
 extension LinkTerms: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(utm)
         writer.put(rules)
         // Rules stand in a list: what came later stands behind it.
@@ -103,7 +103,7 @@ extension LinkTerms: Coded {
             writer.text(rule.language)
         }
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(utm: try reader.take(), rules: try reader.take())
         let start = reader.offset
         let (number, isLonger) = try reader.u8OrLonger()
@@ -129,12 +129,12 @@ extension LinkTerms: Coded {
 }
 
 extension LinkTerms.Rule: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.text(name)
         writer.text(value)
         writer.put(project)
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(name: try reader.text(), value: try reader.text(), project: try reader.take())
     }
 }

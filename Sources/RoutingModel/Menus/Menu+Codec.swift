@@ -1,7 +1,7 @@
 import Wire
 
 extension Menu: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(start)
         writer.put(Int64(timeoutSeconds))
         writer.put(back)
@@ -10,7 +10,7 @@ extension Menu: Coded {
         writer.put(steps)
     }
 
-    init(from r: inout ByteReader) throws(WireError) {
+    package init(from r: inout ByteReader) throws(WireError) {
         self.init(
             start: try r.take(), timeoutSeconds: Int(try r.zigzag()), back: try r.take(),
             commands: try r.take(), links: try r.take(), steps: try r.take())
@@ -18,43 +18,43 @@ extension Menu: Coded {
 }
 
 extension Menu.Shortcut: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(command)
         writer.put(description)
         writer.put(step)
     }
 
-    init(from r: inout ByteReader) throws(WireError) {
+    package init(from r: inout ByteReader) throws(WireError) {
         self.init(command: try r.take(), description: try r.take(), step: try r.take())
     }
 }
 
 extension Menu.LinkStart: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(link)
         writer.put(step)
     }
 
-    init(from r: inout ByteReader) throws(WireError) {
+    package init(from r: inout ByteReader) throws(WireError) {
         self.init(link: try r.take(), step: try r.take())
     }
 }
 
 extension Menu.Step: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(id)
         writer.put(text)
         writer.put(picture)
         writer.put(action)
     }
 
-    init(from r: inout ByteReader) throws(WireError) {
+    package init(from r: inout ByteReader) throws(WireError) {
         self.init(id: try r.take(), text: try r.take(), picture: try r.take(), action: try r.take())
     }
 }
 
 extension Menu.Action: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(kind)
         switch self {
         case .buttons(let buttons): writer.put(buttons)
@@ -69,7 +69,7 @@ extension Menu.Action: Coded {
         }
     }
 
-    init(from r: inout ByteReader) throws(WireError) {
+    package init(from r: inout ByteReader) throws(WireError) {
         let kind: Menu.Kind = try r.takeCase()
         switch kind {
         case .buttons: self = .buttons(try r.take())
@@ -85,14 +85,14 @@ extension Menu.Action: Coded {
 }
 
 extension Menu.Destination: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(pool)
         writer.put(tags)
         writer.put(language)
         writer.put(whenClosed)
     }
 
-    init(from r: inout ByteReader) throws(WireError) {
+    package init(from r: inout ByteReader) throws(WireError) {
         self.init(
             pool: try r.take(), tags: try r.take(), language: try r.take(), whenClosed: try r.take()
         )
@@ -100,13 +100,13 @@ extension Menu.Destination: Coded {
 }
 
 extension Menu.Button: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(label)
         writer.put(step)
         writer.put(url)
     }
 
-    init(from r: inout ByteReader) throws(WireError) {
+    package init(from r: inout ByteReader) throws(WireError) {
         self.init(try r.take(), step: try r.take(), url: try r.take())
     }
 }

@@ -152,7 +152,7 @@ extension Menu {
     }
 
     /// Checks a button of a menu or a broadcast.
-    static func check(_ button: Button, _ path: String) throws(Violation) {
+    package static func check(_ button: Button, _ path: String) throws(Violation) {
         try require(button.label, atMost: Limits.label, "\(path).label")
         try require(target: button.step, "\(path).step")
         guard !button.url.isEmpty else { return }
@@ -165,21 +165,21 @@ extension Menu {
 
     private static let idRule = "must be 1 to \(Limits.id) Latin letters, digits, _ or -"
 
-    static func require(
+    package static func require(
         _ holds: Bool, _ field: String, _ rule: String, _ kind: Violation.Kind = .format
     ) throws(Violation) {
         guard holds else { throw Violation(kind: kind, field: field, rule: rule) }
     }
 
-    static func require(target id: Text, _ field: String) throws(Violation) {
+    package static func require(target id: Text, _ field: String) throws(Violation) {
         try require(id.isEmpty || Self.isStepID(id), field, Self.idRule)
     }
 
-    static func require(_ count: Int, atMost limit: Int, _ field: String) throws(Violation) {
+    package static func require(_ count: Int, atMost limit: Int, _ field: String) throws(Violation) {
         try require(count <= limit, field, "must have at most \(limit) entries", .count)
     }
 
-    static func require(_ text: Localized, atMost limit: Int, _ field: String) throws(Violation) {
+    package static func require(_ text: Localized, atMost limit: Int, _ field: String) throws(Violation) {
         try require(
             text.texts.allSatisfy { $0.utf8.count { $0 & 0xc0 != 0x80 } <= limit }, field,
             "must have at most \(limit) characters", .length)

@@ -15,71 +15,82 @@ public struct MenuPlace: Hashable, Sendable {
     /// The published version in which the conversation began.
     public let version: Int64
     /// The positions in `Menu.steps` from the first step to the current one, without repetitions.
-    public internal(set) var path: [UInt32] = []
+    public package(set) var path: [UInt32] = []
     /// The log index at which the customer came to the step. Its buttons carry this number, so a
     /// press matches one visit only.
-    public internal(set) var prompt: Int64 = 0
+    public package(set) var prompt: Int64 = 0
     /// The message that the customer is to answer.
-    var message: OutboxID?
+    package var message: OutboxID?
     /// Its delivery.
-    public internal(set) var delivery = Delivery.normal
+    public package(set) var delivery = Delivery.normal
     /// How often the step's message was repeated because its delivery was uncertain.
-    var repeats: UInt8 = 0
+    package var repeats: UInt8 = 0
     /// Whether the step's question has had an invalid answer.
-    var hadInvalidAnswer = false
+    package var hadInvalidAnswer = false
     /// Whether the customer has written something that a person could answer.
-    public internal(set) var hasAsked = false
+    public package(set) var hasAsked = false
     /// Whether Telegram still shows the contact button of a phone question.
-    var hasContactButton = false
+    package var hasContactButton = false
     /// The album of the customer's last message; its other parts are not further messages.
-    var album: Text = ""
+    package var album: Text = ""
     /// When the conversation goes to a person unless the customer does something.
-    public internal(set) var due: LogTime?
+    public package(set) var due: LogTime?
     /// The press that led to the step.
-    var press: MenuPress?
+    package var press: MenuPress?
     /// The delivery of the step's question; nil at other steps. This and the following fields exist
     /// from level 5 on.
-    var receipt: QuestionReceipt?
+    package var receipt: QuestionReceipt?
     /// Whether the customer has written a message that was neither a command nor a valid answer.
     /// A person must see it, so the conversation cannot end in the menu.
-    var hasUnreadMessage = false
+    package var hasUnreadMessage = false
     /// The handover that the customer reached outside business hours.
-    var requested: Menu.Destination?
+    package var requested: Menu.Destination?
+
+    package init(version: Int64, path: [UInt32] = [], prompt: Int64 = 0, message: OutboxID? = nil, delivery: Delivery = Delivery.normal, repeats: UInt8 = 0, hadInvalidAnswer: Bool = false, hasAsked: Bool = false, hasContactButton: Bool = false, album: Text = "", due: LogTime? = nil, press: MenuPress? = nil) {
+        (self.version, self.path, self.prompt, self.message) = (version, path, prompt, message)
+        (self.delivery, self.repeats, self.hadInvalidAnswer) = (delivery, repeats, hadInvalidAnswer)
+        (self.hasAsked, self.hasContactButton, self.album) = (hasAsked, hasContactButton, album)
+        (self.due, self.press) = (due, press)
+    }
 
     /// Whether messages wait for the confirmation of the step's question.
-    var holdsMessages: Bool { receipt?.held.isEmpty == false }
+    package var holdsMessages: Bool { receipt?.held.isEmpty == false }
 
     /// How often an uncertain message is repeated.
-    static let mostRepeats: UInt8 = 2
+    package static let mostRepeats: UInt8 = 2
 }
 
 /// An accepted press, by which a double tap is recognised.
-struct MenuPress: Hashable, Sendable {
-    var prompt: Int64
+package struct MenuPress: Hashable, Sendable {
+    package var prompt: Int64
     /// The button's position, counted from 1; 0 is Back.
-    var choice: Int64
-    var at: LogTime
+    package var choice: Int64
+    package var at: LogTime
 
-    static let back: Int64 = 0
+    package init(prompt: Int64, choice: Int64, at: LogTime) {
+        (self.prompt, self.choice, self.at) = (prompt, choice, at)
+    }
+
+    package static let back: Int64 = 0
     /// For how long the same press counts as a double tap, and not as an old button.
     static let doubleTapMilliseconds: Int64 = 10_000
 
-    var via: MenuVisit.Via { choice == Self.back ? .back : .button }
+    package var via: MenuVisit.Via { choice == Self.back ? .back : .button }
 
     /// Whether a later press is the second of a double tap.
-    func isRepeated(by other: MenuPress) -> Bool {
+    package func isRepeated(by other: MenuPress) -> Bool {
         prompt == other.prompt && choice == other.choice
             && other.at < at.adding(milliseconds: Self.doubleTapMilliseconds)
     }
 }
 
 /// What a session's row has of a menu. Boxed, so that other sessions pay for one word only.
-indirect enum MenuProgress: Hashable, Sendable {
+package indirect enum MenuProgress: Hashable, Sendable {
     case at(MenuPlace)
     /// The press with which the conversation left the menu.
     case left(MenuPress)
 
-    var forJournal: MenuProgress {
+    package var forJournal: MenuProgress {
         guard case .at(var place) = self else { return self }
         place.album = place.album.masked
         place.receipt = place.receipt?.forJournal
@@ -94,7 +105,7 @@ extension Session {
         if case .at(let place) = menuProgress { place } else { nil }
     }
 
-    var lastMenuPress: MenuPress? {
+    package var lastMenuPress: MenuPress? {
         switch menuProgress {
         case .at(let place): place.press
         case .left(let press): press
@@ -114,7 +125,7 @@ extension MenuProgress: Coded {
         .init(1, \.receipt), .init(2, \.hasUnreadMessage, default: false), .init(3, \.requested),
     ])
 
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         switch self {
         case .at(let place):
             let hasExtras = !Self.extras.areDefault(in: place)
@@ -127,7 +138,7 @@ extension MenuProgress: Coded {
         }
     }
 
-    init(from r: inout ByteReader) throws(WireError) {
+    package init(from r: inout ByteReader) throws(WireError) {
         let tag: Tag = try r.takeCase()
         switch tag {
         case .left: self = .left(try r.take())
@@ -141,7 +152,7 @@ extension MenuProgress: Coded {
 }
 
 extension MenuPlace: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(version)
         writer.put(path)
         writer.put(prompt)
@@ -156,7 +167,7 @@ extension MenuPlace: Coded {
         writer.put(press)
     }
 
-    init(from r: inout ByteReader) throws(WireError) {
+    package init(from r: inout ByteReader) throws(WireError) {
         self.init(
             version: try r.take(), path: try r.take(), prompt: try r.take(), message: try r.take(),
             delivery: try r.takeCase(), repeats: try r.take(), hadInvalidAnswer: try r.take(),
@@ -166,13 +177,13 @@ extension MenuPlace: Coded {
 }
 
 extension MenuPress: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(prompt)
         writer.put(choice)
         writer.put(at)
     }
 
-    init(from r: inout ByteReader) throws(WireError) {
+    package init(from r: inout ByteReader) throws(WireError) {
         self.init(prompt: try r.take(), choice: try r.take(), at: try r.take())
     }
 }

@@ -13,23 +13,23 @@ public struct MenuReading: Hashable, Sendable {
         (self.command, self.answers) = (command, answers)
     }
 
-    var forJournal: MenuReading { MenuReading(command: command.masked, answers: answers) }
+    package var forJournal: MenuReading { MenuReading(command: command.masked, answers: answers) }
 }
 
 extension MenuReading: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(command)
         writer.put(answers)
     }
 
-    init(from r: inout ByteReader) throws(WireError) {
+    package init(from r: inout ByteReader) throws(WireError) {
         self.init(command: try r.take(), answers: try r.take())
     }
 }
 
 extension Menu.Answer: Coded {
-    func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
-    init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
+    package func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
+    package init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
 }
 
 extension Menu.Answer {
@@ -37,7 +37,7 @@ extension Menu.Answer {
     fileprivate static let emailBytes = 254
 
     /// The answer as the profile stores it; nil if the message is not an answer of this type.
-    func value(in message: InboundMessage) -> Text? {
+    package func value(in message: InboundMessage) -> Text? {
         let text = message.kind == "text" ? message.text.withoutSurroundingSpace : ""
         switch self {
         case .text: return text.isEmpty ? nil : text

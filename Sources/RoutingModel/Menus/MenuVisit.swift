@@ -59,7 +59,7 @@ public struct MenuVisit: Hashable, Sendable {
 }
 
 extension MenuVisit: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(step)
         writer.put(kind)
         writer.put(via)
@@ -67,7 +67,7 @@ extension MenuVisit: Coded {
         writer.put(field)
     }
 
-    init(from r: inout ByteReader) throws(WireError) {
+    package init(from r: inout ByteReader) throws(WireError) {
         self.init(
             step: try r.take(), kind: try r.takeCase(), via: try r.takeCase(), text: try r.take(),
             field: try r.take())

@@ -1,24 +1,33 @@
 import Wire
 
 /// A customer's message on its way into a session.
-struct Arrival {
-    var message: InboundMessage
-    let verdict: Verdict?
+package struct Arrival {
+    package var message: InboundMessage
+    package let verdict: Verdict?
     /// Telegram's number of the update.
-    let update: Int64
+    package let update: Int64
     /// Whether it reports a payment to a bot program, which the flood limit does not count.
-    let isPayment: Bool
+    package let isPayment: Bool
     /// What it means to the project's menu.
-    let reading: MenuReading?
+    package let reading: MenuReading?
     /// The link that it came by.
-    var touch: Touch?
+    package var touch: Touch?
     /// The button of a broadcast that it stands for.
-    var choice: BroadcastChoice?
+    package var choice: BroadcastChoice?
+
+    package init(message: InboundMessage, verdict: Verdict?, update: Int64, isPayment: Bool, reading: MenuReading?) {
+        (self.message, self.verdict, self.update) = (message, verdict, update)
+        (self.isPayment, self.reading) = (isPayment, reading)
+    }
 }
 
 /// The button of a broadcast that an `Arrival` stands for.
-struct BroadcastChoice {
-    var broadcast: BroadcastID
+package struct BroadcastChoice {
+    package var broadcast: BroadcastID
     /// The menu step that it opens; may be empty.
-    var step: Text
+    package var step: Text
+
+    package init(broadcast: BroadcastID, step: Text) {
+        (self.broadcast, self.step) = (broadcast, step)
+    }
 }

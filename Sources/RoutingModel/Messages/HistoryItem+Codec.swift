@@ -5,7 +5,7 @@ extension HistoryItem {
     public func encoded() -> [UInt8] { Self.encoded(index: index, at: at, what, decision) }
 
     /// The row of an item with these parts, which need not be copied into one.
-    static func encoded(index: Int64, at: LogTime, _ what: What, _ decision: Decision?) -> [UInt8] {
+    package static func encoded(index: Int64, at: LogTime, _ what: What, _ decision: Decision?) -> [UInt8] {
         var writer = ByteWriter(capacity: 320)
         writer.put(index)
         writer.put(at)
@@ -89,7 +89,7 @@ extension ByteWriter {
 }
 
 extension HistoryItem.What: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         switch self {
         case .inbound(let message) where message.extras.isEmpty:
             writer.u8(HistoryTag.inbound.rawValue)
@@ -174,7 +174,7 @@ extension HistoryItem.What: Coded {
         }
     }
 
-    init(from r: inout ByteReader) throws(WireError) {
+    package init(from r: inout ByteReader) throws(WireError) {
         let tag: HistoryTag = try r.takeCase()
         switch tag {
         case .inbound: self = .inbound(try r.take())
@@ -289,7 +289,7 @@ extension HistoryItem.What: Coded {
 }
 
 extension HistoryItem.Inbound: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(opening)
         writer.zigzag(messageID)
         writer.text(kind)
@@ -299,7 +299,7 @@ extension HistoryItem.Inbound: Coded {
         writer.text(payload)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             opening: try reader.takeCase(), messageID: try reader.take(),
             kind: try reader.take(), text: try reader.take(), fileID: try reader.take(),
@@ -331,7 +331,7 @@ extension HistoryItem.Outbound {
 }
 
 extension HistoryItem.Outbound: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(agent)
         writer.text(text)
         writer.put(outbox)
@@ -339,7 +339,7 @@ extension HistoryItem.Outbound: Coded {
         writer.put(attempts)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             agent: try reader.take(), text: try reader.take(), outbox: try reader.take(),
             state: try reader.take(), attempts: try reader.take())
@@ -356,7 +356,7 @@ extension Click {
     }
 
     /// The click's row.
-    func encodedAsRow() -> [UInt8] {
+    package func encodedAsRow() -> [UInt8] {
         var writer = ByteWriter(capacity: 256)
         writer.put(self)
         if fingerprint != 0 { writer.u64(fingerprint) }
@@ -365,14 +365,14 @@ extension Click {
 }
 
 /// A click in a list of clicks that have fingerprints.
-struct FingerprintedClick: Coded {
-    var click: Click
-    init(_ click: Click) { self.click = click }
-    func encode(into writer: inout ByteWriter) {
+package struct FingerprintedClick: Coded {
+    package var click: Click
+    package init(_ click: Click) { self.click = click }
+    package func encode(into writer: inout ByteWriter) {
         writer.put(click)
         writer.u64(click.fingerprint)
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         click = try reader.take()
         click.fingerprint = try reader.u64()
     }
@@ -380,5 +380,5 @@ struct FingerprintedClick: Coded {
 
 extension [Click] {
     /// Whether any has a fingerprint, which the first level can't say.
-    var haveFingerprints: Bool { contains { $0.fingerprint != 0 } }
+    package var haveFingerprints: Bool { contains { $0.fingerprint != 0 } }
 }

@@ -124,6 +124,11 @@ public struct HistoryItem: Hashable, Sendable {
         public var payload: Text
         /// How the text looks, and what is told of the attachment.
         public var extras = MessageExtras()
+
+        package init(opening: Opening, messageID: Int64, kind: Text, text: Text, fileID: Text, touch: Touch? = nil, payload: Text, extras: MessageExtras = MessageExtras()) {
+            (self.opening, self.messageID, self.kind, self.text) = (opening, messageID, kind, text)
+            (self.fileID, self.touch, self.payload, self.extras) = (fileID, touch, payload, extras)
+        }
     }
     /// A customer's message as it is after a change, in the history.
     public struct Edited: Hashable, Sendable {
@@ -137,6 +142,11 @@ public struct HistoryItem: Hashable, Sendable {
         public var fileID: Text = ""
         /// How the text looks, and what goes along with it.
         public var extras = MessageExtras()
+
+        package init(messageID: Int64, text: Text, kind: Text = "text", fileID: Text = "", extras: MessageExtras = MessageExtras()) {
+            (self.messageID, self.text, self.kind, self.fileID) = (messageID, text, kind, fileID)
+            self.extras = extras
+        }
 
         /// The `kind` of a reaction. Like an edit, a reaction refers to a message, joins the latest
         /// session and never opens one.
@@ -179,4 +189,8 @@ public struct HistoryItem: Hashable, Sendable {
     public var what: What
     /// The router's answer that came with it.
     public var decision: Decision?
+
+    package init(index: Int64, at: LogTime, what: What, decision: Decision? = nil) {
+        (self.index, self.at, self.what, self.decision) = (index, at, what, decision)
+    }
 }

@@ -8,7 +8,7 @@ extension InboundUpdate: Coded {
     /// The same for a `presser`, which comes after a `payment`.
     private static let presserTag: UInt8 = 161
 
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(project)
         writer.zigzag(updateID)
         if let reading {
@@ -59,7 +59,7 @@ extension InboundUpdate: Coded {
         }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let project: ProjectID = try reader.take()
         let updateID = try reader.zigzag()
         let start = reader.offset
@@ -124,7 +124,7 @@ extension MessageExtras {
 
 extension InboundUpdate {
     /// What goes along with its message, if anything does.
-    var extras: MessageExtras? {
+    package var extras: MessageExtras? {
         switch content {
         case .message(let message), .edit(let message):
             message.extras.isEmpty ? nil : message.extras
@@ -155,7 +155,7 @@ extension InboundUpdate {
 }
 
 extension InboundMessage: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(user)
         writer.text(name)
         writer.text(username)
@@ -167,7 +167,7 @@ extension InboundMessage: Coded {
         writer.put(start)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         user = try reader.take()
         name = try reader.text()
         username = try reader.text()
@@ -183,7 +183,7 @@ extension InboundMessage: Coded {
 }
 
 extension Start: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         switch self {
         case .plain: writer.u8(1)
         case .click(let link, let key, let clickedAt, let language, let pool, let project):
@@ -208,7 +208,7 @@ extension Start: Coded {
         }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
         let tag = try reader.u8()
         switch tag {

@@ -79,7 +79,7 @@ public struct InboundMessage: Hashable, Sendable {
 
 extension InboundUpdate {
     /// The lowest level that can encode the update.
-    var level: FeatureLevel {
+    package var level: FeatureLevel {
         if presser != nil { return .fifth }
         if reading != nil || extras?.ownPhoneNumber != nil || startsByCode { return .fourth }
         if payment != nil { return .fourth }
@@ -91,7 +91,7 @@ extension InboundUpdate {
 // Content that `receive` would discard is removed before an update enters the log.
 extension InboundUpdate {
     /// The customer's chat; nil if the update names no customer.
-    var chat: Chat? {
+    package var chat: Chat? {
         switch content {
         case .message(let message), .edit(let message): Chat(project: project, user: message.user)
         case .blocked(let user, _), .callback(let user, _): Chat(project: project, user: user)

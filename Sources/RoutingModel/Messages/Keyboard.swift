@@ -29,7 +29,7 @@ extension Keyboard: Coded {
         case remove = 4
     }
 
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         switch self {
         case .inline(let rows):
             writer.put(Tag.inline)
@@ -42,7 +42,7 @@ extension Keyboard: Coded {
         }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let tag: Tag = try reader.takeCase()
         switch tag {
         case .inline: self = .inline(try reader.take())
@@ -56,7 +56,7 @@ extension Keyboard: Coded {
 extension Session {
     /// Lets a new message remove the contact button of a question that has ended. Telegram allows
     /// one kind of controls per message, and none on an album.
-    mutating func removeContactButton(with message: inout OutboxMessage) {
+    package mutating func removeContactButton(with message: inout OutboxMessage) {
         guard hasStaleContactButton, message.album == nil else { return }
         switch message.keyboard {
         case .inline, .forceReply: return
@@ -68,6 +68,6 @@ extension Session {
 }
 
 extension ButtonPress.Feature: Coded {
-    func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
-    init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
+    package func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
+    package init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
 }

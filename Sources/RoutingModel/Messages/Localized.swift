@@ -105,12 +105,12 @@ extension Localized {
 }
 
 extension Localized: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.text(standard)
         writer.put(versions)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
         let (standard, versions): (Text, [Version]) = (try reader.take(), try reader.take())
         self.init(standard, versions)
@@ -121,12 +121,12 @@ extension Localized: Coded {
 }
 
 extension Localized.Version: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.text(language)
         writer.text(text)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(try reader.take(), try reader.take())
     }
 }

@@ -58,7 +58,7 @@ public struct Origin: Hashable, Sendable {
 }
 
 extension MessageContext: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(writtenAt)
         writer.put(topic)
         writer.put(forwardedFrom)
@@ -67,7 +67,7 @@ extension MessageContext: Coded {
         writer.text(quote)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
         writtenAt = try reader.take()
         topic = try reader.take()
@@ -80,7 +80,7 @@ extension MessageContext: Coded {
 }
 
 extension Origin: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.text(type)
         writer.text(name)
         writer.text(username)
@@ -88,7 +88,7 @@ extension Origin: Coded {
         writer.put(sentAt)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             type: try reader.text(), name: try reader.text(), username: try reader.text(),
             signature: try reader.text(), sentAt: try reader.take())

@@ -57,7 +57,7 @@ public struct MessageExtras: Hashable, Sendable {
     }
 
     /// The topic of the context, without a copy of the context; 0 outside topics.
-    var topic: Int64 { isEmpty ? 0 : parts.context?.topic ?? 0 }
+    package var topic: Int64 { isEmpty ? 0 : parts.context?.topic ?? 0 }
 
     /// The sender's phone number, if the message is their own contact.
     public var ownPhoneNumber: Text? {
@@ -91,12 +91,12 @@ public struct MessageExtras: Hashable, Sendable {
 
 /// The look and the file; the rest follows where the tag before says so.
 extension MessageExtras: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(entities)
         writer.put(attachment)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
         parts = Parts(entities: try reader.take(), attachment: try reader.take())
         if isEmpty { throw WireError(.badValue("extras"), offset: start) }
@@ -220,7 +220,7 @@ public struct ContactCard: Hashable, Sendable {
 }
 
 extension Enclosure: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         switch self {
         case .location(let place):
             writer.u8(1)
@@ -237,7 +237,7 @@ extension Enclosure: Coded {
         }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
         let tag = try reader.u8()
         switch tag {

@@ -12,7 +12,7 @@ extension Text {
     /// The same, each part with those of the entities that reach into it, counted from where the
     /// part begins. At the first level a part ended after its last line break wherever that was,
     /// else after its last space.
-    func messageParts(
+    package func messageParts(
         _ entities: [TextEntity], at level: FeatureLevel
     ) -> [(text: Text, entities: [TextEntity])] {
         if entities.isEmpty {
@@ -31,7 +31,7 @@ extension Text {
 
     /// `messageParts` of the concatenated pieces, but at most one more than a reply may have. Only
     /// one piece and a window of the text are in memory at a time, and the rest is never read.
-    static func leadingMessageParts(of pieces: [ArraySlice<UInt8>]) -> [Text] {
+    package static func leadingMessageParts(of pieces: [ArraySlice<UInt8>]) -> [Text] {
         var found: [Text] = []
         for length in shortestParts {
             found = leadingParts(of: pieces, breaksFrom: length)
@@ -131,7 +131,7 @@ extension Text {
     private static let longestCharacter = 64
 
     /// The text, or its beginning of at most `limit` bytes without half a character at the end.
-    func characterPrefix(bytes limit: Int) -> Text {
+    package func characterPrefix(bytes limit: Int) -> Text {
         let end = prefix(bytes: limit).utf8.count
         return prefix(bytes: end > 0 && end < utf8.count ? characterStart(near: end) : end)
     }

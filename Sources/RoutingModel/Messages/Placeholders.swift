@@ -37,7 +37,7 @@ extension Text {
 
     /// The pieces that make up the text when it is filled in without any limit. They share their
     /// storage with the template and the values.
-    func pieces(_ placeholders: [Placeholder]) -> [ArraySlice<UInt8>] {
+    package func pieces(_ placeholders: [Placeholder]) -> [ArraySlice<UInt8>] {
         var pieces: [ArraySlice<UInt8>] = []
         forEachPiece(placeholders) { literal, value in pieces += [literal, value.utf8[...]] }
         return pieces

@@ -67,7 +67,7 @@ public struct TextEntity: Hashable, Sendable {
 
 extension [TextEntity] {
     /// What speaks against sending a text with these; nil: nothing.
-    func objection(in text: Text) -> Text? {
+    package func objection(in text: Text) -> Text? {
         if isEmpty { return nil }
         guard count <= TextEntity.limit else { return "more entities than a message may have" }
         let units = text.utf16Units
@@ -114,14 +114,14 @@ extension Collection<UInt8> {
 }
 
 extension TextEntity: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(kind)
         writer.put(offset)
         writer.put(length)
         writer.text(value)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             try reader.takeCase(), try reader.take(), try reader.take(),
             value: try reader.text())
@@ -140,7 +140,7 @@ public struct Attachment: Hashable, Sendable {
     public var size: Int64 = 0
 
     /// Whether nothing is told.
-    var isEmpty: Bool {
+    package var isEmpty: Bool {
         size == 0 && thumbnailID.isEmpty && name.isEmpty && mimeType.isEmpty
     }
 
@@ -157,14 +157,14 @@ public struct Attachment: Hashable, Sendable {
 }
 
 extension Attachment: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.text(thumbnailID)
         writer.text(name)
         writer.text(mimeType)
         writer.put(size)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init()
         thumbnailID = try reader.text()
         name = try reader.text()

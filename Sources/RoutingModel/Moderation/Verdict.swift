@@ -66,14 +66,14 @@ public struct Verdict: Hashable, Sendable {
 }
 
 extension ModerationRule: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.text(text)
         writer.put(form)
         writer.put(way)
         writer.put(action)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             try reader.text(), try reader.takeCase(), try reader.takeCase(),
             try reader.takeCase())
@@ -81,13 +81,13 @@ extension ModerationRule: Coded {
 }
 
 extension Verdict: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(action)
         writer.put(version)
         writer.text(rule)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(try reader.takeCase(), version: try reader.take(), rule: try reader.text())
     }
 }

@@ -32,7 +32,7 @@ public enum Album {
     }
 
     /// Why the files cannot be sent as an album; nil if they can.
-    static func objection(to first: FileOffer?, _ others: [FileOffer]) -> Text? {
+    package static func objection(to first: FileOffer?, _ others: [FileOffer]) -> Text? {
         guard let first, canGroup([first.kind] + others.map(\.kind)),
             others.allSatisfy({ $0.holder == first.holder && $0.incarnation == first.incarnation })
         else { return "album" }
@@ -41,13 +41,13 @@ public enum Album {
 }
 
 extension Album.SentPart: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(id)
         writer.put(messageID)
         writer.put(file)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(try reader.take(), messageID: try reader.take(), try reader.take())
     }
 }

@@ -87,7 +87,7 @@ public struct FileOffer: Hashable, Sendable {
     }
 
     /// What speaks against sending it with this caption; nil: nothing.
-    func objection(to caption: Text) -> Text? {
+    package func objection(to caption: Text) -> Text? {
         guard (1...kind.maxBytes).contains(size) else { return "the size of the file" }
         let lengths = 1...Self.maxNameBytes
         guard lengths.contains(name.utf8.count), lengths.contains(mimeType.utf8.count) else {
@@ -97,15 +97,15 @@ public struct FileOffer: Hashable, Sendable {
     }
 
     /// Why it failed before a call was made.
-    static let lost: Text = "the node that held the file is gone: send the file again"
+    package static let lost: Text = "the node that held the file is gone: send the file again"
     /// Why nobody knows whether it arrived.
-    static let inDoubt: Text =
+    package static let inDoubt: Text =
         "the node that held the file is gone and it may have arrived: look before you send it again"
 }
 
 extension Text {
     /// What speaks against it as a caption; nil: nothing.
-    var captionObjection: Text? {
+    package var captionObjection: Text? {
         let points = utf8.count { $0 & 0xc0 != 0x80 }
         return points > FileOffer.captionLimit
             ? Text("a caption, of \(FileOffer.captionLimit) characters at most") : nil
@@ -157,7 +157,7 @@ public struct OutboundFile: Hashable, Sendable {
 }
 
 extension FileOffer: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(kind)
         writer.text(name)
         writer.text(mimeType)
@@ -171,7 +171,7 @@ extension FileOffer: Coded {
         writer.put(playback.height)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             kind: try reader.takeCase(), name: try reader.text(), mimeType: try reader.text(),
             size: try reader.take(), holder: try reader.take(), incarnation: try reader.u64(),
@@ -184,12 +184,12 @@ extension FileOffer: Coded {
 }
 
 extension SentFile: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.text(fileID)
         writer.text(thumbnailID)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
         let (file, thumbnail) = (try reader.text(), try reader.text())
         self.init(fileID: file, thumbnailID: thumbnail)
@@ -200,13 +200,13 @@ extension SentFile: Coded {
 }
 
 extension OutboundFile: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(kind)
         writer.text(fileID)
         writer.put(attachment)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             kind: try reader.takeCase(), fileID: try reader.text(), attachment: try reader.take())
     }

@@ -11,49 +11,54 @@ public struct OutboxMessage: Hashable, Sendable {
     /// Whose bot.
     public let project: ProjectID
     /// To whom.
-    public internal(set) var chat: TelegramID
+    public package(set) var chat: TelegramID
     /// Who wrote it.
     public let agent: AgentID
     /// When.
     public let at: LogTime
     /// At most 4,096 code points, 1,024 of a caption; empty where something is deleted.
-    public internal(set) var text: Text
+    public package(set) var text: Text
     /// How the text is to look.
-    public internal(set) var entities: [TextEntity] = []
+    public package(set) var entities: [TextEntity] = []
     /// What is to be done at Telegram.
-    public internal(set) var act = Act.send
+    public package(set) var act = Act.send
     /// The log index at which its text was changed last before it went; nil: it never was.
-    public internal(set) var changedAt: Int64?
+    public package(set) var changedAt: Int64?
     /// The message of the chat that it answers; nil: none.
-    public internal(set) var replyTo: SentMessage?
+    public package(set) var replyTo: SentMessage?
     /// The topic of the private chat that it goes to; 0 outside topics.
-    public internal(set) var topic: Int64 = 0
+    public package(set) var topic: Int64 = 0
     /// Where it stands.
-    public internal(set) var state: DeliveryState = .queued
+    public package(set) var state: DeliveryState = .queued
     /// How often a call was begun.
-    public internal(set) var attempts: UInt32 = 0
+    public package(set) var attempts: UInt32 = 0
     /// Not to be tried before this moment.
-    public internal(set) var notBefore: LogTime?
+    public package(set) var notBefore: LogTime?
     /// What Telegram calls its file once it was sent; then the outbox has it no more.
-    var sentFile: SentFile?
+    package var sentFile: SentFile?
     /// The first message of its album; nil outside albums.
-    public internal(set) var album: OutboxID?
+    public package(set) var album: OutboxID?
     /// The other messages of its album that its latest call carries. They stay `queued` meanwhile.
-    public internal(set) var companions: [OutboxID] = []
+    public package(set) var companions: [OutboxID] = []
     /// The controls of a prompt.
-    public internal(set) var keyboard: Keyboard?
+    public package(set) var keyboard: Keyboard?
     /// The picture of a prompt, with `text` as its caption. The leader sends it.
-    public internal(set) var picture: StoredFileID?
+    public package(set) var picture: StoredFileID?
     /// The feature that waits for the result of the delivery.
-    var feature: ButtonPress.Feature?
+    package var feature: ButtonPress.Feature?
     /// The broadcast that it is a message or a trial of.
-    public internal(set) var origin: BroadcastOrigin?
+    public package(set) var origin: BroadcastOrigin?
     /// Whether `picture` is sent as a document.
-    public internal(set) var isDocument = false
+    public package(set) var isDocument = false
     /// Whether it is kept back because its broadcast is paused.
-    var isPaused = false
+    package var isPaused = false
     /// The agent's own words, if `text` is their translation. Only the history shows them.
-    var original: OriginalText?
+    package var original: OriginalText?
+
+    package init(id: OutboxID, session: SessionID, ordinal: Int64, project: ProjectID, chat: TelegramID, agent: AgentID, at: LogTime, text: Text) {
+        (self.id, self.session, self.ordinal, self.project) = (id, session, ordinal, project)
+        (self.chat, self.agent, self.at, self.text) = (chat, agent, at, text)
+    }
 
     /// What is done at Telegram.
     public enum Act: Hashable, Sendable {
@@ -131,7 +136,7 @@ public enum DeliveryResult: Hashable, Sendable {
 }
 
 extension DeliveryResult {
-    fileprivate var level: FeatureLevel {
+    package var level: FeatureLevel {
         switch self {
         case .sent, .retry, .uncertain: .first
         case .failed(_, let unreachable):
@@ -162,7 +167,7 @@ extension OutboxMessage {
             attachment: Attachment(thumbnailID: sentFile?.thumbnailID ?? ""))
     }
     /// The message as its session's history shows it.
-    var historyWhat: HistoryItem.What {
+    package var historyWhat: HistoryItem.What {
         var outbound = HistoryItem.Outbound(
             agent: agent, text: text, outbox: id, state: state, attempts: attempts)
         outbound.entities = entities

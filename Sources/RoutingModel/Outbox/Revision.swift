@@ -13,7 +13,7 @@ public enum Revision: Hashable, Sendable {
     public static let deletableMilliseconds: Int64 = 48 * 3_600_000
 
     /// The agent's own words, if the new text is their translation (level 4).
-    var original: OriginalText? {
+    package var original: OriginalText? {
         switch self {
         case .text(_, _, let original), .caption(_, _, let original): original
         case .deletion: nil
@@ -60,7 +60,7 @@ public struct RevisionMark: Hashable, Sendable {
         try reader.expectEnd()
     }
 
-    func encoded() -> [UInt8] {
+    package func encoded() -> [UInt8] {
         var writer = ByteWriter(capacity: 8)
         writer.put(ordinal)
         writer.bool(isDeleted)
@@ -70,7 +70,7 @@ public struct RevisionMark: Hashable, Sendable {
 
 extension Revision {
     /// Without its words; nil: it is refused for them.
-    var forJournal: Revision? {
+    package var forJournal: Revision? {
         guard refusal == nil else { return nil }
         return switch self {
         case .deletion: .deletion
@@ -80,7 +80,7 @@ extension Revision {
     }
 
     /// What speaks against its words; nil: nothing.
-    fileprivate var refusal: Refusal? {
+    package var refusal: Refusal? {
         if let objection = original?.objection { return .invalid(objection) }
         switch self {
         case .deletion: return nil
@@ -96,7 +96,7 @@ extension Revision {
 }
 
 extension Revision: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         switch self {
         case .text(let text, let entities, _):
             writer.u8(1, isLonger: original != nil)
@@ -111,7 +111,7 @@ extension Revision: Coded {
         if let original { writer.put(original) }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
         let (tag, isLonger) = try reader.u8OrLonger()
         switch tag {
@@ -129,13 +129,13 @@ extension Revision: Coded {
 }
 
 extension SentMessage: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(ordinal)
         writer.put(messageID)
         writer.put(at)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             ordinal: try reader.take(), messageID: try reader.take(), at: try reader.take())
     }

@@ -5,33 +5,37 @@ import Wire
 /// which also keeps the session from being evicted.
 public struct UndeliveredReplies: Hashable, Sendable {
     /// Ascending and not empty. `Outbox.chatLimit` bounds their number.
-    public internal(set) var messages: [OutboxID]
+    public package(set) var messages: [OutboxID]
     /// The log index at which agents were last notified: at a failure, or at the session's end.
-    public internal(set) var index: Int64
+    public package(set) var index: Int64
     /// The author of the reply that failed last.
-    public internal(set) var author: AgentID
+    public package(set) var author: AgentID
+
+    package init(messages: [OutboxID], index: Int64, author: AgentID) {
+        (self.messages, self.index, self.author) = (messages, index, author)
+    }
 }
 
 extension UndeliveredReplies: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(messages)
         writer.put(index)
         writer.put(author)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(messages: try reader.take(), index: try reader.take(), author: try reader.take())
     }
 }
 
 extension Session {
     /// Whether it is completed or with the bot, and so among nobody's open sessions.
-    var hasEnded: Bool { state == .completed || state == .bot }
+    package var hasEnded: Bool { state == .completed || state == .bot }
 
     /// The agent who decides about undelivered replies, besides the managers; nil in the queue.
     public var decidingAgent: AgentID? { hasEnded ? lastOwner : owner }
 
-    fileprivate mutating func unmark(_ id: OutboxID) {
+    package mutating func unmark(_ id: OutboxID) {
         undelivered?.messages.removeAll { $0 == id }
         if undelivered?.messages.isEmpty == true { undelivered = nil }
     }

@@ -21,6 +21,6 @@ public enum Unreachable: UInt8, Hashable, Sendable, CaseIterable {
 }
 
 extension Unreachable: Coded {
-    func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
-    init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
+    package func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
+    package init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
 }

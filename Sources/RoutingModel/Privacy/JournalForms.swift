@@ -3,7 +3,7 @@ import Wire
 extension Text {
     /// A number in place of a name: the same for the same name. It has 32 bits, so that it does not
     /// tell the name; empty stays empty.
-    var masked: Text {
+    package var masked: Text {
         guard !isEmpty else { return self }
         var digest = Digest64()
         digest.absorb(utf8)
@@ -21,7 +21,7 @@ extension Text {
     }
 
     /// A text that is sent in as many messages.
-    var placeholder: Text {
+    package var placeholder: Text {
         let parts = messageParts.count
         guard parts > 1 else { return parts == 0 ? "" : "x" }
         let points = OutboxMessage.codePointLimit * (parts - 1) + 1
@@ -29,12 +29,12 @@ extension Text {
     }
 
     /// A text where there is one.
-    var presence: Text { isEmpty ? "" : "x" }
+    package var presence: Text { isEmpty ? "" : "x" }
 }
 
 extension [UInt8] {
     /// Another hash in place of one, of the same length as a SHA-256.
-    var maskedHash: [UInt8] {
+    package var maskedHash: [UInt8] {
         var digest = Digest64()
         digest.absorb(self)
         var writer = ByteWriter(capacity: 32)
@@ -45,7 +45,7 @@ extension [UInt8] {
 }
 
 extension ProjectSettings {
-    var forJournal: ProjectSettings {
+    package var forJournal: ProjectSettings {
         var settings = self
         settings.name = name.presence
         settings.botUsername = botUsername.maskedKeepingCase
@@ -57,13 +57,13 @@ extension ProjectSettings {
 }
 
 extension PoolSettings {
-    var forJournal: PoolSettings {
+    package var forJournal: PoolSettings {
         PoolSettings(name: name.masked, only: only, untilMilliseconds: untilMilliseconds)
     }
 }
 
 extension LinkSettings {
-    var forJournal: LinkSettings {
+    package var forJournal: LinkSettings {
         var settings = self
         settings.code = code.maskedKeepingCase
         settings.name = ""
@@ -72,7 +72,7 @@ extension LinkSettings {
 }
 
 extension LinkTerms {
-    var forJournal: LinkTerms {
+    package var forJournal: LinkTerms {
         let rules = rules.map {
             Rule(
                 name: $0.name.presence, value: "", project: $0.project, pool: $0.pool,
@@ -83,7 +83,7 @@ extension LinkTerms {
 }
 
 extension DeskBook {
-    var forJournal: DeskBook {
+    package var forJournal: DeskBook {
         var book = DeskBook()
         for message in AutomaticMessage.allCases {
             book[message] = self[message].map(\.automaticPresence)
@@ -102,7 +102,7 @@ extension Text {
 }
 
 extension InboundUpdate {
-    var forJournal: InboundUpdate {
+    package var forJournal: InboundUpdate {
         let kept: Content =
             switch content {
             // A text that was blocked opened nothing, and is told in a history alone.
@@ -149,7 +149,7 @@ extension InboundMessage {
 }
 
 extension DeliveryResult {
-    fileprivate var forJournal: DeliveryResult {
+    package var forJournal: DeliveryResult {
         switch self {
         // A replay recognises a comment on a rating and a menu's answer by the ID of the prompt.
         case .sent: self
@@ -163,7 +163,7 @@ extension DeliveryResult {
 }
 
 extension Session {
-    var forJournal: Session {
+    package var forJournal: Session {
         var session = self
         session.name = ""
         session.username = ""
@@ -184,7 +184,7 @@ extension Session {
     }
 
     /// Whether it has tags for the customer's next session, or a question that they may answer.
-    func affectsNextSession(at time: LogTime) -> Bool {
+    package func affectsNextSession(at time: LogTime) -> Bool {
         !profile.tags.isEmpty || rating.request?.isOpen(at: time) == true
     }
 }
@@ -201,13 +201,13 @@ extension OutboxMessage.Act {
 
 extension SentMessage {
     /// Without Telegram's number.
-    var forJournal: SentMessage {
+    package var forJournal: SentMessage {
         SentMessage(ordinal: ordinal, messageID: 0, at: at)
     }
 }
 
 extension OutboxMessage {
-    fileprivate var forJournal: OutboxMessage {
+    package var forJournal: OutboxMessage {
         var message = OutboxMessage(
             id: id, session: session, ordinal: ordinal, project: project, chat: chat, agent: agent,
             at: at, text: "x")

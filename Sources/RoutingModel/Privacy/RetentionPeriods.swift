@@ -15,8 +15,8 @@ extension ProjectSettings {
 
 /// An item of a history within a command: its row's value.
 extension HistoryItem: Coded {
-    func encode(into writer: inout ByteWriter) { writer.blob(encoded()) }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package func encode(into writer: inout ByteWriter) { writer.blob(encoded()) }
+    package init(from reader: inout ByteReader) throws(WireError) {
         try self.init(value: reader.blob())
     }
 }
@@ -33,7 +33,7 @@ extension ProjectSettings {
 
 extension Session {
     /// When the retention period begins: a later change of the profile or outcome restarts it.
-    func retainedFrom(_ completedAt: LogTime) -> LogTime {
+    package func retainedFrom(_ completedAt: LogTime) -> LogTime {
         max(completedAt, profile.changedAt ?? completedAt, outcomes.last?.at ?? completedAt)
     }
 }

@@ -96,7 +96,7 @@ extension Session {
     public var isErased: Bool { user.rawValue < 0 }
 
     /// Forgets who the customer was.
-    mutating func forget(_ pseudonym: TelegramID) {
+    package mutating func forget(_ pseudonym: TelegramID) {
         user = pseudonym
         (name, username, language, fixedLanguage) = ("", "", "", "")
         last?.text = ""

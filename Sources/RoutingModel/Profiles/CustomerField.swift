@@ -31,7 +31,7 @@ public struct CustomerField: Hashable, Sendable {
     }
 
     /// Identifies the field's values in profiles. The state machine assigns it and never reuses it.
-    public internal(set) var number: UInt32 = 0
+    public package(set) var number: UInt32 = 0
     /// The name in the API and in the placeholder `{customer.KEY}`.
     public var key: Text
     /// The name for people.
@@ -66,7 +66,7 @@ public struct CustomerField: Hashable, Sendable {
         let isNegative = rest.first == minus
         if isNegative || rest.first == UInt8(ascii: "+") { rest.removeFirst() }
         let parts = rest.split(separator: point, omittingEmptySubsequences: false)
-        guard parts.count <= 2, parts.allSatisfy({ !$0.isEmpty && $0.allSatisfy(isDigit) }) else {
+        guard parts.count <= 2, parts.allSatisfy({ !$0.isEmpty && $0.allSatisfy(\.isDigit) }) else {
             return nil
         }
         let whole = parts[0].drop { $0 == zero }
@@ -89,20 +89,14 @@ public struct CustomerField: Hashable, Sendable {
             && text.utf8.allSatisfy { isLetter($0) || isDigit($0) || $0 == UInt8(ascii: "_") }
     }
 
-    private static func isDigit(_ byte: UInt8) -> Bool {
-        (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte)
-    }
-
     private static func isDate(_ text: Text) -> Bool {
         let parts = text.utf8.split(separator: UInt8(ascii: "-"), omittingEmptySubsequences: false)
-        guard parts.map(\.count) == [4, 2, 2], parts.joined().allSatisfy(isDigit) else {
+        guard parts.map(\.count) == [4, 2, 2], parts.joined().allSatisfy(\.isDigit) else {
             return false
         }
-        let numbers = parts.map { $0.reduce(0) { $0 * 10 + Int($1 - UInt8(ascii: "0")) } }
-        let (year, month, day) = (numbers[0], numbers[1], numbers[2])
-        let isLeap = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0)
-        let days = [31, isLeap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31]
-        return year > 0 && (1...12).contains(month) && (1...days[month - 1]).contains(day)
+        let numbers = parts.map { $0.reduce(0) { $0 * 10 + Int64($1 - UInt8(ascii: "0")) } }
+        return numbers[0] > 0
+            && Gregorian.exists(year: numbers[0], month: numbers[1], day: numbers[2])
     }
 
     private static func isLink(_ text: Text) -> Bool {
@@ -116,7 +110,7 @@ public struct CustomerField: Hashable, Sendable {
 }
 
 extension CustomerField: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(key)
         writer.put(label)
         writer.put(kind)
@@ -124,7 +118,7 @@ extension CustomerField: Coded {
         writer.put(number)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             key: try reader.take(), label: try reader.take(), kind: try reader.takeCase(),
             choices: try reader.take())

@@ -14,13 +14,13 @@ public struct CustomerProfile: Hashable, Sendable {
     }
 
     /// The numbers of the tags, ascending.
-    public internal(set) var tags: [UInt32] = []
+    public package(set) var tags: [UInt32] = []
     /// The values, ascending by field.
-    public internal(set) var values: [Value] = []
+    public package(set) var values: [Value] = []
     /// When it last changed; nil if it is empty.
-    public internal(set) var changedAt: LogTime?
+    public package(set) var changedAt: LogTime?
     /// The log index of that change; 0 if it is empty.
-    public internal(set) var revision: Int64 = 0
+    public package(set) var revision: Int64 = 0
 
     /// A profile without tags or values.
     public init() {}
@@ -44,25 +44,25 @@ public struct CustomerProfile: Hashable, Sendable {
 }
 
 extension CustomerProfile.Value: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(field)
         writer.put(text)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(field: try reader.take(), text: try reader.take())
     }
 }
 
 extension CustomerProfile: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(revision)
         writer.put(changedAt)
         writer.put(tags)
         writer.put(values)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         revision = try reader.take()
         (changedAt, tags, values) = (try reader.take(), try reader.take(), try reader.take())
     }
@@ -74,7 +74,7 @@ extension Session {
 
     /// The customer's profile if this is their latest session, and otherwise an empty one. Each
     /// access decodes it.
-    public internal(set) var profile: CustomerProfile {
+    public package(set) var profile: CustomerProfile {
         // Only the setter writes these bytes, so they always decode.
         get { (hasProfile ? try? CustomerProfile(alone: packedProfile) : nil) ?? CustomerProfile() }
         set { packedProfile = newValue.isEmpty ? [] : newValue.encodedAlone() }
@@ -108,4 +108,8 @@ public struct RoutingTag: Hashable, Sendable {
     public var project: ProjectID
     /// The tag's number in that project's schema.
     public var number: UInt32
+
+    package init(project: ProjectID, number: UInt32) {
+        (self.project, self.number) = (project, number)
+    }
 }

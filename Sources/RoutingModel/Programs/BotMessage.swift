@@ -46,7 +46,7 @@ public struct BotMessage: Hashable, Sendable {
     /// Whether the buttons replace the customer's keyboard, so that a press sends its label.
     public var isReplyKeyboard = false
     /// Whether this refusal reached the limit, so that the following ones are not recorded.
-    public internal(set) var isLastRefusal = false
+    public package(set) var isLastRefusal = false
 
     /// The `kind` of a message that was copied or forwarded without Telegram returning it.
     public static let copyKind: Text = "copy"
@@ -66,7 +66,7 @@ extension BotMessage: Coded {
         .init(9, \.isReplyKeyboard, default: false), .init(10, \.isLastRefusal, default: false),
     ])
 
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(action)
         writer.put(messageID)
         writer.text(kind)
@@ -74,7 +74,7 @@ extension BotMessage: Coded {
         Self.fields.encode(self, into: &writer)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             try reader.takeCase(), messageID: try reader.take(), kind: try reader.take(),
             text: try reader.take())
@@ -83,13 +83,13 @@ extension BotMessage: Coded {
 }
 
 extension BotMessage.Button: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.text(text)
         writer.text(data)
         writer.text(url)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(text: try reader.take(), data: try reader.take(), url: try reader.take())
     }
 }

@@ -51,7 +51,7 @@ public struct BotProgramSettings: Hashable, Sendable {
             && text.utf8.dropFirst().allSatisfy(\.isOfCommand)
     }
 
-    var isInRange: Bool {
+    package var isInRange: Bool {
         handoverCommands.count <= Limits.commands && handoverCommands.allSatisfy(Self.isCommand)
             && Limits.unreachableSeconds.contains(unreachableSeconds)
             && Limits.idleSeconds.contains(idleSeconds)
@@ -59,7 +59,7 @@ public struct BotProgramSettings: Hashable, Sendable {
 }
 
 extension BotProgramSettings: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(enabled)
         writer.put(handoverCommands)
         writer.put(Int64(unreachableSeconds))
@@ -67,7 +67,7 @@ extension BotProgramSettings: Coded {
         writer.put(Int64(idleSeconds))
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         enabled = try reader.take()
         handoverCommands = try reader.take()
         unreachableSeconds = Int(try reader.zigzag())
@@ -104,7 +104,7 @@ extension ProjectSettings {
 
     /// `/agent` for both `/agent` and `/Agent@this_bot more words`; nil for a command that is meant
     /// for another bot, and for any other message.
-    func command(in message: InboundMessage) -> Text? {
+    package func command(in message: InboundMessage) -> Text? {
         let text = message.text.utf8
         guard text.first == UInt8(ascii: "/"), message.kind == "text" else { return nil }
         let name = text.dropFirst().prefix(while: \.isOfCommand)
@@ -119,12 +119,5 @@ extension ProjectSettings {
 
 extension UInt8 {
     /// Whether the byte can be part of a command's name or of a username.
-    var isOfCommand: Bool {
-        switch self {
-        case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-            UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "_"):
-            true
-        default: false
-        }
-    }
+    var isOfCommand: Bool { isAlphanumeric || self == UInt8(ascii: "_") }
 }

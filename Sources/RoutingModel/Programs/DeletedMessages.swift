@@ -5,13 +5,13 @@ import Wire
 ///
 /// The state machine cannot read histories, so the items stay as they are and readers compare them
 /// with these IDs. A deletion does not say whose message it was, so some IDs are the bot's own.
-struct DeletedMessages: Hashable, Sendable {
-    enum Limits {
+package struct DeletedMessages: Hashable, Sendable {
+    package enum Limits {
         /// Runs of consecutive IDs. Beyond that the oldest two are joined, which hides the messages
         /// between them too.
         static let runs = 1_000
         /// The customer's sessions, from the latest one back, that a deletion can reach.
-        static let sessions = 10
+        package static let sessions = 10
     }
 
     /// The lowest and highest ID of the customer's messages in the session; 0 if none was noted.
@@ -20,15 +20,15 @@ struct DeletedMessages: Hashable, Sendable {
     /// Ascending, with a gap after each.
     private var runs: [ClosedRange<Int64>] = []
 
-    var isEmpty: Bool { last == 0 && runs.isEmpty }
+    package var isEmpty: Bool { last == 0 && runs.isEmpty }
 
-    func contains(_ id: Int64) -> Bool { runs.contains { $0.contains(id) } }
+    package func contains(_ id: Int64) -> Bool { runs.contains { $0.contains(id) } }
 
     /// Whether a message can be older than the session.
-    func mayPrecede(_ id: Int64) -> Bool { first == 0 || id < first }
+    package func mayPrecede(_ id: Int64) -> Bool { first == 0 || id < first }
 
     /// Notes a new message of the customer.
-    mutating func noteMessage(_ id: Int64) {
+    package mutating func noteMessage(_ id: Int64) {
         guard id > 0 else { return }
         if last == 0 {
             // `deleteMessages` also accepts IDs that no message has yet.
@@ -39,7 +39,7 @@ struct DeletedMessages: Hashable, Sendable {
     }
 
     /// Returns false if the ID is known already, or is newer than all of the customer's messages.
-    mutating func insert(_ id: Int64) -> Bool {
+    package mutating func insert(_ id: Int64) -> Bool {
         guard id > 0, last == 0 || id <= last, !contains(id) else { return false }
         let place = runs.firstIndex { $0.lowerBound > id } ?? runs.count
         runs.insert(id...id, at: place)
@@ -56,7 +56,7 @@ struct DeletedMessages: Hashable, Sendable {
 }
 
 extension DeletedMessages: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(first)
         writer.put(last - first)
         writer.varint(UInt64(runs.count))
@@ -68,7 +68,7 @@ extension DeletedMessages: Coded {
         }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         first = try Self.id(after: 0, from: &reader)
         last = try Self.id(after: first, from: &reader)
         for _ in 0..<(try reader.count(limit: Limits.runs)) {
@@ -114,7 +114,7 @@ extension Session {
     }
 
     /// Empties the preview if it shows this message of the customer.
-    mutating func withholdPreview(of messageID: Int64) {
+    package mutating func withholdPreview(of messageID: Int64) {
         guard last?.from == .customer, lastKey ?? messageID == messageID else { return }
         last?.text = ""
         last?.kind = "withheld"

@@ -31,7 +31,7 @@ extension DeskBook {
     }
 
     /// An automatic message in a session's language; empty if none is to be sent.
-    func text(_ message: AutomaticMessage, for session: Session) -> Text {
+    package func text(_ message: AutomaticMessage, for session: Session) -> Text {
         translations.isEmpty
             ? self[keyPath: message.standard] : self[message].text(for: session.spokenLanguage)
     }

@@ -42,7 +42,7 @@ public struct DeskBook: Hashable, Sendable {
 
     /// The book of a row. One that was written before there was a text for outside the hours ends
     /// earlier.
-    init(row: [UInt8]) throws(WireError) {
+    package init(row: [UInt8]) throws(WireError) {
         var reader = ByteReader(row)
         try self.init(old: &reader)
         if !reader.isAtEnd { outOfHours = try reader.text() }
@@ -51,7 +51,7 @@ public struct DeskBook: Hashable, Sendable {
     }
 
     /// The book's row.
-    var row: [UInt8] {
+    package var row: [UInt8] {
         var writer = ByteWriter()
         writer.put(self)
         if hasExtras { Self.extras.encode(self, into: &writer) }
@@ -59,11 +59,11 @@ public struct DeskBook: Hashable, Sendable {
     }
 
     /// The fields of level 4, which follow the older encoding.
-    static let extras = ExtraFields<DeskBook>([
+    package static let extras = ExtraFields<DeskBook>([
         .init(1, \.cannedFiles, default: []), .init(2, \.translations, default: []),
     ])
 
-    var hasExtras: Bool { !Self.extras.areDefault(in: self) }
+    package var hasExtras: Bool { !Self.extras.areDefault(in: self) }
 
     /// The files of each canned reply; empty if none has any.
     private var cannedFiles: [[StoredFileID]] {
@@ -76,7 +76,7 @@ public struct DeskBook: Hashable, Sendable {
     }
 
     /// What can't be as it is.
-    var refusal: Text? {
+    package var refusal: Text? {
         let names = canned.map(\.name)
         if tags.count > Limits.tags || !DeskBook.areNames(tags) { return "tags" }
         if canned.count > Limits.canned || !DeskBook.areNames(names) { return "cannedReplies" }
@@ -115,18 +115,18 @@ public struct CannedReply: Hashable, Sendable {
 }
 
 extension CannedReply: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.text(name)
         writer.text(text)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(name: try reader.text(), text: try reader.text())
     }
 }
 
 extension DeskBook: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(tags)
         writer.put(canned)
         writer.text(welcome)
@@ -135,7 +135,7 @@ extension DeskBook: Coded {
         writer.text(outOfHours)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         try self.init(old: &reader)
         outOfHours = try reader.text()
     }

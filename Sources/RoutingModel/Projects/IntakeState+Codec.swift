@@ -1,19 +1,19 @@
 import Wire
 
 extension IntakeFailure: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(cause)
         writer.text(reason)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         cause = try reader.takeCase()
         reason = try reader.text()
     }
 }
 
 extension IntakeState: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(pendingSync)
         writer.put(oldSecrets)
         writer.bool(keepsPolling)
@@ -21,7 +21,7 @@ extension IntakeState: Coded {
         writer.put(pollFailure)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             pendingSync: try reader.take(), oldSecrets: try reader.take(),
             keepsPolling: try reader.take(), syncFailure: try reader.take(),

@@ -54,18 +54,24 @@ public struct IntakeFailure: Error, Hashable, Sendable {
 /// It is empty below feature level 3.
 public struct IntakeState: Hashable, Sendable {
     /// The most replaced webhook secrets that stay valid.
-    static let maxOldSecrets = 4
+    package static let maxOldSecrets = 4
 
     /// The log index of the latest change that Telegram may not know yet.
-    public internal(set) var pendingSync: UInt64?
+    public package(set) var pendingSync: UInt64?
     /// Sealed webhook secrets that Telegram may still send, oldest first.
-    public internal(set) var oldSecrets: [[UInt8]] = []
+    public package(set) var oldSecrets: [[UInt8]] = []
     /// Whether polling continues because the webhook that replaces it is not registered yet.
-    public internal(set) var keepsPolling = false
+    public package(set) var keepsPolling = false
     /// Why the pending change has not reached Telegram.
-    public internal(set) var syncFailure: IntakeFailure?
+    public package(set) var syncFailure: IntakeFailure?
     /// Why `getUpdates` fails.
-    public internal(set) var pollFailure: IntakeFailure?
+    public package(set) var pollFailure: IntakeFailure?
+
+    package init(pendingSync: UInt64? = nil, oldSecrets: [[UInt8]] = [], keepsPolling: Bool = false, syncFailure: IntakeFailure? = nil, pollFailure: IntakeFailure? = nil) {
+        (self.pendingSync, self.oldSecrets) = (pendingSync, oldSecrets)
+        (self.keepsPolling, self.syncFailure) = (keepsPolling, syncFailure)
+        self.pollFailure = pollFailure
+    }
 }
 
 extension Project {

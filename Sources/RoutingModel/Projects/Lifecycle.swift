@@ -27,13 +27,13 @@ public enum Lifecycle: UInt8, Comparable, Sendable, CaseIterable {
 
 extension AuditLine.Act {
     /// The acts of `LifecycleCommand.setLifecycle`.
-    static let ofLifecycle: Set<Self> = [
+    package static let ofLifecycle: Set<Self> = [
         .archivedProject, .restoredProject, .deletedProject, .archivedLink, .restoredLink,
         .deletedLink, .archivedAgent, .restoredAgent, .deletedAgent,
     ]
 }
 
 extension Lifecycle: Coded {
-    func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
-    init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
+    package func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
+    package init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
 }

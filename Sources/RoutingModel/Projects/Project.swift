@@ -7,17 +7,22 @@ public struct Project: Hashable, Sendable {
     /// When it was created.
     public let createdAt: LogTime
     /// The rules and the bot.
-    public internal(set) var settings: ProjectSettings
+    public package(set) var settings: ProjectSettings
     /// The ordered list: whose turn follows whose.
-    public internal(set) var members: [Member]
+    public package(set) var members: [Member]
     /// Counts the changes of settings and members; decisions name it.
-    public internal(set) var rosterVersion: UInt64
+    public package(set) var rosterVersion: UInt64
     /// Changes that Telegram may not know yet, and the health of polling.
-    public internal(set) var intake = IntakeState()
+    public package(set) var intake = IntakeState()
     /// Only an active project receives updates and has open sessions.
-    public internal(set) var lifecycle = Lifecycle.active
+    public package(set) var lifecycle = Lifecycle.active
     /// Who archived the project. Its open sessions are completed in this agent's name.
-    var archivedBy: AgentID?
+    package var archivedBy: AgentID?
+
+    package init(id: ProjectID, createdAt: LogTime, settings: ProjectSettings, members: [Member], rosterVersion: UInt64) {
+        (self.id, self.createdAt, self.settings, self.members) = (id, createdAt, settings, members)
+        self.rosterVersion = rosterVersion
+    }
 
     /// The policy in force: the stated one, or the mode's default.
     public var assignOffline: AssignOffline {

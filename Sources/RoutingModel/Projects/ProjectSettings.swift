@@ -229,11 +229,11 @@ extension ProjectSettings {
     private static let year = 31_536_000
 
     /// The numbered fields, which follow the fixed ones in commands and rows.
-    static let extras = ExtraFields<ProjectSettings>(
+    package static let extras = ExtraFields<ProjectSettings>(
         [.init(1, \.botID)] + fields.filter { $0.number != nil }.map(\.coding))
 
     /// The lowest feature level that can store these values.
-    var level: FeatureLevel {
+    package var level: FeatureLevel {
         let changed = Self.fields.filter { !$0.coding.isDefault(self) }.map(\.since)
         return max(changed.max() ?? .first, hours?.level ?? .first, botID == nil ? .first : .fourth)
     }

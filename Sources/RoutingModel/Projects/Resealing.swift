@@ -38,17 +38,17 @@ public struct Resealing: Hashable, Sendable {
         (self.owner, self.id, self.old, self.new) = (owner, id, old, new)
     }
 
-    fileprivate func applied(to stored: [UInt8]) -> [UInt8] { stored == old ? new : stored }
+    package func applied(to stored: [UInt8]) -> [UInt8] { stored == old ? new : stored }
 }
 
 extension Resealing: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(owner)
         writer.put(id)
         writer.blob(old)
         writer.blob(new)
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             try reader.takeCase(), id: try reader.take(), old: try reader.blob(),
             new: try reader.blob())

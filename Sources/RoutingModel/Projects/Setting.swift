@@ -52,7 +52,7 @@ public struct Setting: Hashable, Comparable, Sendable {
     }
 
     /// The setting of a row's key.
-    init(major: Int64, minor: Int64) throws(WireError) {
+    package init(major: Int64, minor: Int64) throws(WireError) {
         guard let kind = UInt8(exactly: minor).flatMap(Kind.init) else {
             throw WireError(.unknownTag(UInt64(bitPattern: minor)), offset: 0)
         }

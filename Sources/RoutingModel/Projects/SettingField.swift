@@ -34,7 +34,7 @@ public struct SettingField: Sendable {
         case ratings
 
         /// One of the cases of an enum.
-        static func choice<Choice: SettingChoice>(_ path: Path<Choice>) -> Kind {
+        package static func choice<Choice: SettingChoice>(_ path: Path<Choice>) -> Kind {
             let all = Array(Choice.allCases)
             return .word(
                 of: all.map(\.word), get: { $0[keyPath: path].word },
@@ -51,9 +51,9 @@ public struct SettingField: Sendable {
     /// Whether a what-if can change the setting.
     public let inWhatIf: Bool
     /// The first feature level that has the setting.
-    let since: FeatureLevel
+    package let since: FeatureLevel
     /// The number among `ProjectSettings.extras`; nil if levels 1 to 3 gave it a fixed place.
-    let number: Int?
+    package let number: Int?
 
     /// A numbered setting. Once released, it keeps its number, kind, range and default.
     init(_ name: String, _ kind: Kind, number: Int, since: FeatureLevel, inWhatIf: Bool = false) {
@@ -110,7 +110,7 @@ extension SettingField {
     }
 
     /// Whether the value is within the declared range.
-    func isInRange(in settings: ProjectSettings) -> Bool {
+    package func isInRange(in settings: ProjectSettings) -> Bool {
         switch kind {
         case .flag, .word, .assignOffline, .hours: true
         case .botProgram: settings.botProgram.isInRange
@@ -126,7 +126,7 @@ extension SettingField {
     }
 
     /// Removes what the routing journal must not keep: text, but no number, flag or choice.
-    func redact(_ settings: inout ProjectSettings) {
+    package func redact(_ settings: inout ProjectSettings) {
         switch kind {
         case .text(let path, _): settings[keyPath: path] = settings[keyPath: path].presence
         case .botProgram: settings.botProgram.handoverCommands = []

@@ -15,7 +15,7 @@ public enum RatingLimits {
     /// The most comments for one question before level 5. A further reply is an ordinary message.
     public static let comments: UInt8 = 5
     /// The most sessions that one log entry examines for a question.
-    static let duePerEntry = 64
+    package static let duePerEntry = 64
 }
 
 /// A step of a rating in the history of the rated session (level 4). A score or a comment belongs
@@ -46,8 +46,13 @@ public struct RatingItem: Hashable, Sendable {
     /// Whether a moderation rule keeps the comment out of lists and events.
     public var isWithheld = false
 
+    package init(step: Step, agent: AgentID, score: UInt8? = nil, isPoor: Bool = false, link: LinkID? = nil, comment: Text = "", isWithheld: Bool = false) {
+        (self.step, self.agent, self.score, self.isPoor) = (step, agent, score, isPoor)
+        (self.link, self.comment, self.isWithheld) = (link, comment, isWithheld)
+    }
+
     /// The item after its customer's erasure.
-    var withoutWords: RatingItem {
+    package var withoutWords: RatingItem {
         var item = self
         item.comment = ""
         return item
@@ -60,13 +65,13 @@ extension RatingItem: Coded {
         .init(4, \.comment, default: ""), .init(5, \.isWithheld, default: false),
     ])
 
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(step)
         writer.put(agent)
         Self.extras.encode(self, into: &writer)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(step: try reader.takeCase(), agent: try reader.take())
         try Self.extras.decode(into: &self, from: &reader)
     }
@@ -74,34 +79,38 @@ extension RatingItem: Coded {
 
 /// The latest question to a customer. It travels with their latest session, so that an update is
 /// recognised as a score or a comment without the rated session.
-struct RatingRequest: Hashable, Sendable {
+package struct RatingRequest: Hashable, Sendable {
     /// The rated session.
-    let session: SessionID
+    package let session: SessionID
     /// Which of that session's questions it is, from 1.
-    let number: Int64
-    let agent: AgentID
-    let askedAt: LogTime
-    var score: UInt8?
-    var changes: UInt8 = 0
-    var comments: UInt8 = 0
+    package let number: Int64
+    package let agent: AgentID
+    package let askedAt: LogTime
+    package var score: UInt8?
+    package var changes: UInt8 = 0
+    package var comments: UInt8 = 0
     /// Whether a poor score was reported.
-    var isReported = false
+    package var isReported = false
     /// Telegram's ID of the question; 0 while it is unknown.
-    var questionID: Int64 = 0
+    package var questionID: Int64 = 0
     /// The comment prompt, unless there is none or it failed.
-    var prompt: OutboxID?
+    package var prompt: OutboxID?
     /// Telegram's ID of the prompt; 0 while it is unknown.
-    var promptID: Int64 = 0
+    package var promptID: Int64 = 0
     /// The version of the rated session when the question was queued. Below level 5, its version
     /// when the prompt was queued in it, or 0.
-    var promptVersion: UInt64 = 0
+    package var promptVersion: UInt64 = 0
     /// When the prompt was queued (level 5).
-    var promptedAt: LogTime?
+    package var promptedAt: LogTime?
     /// Whether a program's message or a broadcast has followed the prompt (level 5).
-    var isOvertaken = false
+    package var isOvertaken = false
+
+    package init(session: SessionID, number: Int64, agent: AgentID, askedAt: LogTime) {
+        (self.session, self.number, self.agent, self.askedAt) = (session, number, agent, askedAt)
+    }
 
     /// Whether the prompt is unanswered and recent.
-    func awaitsComment(at time: LogTime) -> Bool {
+    package func awaitsComment(at time: LogTime) -> Bool {
         let since = promptedAt ?? askedAt
         return comments == 0 && since <= time
             && time < since.adding(milliseconds: RatingLimits.commentMilliseconds)
@@ -109,11 +118,11 @@ struct RatingRequest: Hashable, Sendable {
 
     /// Whether less than some time has passed since the question. A question is dated in the
     /// future only after `resetTime`, and then counts as old.
-    func isYounger(than milliseconds: Int64, at time: LogTime) -> Bool {
+    package func isYounger(than milliseconds: Int64, at time: LogTime) -> Bool {
         askedAt <= time && time < askedAt.adding(milliseconds: milliseconds)
     }
 
-    func isOpen(at time: LogTime) -> Bool {
+    package func isOpen(at time: LogTime) -> Bool {
         isYounger(than: RatingLimits.openMilliseconds, at: time)
     }
 }
@@ -126,7 +135,7 @@ extension RatingRequest: Coded {
         .init(9, \.promptedAt), .init(10, \.isOvertaken, default: false),
     ])
 
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(session)
         writer.put(number)
         writer.put(agent)
@@ -134,7 +143,7 @@ extension RatingRequest: Coded {
         Self.extras.encode(self, into: &writer)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             session: try reader.take(), number: try reader.take(), agent: try reader.take(),
             askedAt: try reader.take())
@@ -143,32 +152,37 @@ extension RatingRequest: Coded {
 }
 
 /// What a session's row has about ratings.
-struct SessionRating: Hashable, Sendable {
+package struct SessionRating: Hashable, Sendable {
     /// Keeps `Session` small, because every message copies it.
-    enum Box: Hashable, Sendable {
+    package enum Box: Hashable, Sendable {
         case none
         indirect case some(SessionRating)
     }
 
     /// The last agent who replied since the previous question.
-    var repliedBy: AgentID?
+    package var repliedBy: AgentID?
     /// When to ask, if the session is still completed then.
-    var dueAt: LogTime?
+    package var dueAt: LogTime?
     /// How many questions the session's history has.
-    var questions: Int64 = 0
+    package var questions: Int64 = 0
     /// Only valid in the customer's latest session.
-    var request: RatingRequest?
+    package var request: RatingRequest?
+
+    package init(repliedBy: AgentID? = nil, dueAt: LogTime? = nil, questions: Int64 = 0, request: RatingRequest? = nil) {
+        (self.repliedBy, self.dueAt, self.questions) = (repliedBy, dueAt, questions)
+        self.request = request
+    }
 }
 
 extension SessionRating: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(repliedBy)
         writer.put(dueAt)
         writer.put(questions)
         writer.put(request)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             repliedBy: try reader.take(), dueAt: try reader.take(), questions: try reader.take(),
             request: try reader.take())
@@ -176,13 +190,13 @@ extension SessionRating: Coded {
 }
 
 extension Session {
-    var rating: SessionRating {
+    package var rating: SessionRating {
         get { if case .some(let rating) = ratingBox { rating } else { SessionRating() } }
         set { ratingBox = newValue == SessionRating() ? .none : .some(newValue) }
     }
 
     /// Whether `rating` differs from its default.
-    var hasRating: Bool { if case .none = ratingBox { false } else { true } }
+    package var hasRating: Bool { if case .none = ratingBox { false } else { true } }
 
     /// Whether the session's history has a question for a rating.
     public var wasAskedForRating: Bool { hasRating && rating.questions > 0 }
@@ -191,7 +205,7 @@ extension Session {
 extension InboundMessage {
     /// The message that this one replies to, if it could be a comment; otherwise nil. A command or
     /// a file is never a comment, so that it reaches a person.
-    var commentTarget: Int64? {
+    package var commentTarget: Int64? {
         guard !extras.isEmpty, extras.replyTo != 0, kind == "text",
             text.utf8.first != UInt8(ascii: "/")
         else { return nil }

@@ -14,7 +14,7 @@ public struct RatingRecord: Hashable, Sendable {
 
 extension [RatingRecord] {
     /// Takes the next rating item of a history.
-    mutating func take(_ item: RatingItem, at time: LogTime, ordinal: Int64) {
+    package mutating func take(_ item: RatingItem, at time: LogTime, ordinal: Int64) {
         switch item.step {
         case .asked: append(RatingRecord(askedAt: time, agent: item.agent, link: item.link))
         case .scored: if !isEmpty { self[count - 1].score = item.score }

@@ -31,7 +31,7 @@ public struct RatingSettings: Hashable, Sendable {
     public init() {}
 
     /// The texts that are sent in place of empty ones.
-    static let builtIn: RatingSettings = {
+    package static let builtIn: RatingSettings = {
         var settings = RatingSettings()
         settings.question = Localized(
             "How would you rate our help, from 1 (poor) to 5 (excellent)?",
@@ -43,7 +43,7 @@ public struct RatingSettings: Hashable, Sendable {
         return settings
     }()
 
-    var isInRange: Bool {
+    package var isInRange: Bool {
         Limits.poorAtMost.contains(poorAtMost) && Limits.delaySeconds.contains(delaySeconds)
             && [question, commentPrompt, thanks].allSatisfy {
                 $0.isValid(maxBytes: Limits.textBytes)
@@ -51,7 +51,7 @@ public struct RatingSettings: Hashable, Sendable {
     }
 
     /// Without the texts. A replay sends the built-in ones.
-    var forJournal: RatingSettings {
+    package var forJournal: RatingSettings {
         var settings = self
         (settings.question, settings.commentPrompt, settings.thanks) = ("", "", "")
         return settings
@@ -59,7 +59,7 @@ public struct RatingSettings: Hashable, Sendable {
 }
 
 extension RatingSettings: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(enabled)
         writer.put(askComment)
         writer.put(Int64(poorAtMost))
@@ -69,7 +69,7 @@ extension RatingSettings: Coded {
         writer.put(thanks)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         enabled = try reader.take()
         askComment = try reader.take()
         poorAtMost = Int(try reader.zigzag())

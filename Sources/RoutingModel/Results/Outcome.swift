@@ -83,7 +83,7 @@ public struct Reasons: OptionSet, Hashable, Sendable {
     /// flag of the encoding.
     public static let unopened = Reasons(rawValue: 1 << 14)
     /// Every reason.
-    static let all = Reasons(rawValue: .max)
+    package static let all = Reasons(rawValue: .max)
     /// The rule reasons.
     public static let rules: Reasons = [
         .deactivated, .cannotReply, .overSeat, .notInScope, .linkRestricted,
@@ -98,7 +98,7 @@ public struct Reasons: OptionSet, Hashable, Sendable {
     /// Whether the member can be assigned a session on their phone.
     public var isFreeOnPhone: Bool { subtracting([.notReceiving, .offline]) == .onPhone }
     /// Whether the member is receiving or available on their phone.
-    var isPresent: Bool { isDisjoint(with: .presence) || contains(.onPhone) }
+    package var isPresent: Bool { isDisjoint(with: .presence) || contains(.onPhone) }
 }
 
 /// What changed, for the consoles that watch and the sender; read the state for the rest.
@@ -143,3 +143,7 @@ public enum Event: Hashable, Sendable {
 }
 
 extension Refusal: Error {}
+
+extension Outcome {
+    package var isDone: Bool { if case .done = self { true } else { false } }
+}

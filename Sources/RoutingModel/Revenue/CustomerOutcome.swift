@@ -30,9 +30,9 @@ extension OutcomeCredit: Coded {
         .init(1, \.firstTouch), .init(2, \.lastTouch), .init(3, \.agent), .init(4, \.broadcast),
     ])
 
-    func encode(into writer: inout ByteWriter) { Self.extras.encode(self, into: &writer) }
+    package func encode(into writer: inout ByteWriter) { Self.extras.encode(self, into: &writer) }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         try Self.extras.decode(into: &self, from: &reader)
     }
 }
@@ -50,10 +50,10 @@ public struct CustomerOutcome: Hashable, Sendable {
     }
 
     /// The type and amount that a corrected outcome was recorded with.
-    struct Original: Hashable, Sendable {
-        let type: UInt32
-        let kind: OutcomeType.Kind
-        let amount: Money?
+    package struct Original: Hashable, Sendable {
+        package let type: UInt32
+        package let kind: OutcomeType.Kind
+        package let amount: Money?
     }
 
     /// The outcome's ID.
@@ -63,24 +63,29 @@ public struct CustomerOutcome: Hashable, Sendable {
     /// Who recorded it.
     public let source: Source
     /// The number of its `OutcomeType`.
-    public internal(set) var type: UInt32
+    public package(set) var type: UInt32
     /// The kind of that type.
-    public internal(set) var kind: OutcomeType.Kind
+    public package(set) var kind: OutcomeType.Kind
     /// Nil if it has none.
-    public internal(set) var amount: Money?
+    public package(set) var amount: Money?
     /// Empty if it has none, after erasure, and in history items.
-    public internal(set) var transactionID: Text = ""
+    public package(set) var transactionID: Text = ""
     /// The account that recorded it; nil for Telegram.
-    public internal(set) var recordedBy: AgentID?
+    public package(set) var recordedBy: AgentID?
     /// Whom reports credit.
-    public internal(set) var credit = OutcomeCredit()
+    public package(set) var credit = OutcomeCredit()
     /// Whether a correction has cancelled it.
-    public internal(set) var isVoided = false
+    public package(set) var isVoided = false
     /// A repeated request is compared with this, so that it still succeeds after a correction.
-    var original: Original?
+    package var original: Original?
     /// Level 5: its conversions take their event ID from `transactionID`. Earlier outcomes keep the
     /// event ID that platforms already know.
-    var isNamedByTransaction = false
+    package var isNamedByTransaction = false
+
+    package init(id: OutcomeID, at: LogTime, source: Source, type: UInt32, kind: OutcomeType.Kind, amount: Money? = nil, transactionID: Text = "", recordedBy: AgentID? = nil) {
+        (self.id, self.at, self.source, self.type, self.kind) = (id, at, source, type, kind)
+        (self.amount, self.transactionID, self.recordedBy) = (amount, transactionID, recordedBy)
+    }
 
     /// What it adds to net revenue in `amount`'s currency: negative for a refund, and 0 for a lead
     /// or a voided outcome.
@@ -93,10 +98,10 @@ public struct CustomerOutcome: Hashable, Sendable {
         }
     }
 
-    var asRecorded: Original { original ?? Original(type: type, kind: kind, amount: amount) }
+    package var asRecorded: Original { original ?? Original(type: type, kind: kind, amount: amount) }
 
     /// The form for history items and events, which then hold no customer data.
-    var withoutTransaction: CustomerOutcome {
+    package var withoutTransaction: CustomerOutcome {
         var outcome = self
         (outcome.transactionID, outcome.original) = ("", nil)
         outcome.isNamedByTransaction = false
@@ -105,13 +110,13 @@ public struct CustomerOutcome: Hashable, Sendable {
 }
 
 extension CustomerOutcome.Original: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(type)
         writer.put(kind)
         writer.put(amount)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(type: try reader.take(), kind: try reader.takeCase(), amount: try reader.take())
     }
 }
@@ -123,7 +128,7 @@ extension CustomerOutcome: Coded {
         .init(6, \.original), .init(7, \.isNamedByTransaction, default: false),
     ])
 
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(id)
         writer.put(at)
         writer.put(source)
@@ -132,7 +137,7 @@ extension CustomerOutcome: Coded {
         Self.extras.encode(self, into: &writer)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             id: try reader.take(), at: try reader.take(), source: try reader.takeCase(),
             type: try reader.take(), kind: try reader.takeCase())
@@ -145,7 +150,7 @@ extension Session {
     public var hasOutcomes: Bool { !packedOutcomes.isEmpty }
 
     /// The outcomes that were recorded in this session, oldest first. Each access decodes them.
-    public internal(set) var outcomes: [CustomerOutcome] {
+    public package(set) var outcomes: [CustomerOutcome] {
         // Only the setter writes these bytes, so they always decode.
         get { (hasOutcomes ? try? [CustomerOutcome](alone: packedOutcomes) : nil) ?? [] }
         set { packedOutcomes = newValue.isEmpty ? [] : newValue.encodedAlone() }
@@ -156,23 +161,23 @@ extension Session {
 
     /// Whether so many outcomes are recorded that the customer's next conversation needs a new
     /// session, which leaves room for the payments of this one.
-    var isCrowdedWithOutcomes: Bool {
+    package var isCrowdedWithOutcomes: Bool {
         hasOutcomes && outcomes.count >= OutcomeLimits.perSession / 2
     }
 }
 
 extension Session {
-    fileprivate var hasRoomForOutcome: Bool { outcomes.count < OutcomeLimits.perSession }
+    package var hasRoomForOutcome: Bool { outcomes.count < OutcomeLimits.perSession }
 
     /// The agent who has or had the conversation. A holder continues the one before it.
-    fileprivate var servingAgent: AgentID? {
+    package var servingAgent: AgentID? {
         lastOwner ?? earlierOwner ?? (isHolder ? outcomes.last?.credit.agent : nil)
     }
 }
 
 extension CustomerOutcome {
     /// Whether an entry has the values that the outcome was recorded with, or has now.
-    fileprivate func isRepeated(by entry: OutcomeEntry, _ types: OutcomeTypes) -> Bool {
+    package func isRepeated(by entry: OutcomeEntry, _ types: OutcomeTypes) -> Bool {
         [(asRecorded.type, asRecorded.amount), (type, amount)].contains { number, amount in
             types.type(number: number)?.key == entry.type && amount == entry.amount
         }

@@ -55,12 +55,12 @@ public struct Money: Hashable, Sendable, CustomStringConvertible {
 }
 
 extension Money: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(units)
         writer.put(currency)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
         guard let money = Money(units: try reader.take(), try reader.take()) else {
             throw WireError(.badValue("amount"), offset: start)

@@ -16,13 +16,13 @@ public struct OutcomeEntry: Hashable, Sendable {
 }
 
 extension OutcomeEntry: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(type)
         writer.put(amount)
         writer.put(transactionID)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(try reader.take(), amount: try reader.take(), transactionID: try reader.take())
     }
 }

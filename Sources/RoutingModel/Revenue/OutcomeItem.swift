@@ -10,17 +10,21 @@ public struct OutcomeItem: Hashable, Sendable {
     public let name: Text
     /// Nil unless it is a correction.
     public let correctedBy: AgentID?
+
+    package init(outcome: CustomerOutcome, key: Text, name: Text, correctedBy: AgentID?) {
+        (self.outcome, self.key, self.name, self.correctedBy) = (outcome, key, name, correctedBy)
+    }
 }
 
 extension OutcomeItem: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(outcome)
         writer.put(key)
         writer.put(name)
         writer.put(correctedBy)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             outcome: try reader.take(), key: try reader.take(), name: try reader.take(),
             correctedBy: try reader.take())

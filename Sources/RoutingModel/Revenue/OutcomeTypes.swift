@@ -44,7 +44,7 @@ public struct OutcomeType: Hashable, Sendable {
     /// How reports count the amounts.
     public var kind: Kind
     /// Identifies the type in outcomes. The state machine assigns one to each key and kind.
-    public internal(set) var number: UInt32 = 0
+    public package(set) var number: UInt32 = 0
 
     /// A type of these parts.
     public init(key: Text, name: Text, kind: Kind) {
@@ -63,7 +63,7 @@ public struct OutcomeTypes: Hashable, Sendable {
     /// The key of the type that Telegram's refund messages record.
     public var refund: Text?
     /// The types that only past outcomes have, in the order of their removal.
-    public internal(set) var removed: [OutcomeType] = []
+    public package(set) var removed: [OutcomeType] = []
     var lastNumber: UInt32 = 0
 
     /// These types with the default window.
@@ -89,7 +89,7 @@ public struct OutcomeTypes: Hashable, Sendable {
     }
 
     /// Names the field that breaks a rule or a limit; nil if all are valid.
-    fileprivate var refusal: Text? {
+    package var refusal: Text? {
         guard types.count <= OutcomeLimits.types, Set(types.map(\.key)).count == types.count,
             types.allSatisfy({ CustomerField.isKey($0.key) }),
             types.allSatisfy({ OutcomeLimits.nameBytes.contains($0.name.utf8.count) })
@@ -101,7 +101,7 @@ public struct OutcomeTypes: Hashable, Sendable {
     }
 
     /// The same types with the numbers that they have or had in `old`.
-    fileprivate func numbered(after old: OutcomeTypes) -> OutcomeTypes {
+    package func numbered(after old: OutcomeTypes) -> OutcomeTypes {
         var new = self
         new.lastNumber = old.lastNumber
         var unused = old.removed + old.types
@@ -120,14 +120,14 @@ public struct OutcomeTypes: Hashable, Sendable {
 }
 
 extension OutcomeType: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(key)
         writer.put(name)
         writer.put(kind)
         writer.put(number)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(key: try reader.take(), name: try reader.take(), kind: try reader.takeCase())
         number = try reader.take()
     }
@@ -139,12 +139,12 @@ extension OutcomeTypes: Coded {
         .init(4, \.removed, default: []), .init(5, \.lastNumber, default: 0),
     ])
 
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(types)
         Self.extras.encode(self, into: &writer)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(try reader.take())
         try Self.extras.decode(into: &self, from: &reader)
     }

@@ -8,14 +8,14 @@ public indirect enum TelegramPayment: Hashable, Sendable {
     /// A `refunded_payment`, which repeats the payment's charge ID.
     case refunded(Money?, chargeID: Text)
 
-    var chargeID: Text {
+    package var chargeID: Text {
         switch self {
         case .paid(_, let id), .refunded(_, let id): id
         }
     }
 
     /// The outcome that a project records for it; nil if it records none.
-    func entry(in types: OutcomeTypes) -> OutcomeEntry? {
+    package func entry(in types: OutcomeTypes) -> OutcomeEntry? {
         let (key, amount) =
             switch self {
             case .paid(let amount, _): (types.payment, amount)
@@ -26,7 +26,7 @@ public indirect enum TelegramPayment: Hashable, Sendable {
 }
 
 extension TelegramPayment: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         switch self {
         case .paid(let amount, let id), .refunded(let amount, let id):
             if case .paid = self { writer.bool(false) } else { writer.bool(true) }
@@ -35,7 +35,7 @@ extension TelegramPayment: Coded {
         }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let isRefund = try reader.bool()
         let (amount, id) = (try Money?(from: &reader), try reader.text())
         self = isRefund ? .refunded(amount, chargeID: id) : .paid(amount, chargeID: id)

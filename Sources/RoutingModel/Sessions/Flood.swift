@@ -1,20 +1,24 @@
 import Wire
 
 /// How many messages of one customer came in the present minute.
-struct Flood: Hashable, Sendable {
+package struct Flood: Hashable, Sendable {
     /// When the minute began; nil: none has.
-    private(set) var since: LogTime?
+    package private(set) var since: LogTime?
     /// Messages in it, counted up to one more than allowed.
-    private(set) var count: UInt32 = 0
+    package private(set) var count: UInt32 = 0
     /// Whether the history says that it was too much.
-    var isRecorded = false
+    package var isRecorded = false
     /// The album that was counted last; empty: what was counted last is part of none.
-    private(set) var album: Text = ""
+    package private(set) var album: Text = ""
     /// Its parts so far; 0 without one.
-    private(set) var parts: UInt32 = 0
+    package private(set) var parts: UInt32 = 0
+
+    package init(since: LogTime? = nil, count: UInt32 = 0) {
+        (self.since, self.count) = (since, count)
+    }
 
     /// The minute.
-    static let windowMilliseconds: Int64 = 60_000
+    package static let windowMilliseconds: Int64 = 60_000
     /// How much older than the present minute a message may be and still count in it.
     private static let jitterMilliseconds: Int64 = 10_000
     /// The most parts that Telegram gives an album; what says that it is one more counts anew.
@@ -23,7 +27,7 @@ struct Flood: Hashable, Sendable {
     /// The time at which a late message counts: when it was written, but never in the future. A
     /// prompt message counts at its arrival, so the next one may seem slightly older than the
     /// present minute; it must not start a new one.
-    func countingTime(writtenAt: LogTime, now: LogTime) -> LogTime {
+    package func countingTime(writtenAt: LogTime, now: LogTime) -> LogTime {
         let time = min(writtenAt, now)
         guard let since, time < since, since <= now,
             since.adding(milliseconds: -Self.jitterMilliseconds) <= time
@@ -33,7 +37,7 @@ struct Flood: Hashable, Sendable {
 
     /// Takes in a message. A further part of the album counted last fares as its first part did,
     /// also when the minute has ended since.
-    mutating func note(at time: LogTime, limit: UInt32, album: Text) {
+    package mutating func note(at time: LogTime, limit: UInt32, album: Text) {
         if !album.isEmpty, album == self.album, parts < Self.albumLimit {
             parts += 1
             return
@@ -47,7 +51,7 @@ struct Flood: Hashable, Sendable {
     }
 
     /// As the routing journal has it.
-    var forJournal: Flood {
+    package var forJournal: Flood {
         var flood = self
         flood.album = album.masked
         return flood
@@ -55,7 +59,7 @@ struct Flood: Hashable, Sendable {
 }
 
 extension Flood: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(since)
         writer.put(count)
         writer.u8(isRecorded ? 1 : 0, isLonger: !album.isEmpty)
@@ -64,7 +68,7 @@ extension Flood: Coded {
             writer.put(parts)
         }
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         since = try reader.take()
         count = try reader.take()
         let start = reader.offset

@@ -19,18 +19,18 @@ public struct ReplyTargetResult: Hashable, Sendable {
 }
 
 extension ReplyTargetResult: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(since)
         writer.put(isMet)
         writer.put(agent)
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(since: try reader.take(), isMet: try reader.take(), agent: try reader.take())
     }
 }
 
 /// How much of the reply target a wait has used, in milliseconds of the project's `BusinessClock`.
-enum TargetTimer: Hashable, Sendable {
+package enum TargetTimer: Hashable, Sendable {
     /// It has run since this reading.
     case running(start: Int64)
     /// It stands, and goes on if the wait resumes.
@@ -38,11 +38,11 @@ enum TargetTimer: Hashable, Sendable {
     /// It ran out, which the entry at this log index recorded.
     case missed(index: Int64)
 
-    var isMissed: Bool { if case .missed = self { true } else { false } }
+    package var isMissed: Bool { if case .missed = self { true } else { false } }
 }
 
 extension TargetTimer: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         switch self {
         case .running(let start):
             writer.u8(0)
@@ -55,7 +55,7 @@ extension TargetTimer: Coded {
             writer.put(index)
         }
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
         let tag = try reader.u8()
         switch tag {
@@ -78,11 +78,11 @@ extension Session {
     }
 
     /// Whether managers have it in their list of alerts.
-    var needsManager: Bool { isAlerted && state != .completed || isOverdue }
+    package var needsManager: Bool { isAlerted && state != .completed || isOverdue }
 
     /// The reading from which the reply target counts; nil if it does not run. A wait that began
     /// without a target has `.min`, and counts from `BusinessClock.targetFrom`.
-    var targetStart: Int64? {
+    package var targetStart: Int64? {
         guard unansweredSince != nil, !isOutOfReach else { return nil }
         return switch targetTimer {
         case .running(let start): start

@@ -29,7 +29,7 @@ extension Session {
     }
 
     /// The row's value. Times are written as distances from the opening.
-    func encoded() -> [UInt8] {
+    package func encoded() -> [UInt8] {
         let texts = name.utf8.count + username.utf8.count + (last?.text.utf8.count ?? 0)
         var writer = ByteWriter(capacity: 64 + texts + packedProfile.count + 40 * touches.count)
         let fields = fields
@@ -363,7 +363,7 @@ extension Session {
     }
 
     /// `state` and `lastOwner` of a row.
-    static func standing(in row: [UInt8]) throws(WireError) -> (state: State, agent: AgentID?) {
+    package static func standing(in row: [UInt8]) throws(WireError) -> (state: State, agent: AgentID?) {
         var reader = ByteReader(row)
         let fields = Fields(rawValue: try reader.u8())
         let (state, _, _) = try takeState(from: &reader)
@@ -375,7 +375,7 @@ extension Session {
     }
 
     /// The project of the session in a row.
-    static func project(in row: [UInt8]) throws(WireError) -> ProjectID {
+    package static func project(in row: [UInt8]) throws(WireError) -> ProjectID {
         var reader = ByteReader(row)
         _ = try reader.u8()
         _ = try takeState(from: &reader)
@@ -383,7 +383,7 @@ extension Session {
     }
 
     /// The session of a row.
-    init(id: SessionID, value: [UInt8]) throws(WireError) {
+    package init(id: SessionID, value: [UInt8]) throws(WireError) {
         var reader = ByteReader(value)
         let fields = Fields(rawValue: try reader.u8())
         let (state, bits, isLonger) = try Session.takeState(from: &reader)

@@ -43,6 +43,8 @@ public struct Session: Hashable, Sendable {
         public var agent: AgentID
         /// Until when.
         public var until: LogTime
+
+        package init(agent: AgentID, until: LogTime) { (self.agent, self.until) = (agent, until) }
         /// How long one lasts unless another agent has had the session.
         public static let milliseconds: Int64 = 900_000
     }
@@ -52,141 +54,150 @@ public struct Session: Hashable, Sendable {
     /// Whose bot.
     public let project: ProjectID
     /// With whom; in a private chat also the chat.
-    public internal(set) var user: TelegramID
+    public package(set) var user: TelegramID
     /// The customer's name, as last seen.
-    public internal(set) var name: Text
+    public package(set) var name: Text
     /// Username without `@`; may be empty.
-    public internal(set) var username: Text
+    public package(set) var username: Text
     /// BCP 47; may be empty.
-    public internal(set) var language: Text
+    public package(set) var language: Text
     /// Where it stands.
-    public internal(set) var state: State = .unassigned
+    public package(set) var state: State = .unassigned
     /// Whose it is; nil unless `assigned`.
-    public internal(set) var owner: AgentID?
+    public package(set) var owner: AgentID?
     /// Whose it was last.
-    public internal(set) var lastOwner: AgentID?
+    public package(set) var lastOwner: AgentID?
     /// Counts changes of owner and state; every writer of these carries the one it saw.
-    public internal(set) var version: UInt64 = 1
+    public package(set) var version: UInt64 = 1
     /// When it opened.
     public let openedAt: LogTime
     /// When it was assigned last.
-    public internal(set) var assignedAt: LogTime?
+    public package(set) var assignedAt: LogTime?
     /// When it was completed last; nil while open.
-    public internal(set) var completedAt: LogTime?
+    public package(set) var completedAt: LogTime?
     /// Since when the customer waits for an answer; kept after the answer as the place in the
     /// queue, should the session be given back.
-    public internal(set) var place: LogTime
+    public package(set) var place: LogTime
     /// Whether an agent wrote after the customer's last message.
-    public internal(set) var isAnswered = false
+    public package(set) var isAnswered = false
     /// Customer messages since an agent last wrote.
-    public internal(set) var unread: UInt32 = 0
+    public package(set) var unread: UInt32 = 0
     /// The last message.
-    public internal(set) var last: Preview?
+    public package(set) var last: Preview?
     /// How many history items there are: the next one's ordinal.
-    public internal(set) var historyCount: Int64 = 0
+    public package(set) var historyCount: Int64 = 0
     /// Ordinal of the history item with the newest decision.
-    public internal(set) var decisionOrdinal: Int64?
+    public package(set) var decisionOrdinal: Int64?
     /// Agents not to be given it now.
-    public internal(set) var exclusions: [Exclusion] = []
+    public package(set) var exclusions: [Exclusion] = []
     /// Links that led here, oldest first; the first and last are the attribution.
-    public internal(set) var touches: [Touch] = []
+    public package(set) var touches: [Touch] = []
     /// The first and last links of the customer's sessions before; nil: none led there.
-    public internal(set) var earlier: EarlierTouches?
+    public package(set) var earlier: EarlierTouches?
     /// Why Telegram delivers nothing to the customer; nil: it does, as far as is known.
-    public internal(set) var unreachable: Unreachable?
+    public package(set) var unreachable: Unreachable?
     /// Whether it began to wait behind others and nobody has told the customer yet that they wait.
-    var isUntold = false
+    package var isUntold = false
     /// The pool that it is for, by its link; nil: the whole project.
-    public internal(set) var pool: PoolID?
+    public package(set) var pool: PoolID?
     /// Whom it would rather have, by its link.
-    public internal(set) var prefer = MemberRule()
+    public package(set) var prefer = MemberRule()
     /// The language that it has had since it opened, where that is not what `language` says now: a
     /// link or a parameter named it, or the customer's own changed since.
-    public internal(set) var fixedLanguage: Text = ""
+    public package(set) var fixedLanguage: Text = ""
 
     /// When its time for a first reply is over, on its owner's `ReplyWatch`; nil: none runs.
-    public internal(set) var replyDue: Int64?
+    public package(set) var replyDue: Int64?
     /// How often it went to somebody else since it was last answered or placed by a person.
-    public internal(set) var moves: UInt32 = 0
+    public package(set) var moves: UInt32 = 0
     /// Whether a manager was told that it gets no first reply.
-    public internal(set) var isAlerted = false
+    public package(set) var isAlerted = false
     /// The customer's session before this one; nil: there was none, or the cluster did not note it
     /// yet when this one opened.
-    public internal(set) var previous: SessionID?
+    public package(set) var previous: SessionID?
     /// Since when it is in the queue, where that is not its place.
-    var queuedAt: LogTime?
+    package var queuedAt: LogTime?
     /// Whether it waits for a drain that goes on, or for its project to open, and then goes to its
     /// last owner if a candidate.
-    var isReturning = false
+    package var isReturning = false
     /// Whether its time for a first reply ended because its customer blocked the bot.
-    var isReplyPaused = false
+    package var isReplyPaused = false
     /// How many messages came of late; counted where the project has a limit.
-    var flood = Flood()
+    package var flood = Flood()
     /// How many changes of messages and pressed buttons came of late; likewise.
-    var asides = Flood()
+    package var asides = Flood()
     /// The item that tells where a place is now that its sender moved; nil: none is there.
-    var moving: MovingPlace?
+    package var moving: MovingPlace?
     /// Whether a person chose its owner.
-    public internal(set) var isByHand = false
+    public package(set) var isByHand = false
     /// Telegram's number of the update that brought the customer's last message; 0: not noted.
-    var lastUpdate: Int64 = 0
+    package var lastUpdate: Int64 = 0
     /// Since when it rests anew, where its time had come and something kept it open.
-    var restsFrom: LogTime?
+    package var restsFrom: LogTime?
     /// The current snooze (level 4).
-    public internal(set) var snooze: Snooze?
+    public package(set) var snooze: Snooze?
     /// When it woke, unless its owner woke it. A reply, a snooze or completion clears this.
-    public internal(set) var wokeAt: LogTime?
+    public package(set) var wokeAt: LogTime?
     /// The topic of the private chat in which the customer wrote last; 0 outside topics.
-    public internal(set) var topic: Int64 = 0
+    public package(set) var topic: Int64 = 0
     /// Identifies the message in `last`: Telegram's number for a customer's, the history ordinal
     /// for an agent's. This and the following fields exist from level 4 on.
-    var lastKey: Int64?
+    package var lastKey: Int64?
     /// The answer to the latest wait; nil once the customer writes again.
-    var answer: StandingAnswer?
+    package var answer: StandingAnswer?
     /// The start of the latest wait, if the session kept an earlier `place` in the queue.
-    var laterWaitStart: LogTime?
+    package var laterWaitStart: LogTime?
     /// The reply target of the latest wait.
-    var targetTimer: TargetTimer?
+    package var targetTimer: TargetTimer?
     /// When the customer last edited a message; nil once that is answered.
-    public internal(set) var editedAt: LogTime?
+    public package(set) var editedAt: LogTime?
     /// The business clock's reading when the customer last got the out-of-hours message. The clock
     /// stands while the project is closed, so its reading identifies the closed period.
-    var toldClosedAt: Int64?
+    package var toldClosedAt: Int64?
     /// The agent of the conversation that this one continues, who is preferred at a handover.
-    var earlierOwner: AgentID?
+    package var earlierOwner: AgentID?
     /// Telegram's number of the customer's last message that was meant for a person; 0 if none was.
     /// The bot gets no edit of this or an earlier message.
-    var withheldThrough: Int64 = 0
+    package var withheldThrough: Int64 = 0
     /// The checksums of the program's refused calls since the handover or the last purchase.
-    var refusedCalls: [UInt32] = []
+    package var refusedCalls: [UInt32] = []
     /// The messages that the program has deleted (level 5).
-    var deletedMessages = DeletedMessages()
+    package var deletedMessages = DeletedMessages()
     /// Whether it began with the bot and has never been handed to a person.
-    public internal(set) var isBotOnly = false
+    public package(set) var isBotOnly = false
     /// Its way through the project's menu.
-    var menuProgress: MenuProgress?
+    package var menuProgress: MenuProgress?
     /// Whether Telegram still shows the contact button of a menu that has ended (level 5).
-    var hasStaleContactButton = false
+    package var hasStaleContactButton = false
     /// The encoded `profile`, which most messages only copy; empty if there is none.
-    var packedProfile: [UInt8] = []
+    package var packedProfile: [UInt8] = []
     /// The encoded `outcomes`, likewise.
     var packedOutcomes: [UInt8] = []
     /// The number of the customer tag that `pool` and `prefer` come from.
-    public internal(set) var routingTag: UInt32?
+    public package(set) var routingTag: UInt32?
     /// The storage of `rating`.
     var ratingBox = SessionRating.Box.none
     /// The storage of `broadcastMark`.
-    var broadcastBox = BroadcastMark.Box.none
+    package var broadcastBox = BroadcastMark.Box.none
     /// The agent who last served the customer before this session, if the project prefers them.
-    var previousAgent: AgentID?
+    package var previousAgent: AgentID?
     /// The time of the customer's latest click that was reported as having reached a person.
-    var reportedClickAt: LogTime?
+    package var reportedClickAt: LogTime?
     /// The length of the history just after its latest translation; 0 if it has none.
-    public internal(set) var translatedThrough: Int64 = 0
+    public package(set) var translatedThrough: Int64 = 0
     /// The replies that did not arrive and await a decision; nil if there is none (level 5).
-    public internal(set) var undelivered: UndeliveredReplies?
+    public package(set) var undelivered: UndeliveredReplies?
     /// The log index of the customer's last message or edit; 0 if there was none since level 5.
-    public internal(set) var writtenIndex: Int64 = 0
+    public package(set) var writtenIndex: Int64 = 0
+
+    package init(id: SessionID, project: ProjectID, user: TelegramID, name: Text, username: Text, language: Text, state: State = .unassigned, owner: AgentID? = nil, lastOwner: AgentID? = nil, version: UInt64 = 1, openedAt: LogTime, place: LogTime, unread: UInt32 = 0, pool: PoolID? = nil, isAlerted: Bool = false, previous: SessionID? = nil, wokeAt: LogTime? = nil, editedAt: LogTime? = nil, undelivered: UndeliveredReplies? = nil) {
+        (self.id, self.project, self.user, self.name) = (id, project, user, name)
+        (self.username, self.language, self.state, self.owner) = (username, language, state, owner)
+        (self.lastOwner, self.version, self.openedAt) = (lastOwner, version, openedAt)
+        (self.place, self.unread, self.pool, self.isAlerted) = (place, unread, pool, isAlerted)
+        (self.previous, self.wokeAt, self.editedAt) = (previous, wokeAt, editedAt)
+        self.undelivered = undelivered
+    }
 
     /// The language to be spoken with the customer, in lower case; fixed when it opened.
     public var spokenLanguage: Text {
@@ -194,19 +205,19 @@ public struct Session: Hashable, Sendable {
     }
 
     /// The customer's own language is about to change: the session's stays.
-    mutating func fixLanguage() {
+    package mutating func fixLanguage() {
         if fixedLanguage.isEmpty { fixedLanguage = language.lowercased }
     }
 
     /// A person has taken care of it: what was counted begins anew.
-    mutating func forgetNeglect(byHand: Bool) {
+    package mutating func forgetNeglect(byHand: Bool) {
         moves = 0
         isAlerted = false
         isByHand = byHand
     }
 
     /// It waits no more: what was noted of its wait is forgotten.
-    mutating func leaveQueue() {
+    package mutating func leaveQueue() {
         queuedAt = nil
         isReturning = false
     }
@@ -217,7 +228,7 @@ public struct Session: Hashable, Sendable {
 
     /// Whether an update is older than the customer's last message. Telegram delivers messages and
     /// blocks each in a line of their own, and what it had to repeat comes late.
-    func isOutdated(_ update: Int64) -> Bool {
+    package func isOutdated(_ update: Int64) -> Bool {
         lastUpdate != 0 && (1..<Self.updatesOfADay).contains(lastUpdate &- update)
     }
 
@@ -232,19 +243,23 @@ public struct Session: Hashable, Sendable {
 }
 
 /// A place that a customer sent and that has moved since: the history has but the newest.
-struct MovingPlace: Hashable, Sendable {
+package struct MovingPlace: Hashable, Sendable {
     /// Telegram's number of the message that is changed again and again.
-    var messageID: Int64
+    package var messageID: Int64
     /// The item that is written anew with each change.
-    var ordinal: Int64
+    package var ordinal: Int64
+
+    package init(messageID: Int64, ordinal: Int64) {
+        (self.messageID, self.ordinal) = (messageID, ordinal)
+    }
 }
 
 extension MovingPlace: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(messageID)
         writer.put(ordinal)
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(messageID: try reader.take(), ordinal: try reader.take())
     }
 }
@@ -269,7 +284,7 @@ public struct QueuePlace: Hashable, Comparable, Sendable {
 
 extension Session.Preview {
     /// The beginning of a message.
-    init(of text: Text, kind: Text, at: LogTime, from: Session.Side, level: FeatureLevel) {
+    package init(of text: Text, kind: Text, at: LogTime, from: Session.Side, level: FeatureLevel) {
         // One more code point lets a reader tell whether the last character is whole.
         self.text = text.prefix(bytes: Self.previewBytes + (level >= .third ? 4 : 0))
         self.kind = kind
@@ -278,7 +293,7 @@ extension Session.Preview {
     }
 
     /// The beginning of a customer's message. Lists do not show a text that moderation withholds.
-    init(
+    package init(
         of message: borrowing InboundMessage, _ verdict: Verdict?, at: LogTime, level: FeatureLevel
     ) {
         let isWithheld = verdict?.action == .confirm
@@ -291,7 +306,7 @@ extension Session.Preview {
 
 extension Session {
     /// A new session that begins with a customer's message.
-    fileprivate init(openedBy message: borrowing InboundMessage, in chat: Chat, at now: Moment) {
+    package init(openedBy message: borrowing InboundMessage, in chat: Chat, at now: Moment) {
         self.init(
             id: SessionID(now.index), project: chat.project, user: chat.user, name: message.name,
             username: message.username, language: message.language, openedAt: now.time,

@@ -15,13 +15,13 @@ extension Session {
     }
 
     /// The start of the present or latest wait.
-    var waitStart: LogTime { laterWaitStart ?? place }
+    package var waitStart: LogTime { laterWaitStart ?? place }
 }
 
 extension InboundMessage {
     /// Whether this edit changes what the customer said. Reactions and the movements of a live
     /// location arrive as edits too.
-    var isCorrection: Bool {
+    package var isCorrection: Bool {
         if case .location = extras.enclosure { return false }
         return kind != HistoryItem.Edited.reactionKind
     }

@@ -36,7 +36,7 @@ public struct OutcomeTotal: Hashable, Sendable {
     }
 
     /// The sum of two totals with the same key.
-    static func + (a: OutcomeTotal, b: OutcomeTotal) -> OutcomeTotal {
+    package static func + (a: OutcomeTotal, b: OutcomeTotal) -> OutcomeTotal {
         var sum = a
         (sum.count, sum.units) = (a.count &+ b.count, a.units &+ b.units)
         return sum
@@ -44,7 +44,7 @@ public struct OutcomeTotal: Hashable, Sendable {
 }
 
 extension OutcomeTotal: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.varint(UInt64(key.type))
         writer.put(key.kind)
         writer.put(key.currency)
@@ -56,7 +56,7 @@ extension OutcomeTotal: Coded {
         writer.varint(UInt64(truncatingIfNeeded: units))
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         key = Key(
             type: UInt32(truncatingIfNeeded: try reader.varint()), kind: try reader.takeCase(),
             currency: try reader.take(), agent: try reader.take(), firstLink: try reader.take(),

@@ -72,4 +72,9 @@ public struct ExpiringSession: Sendable {
     public let tokens: [Touch]
     /// Whether no later session of the customer came through a link.
     public let hasCustomersLastTouch: Bool
+
+    package init(session: Session, tokens: [Touch], hasCustomersLastTouch: Bool) {
+        (self.session, self.tokens) = (session, tokens)
+        self.hasCustomersLastTouch = hasCustomersLastTouch
+    }
 }

@@ -19,7 +19,7 @@ public struct UndoTracker: Sendable {
     public init() {}
 
     /// Whether a reopening by an agent is soon enough after a completion.
-    static func isUndo(completedAt: LogTime, reopenedAt: LogTime) -> Bool {
+    package static func isUndo(completedAt: LogTime, reopenedAt: LogTime) -> Bool {
         reopenedAt.milliseconds - completedAt.milliseconds <= windowMilliseconds
     }
 

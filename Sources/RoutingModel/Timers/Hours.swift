@@ -126,7 +126,7 @@ public struct OpenTimes: Hashable, Sendable {
     }
 
     /// The first moment after another at which it opens or closes; nil: it is not known to.
-    func nextTurn(after time: LogTime) -> LogTime? {
+    package func nextTurn(after time: LogTime) -> LogTime? {
         let next = firstIndex(endingAfter: time)
         if next < spans.count { return time < spans[next].from ? spans[next].from : spans[next].to }
         return time < end ? end : nil
@@ -145,11 +145,11 @@ public struct OpenTimes: Hashable, Sendable {
     /// The most spans that are kept: two weeks of many short ones.
     public static let limit = 512
     /// How long a closed project waits at most for the resolution of new hours.
-    static let resolvingMilliseconds: Int64 = 60_000
+    package static let resolvingMilliseconds: Int64 = 60_000
 }
 
 extension OpenTimes {
-    fileprivate var isAscending: Bool {
+    package var isAscending: Bool {
         var last: LogTime?
         for span in spans {
             if !(span.from < span.to) { return false }
@@ -162,7 +162,7 @@ extension OpenTimes {
 
 extension Hours {
     /// What can't be as it is.
-    var refusal: Text? {
+    package var refusal: Text? {
         if zone.isEmpty || zone.utf8.count > FieldLimits.tag { return "zone" }
         if week.count > FieldLimits.weekSpans { return "week" }
         for span in week {
@@ -184,7 +184,7 @@ extension Hours {
     }
 
     /// The lowest feature level that supports these hours.
-    var level: FeatureLevel { hasDates || week.contains(where: \.endsNextDay) ? .third : .second }
+    package var level: FeatureLevel { hasDates || week.contains(where: \.endsNextDay) ? .third : .second }
 
     private var hasDates: Bool { !holidays.isEmpty || !closures.isEmpty }
 
@@ -208,7 +208,7 @@ extension Hours {
 }
 
 extension Hours: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.text(zone)
         writer.put(week)
         writer.u8(outside.rawValue, isLonger: hasDates)
@@ -216,7 +216,7 @@ extension Hours: Coded {
         writer.put(holidays)
         writer.put(closures)
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(zone: try reader.text(), week: try reader.take())
         let start = reader.offset
         let (number, isLonger) = try reader.u8OrLonger()
@@ -232,55 +232,55 @@ extension Hours: Coded {
 }
 
 extension Hours.Holiday: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.text(date)
         writer.bool(isYearly)
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(date: try reader.text(), isYearly: try reader.bool())
     }
 }
 
 extension Hours.Closure: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.text(from)
         writer.text(to)
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(from: try reader.text(), to: try reader.text())
     }
 }
 
 extension Hours.Span: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.u8(day)
         writer.put(from)
         writer.put(to)
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(day: try reader.u8(), from: try reader.take(), to: try reader.take())
     }
 }
 
 extension OpenTimes: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(end)
         writer.put(spans)
         if let edition { writer.put(edition) }
     }
     /// Reads all but the edition. A command's tag, or a row's length, says whether one follows.
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let end: LogTime = try reader.take()
         self.init(spans: try reader.take(), end: end)
     }
 }
 
 extension OpenTimes.Span: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(from)
         writer.put(to)
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(from: try reader.take(), to: try reader.take())
     }
 }

@@ -22,8 +22,10 @@ public struct Snooze: Hashable, Sendable {
     /// When the session wakes at the latest.
     public var until: LogTime
 
+    package init(since: LogTime, until: LogTime) { (self.since, self.until) = (since, until) }
+
     /// The same duration from `time` on, if the snooze began later than that.
-    func restarted(at time: LogTime) -> Snooze {
+    package func restarted(at time: LogTime) -> Snooze {
         guard since > time else { return self }
         let duration = until.milliseconds - since.milliseconds
         return Snooze(since: time, until: time.adding(milliseconds: duration))
@@ -31,11 +33,11 @@ public struct Snooze: Hashable, Sendable {
 }
 
 extension Snooze: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(since)
         writer.put(until)
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(since: try reader.take(), until: try reader.take())
     }
 }
@@ -43,7 +45,7 @@ extension Snooze: Coded {
 extension Snooze.Waker: Coded {
     private enum Tag: UInt8 { case time, customer, agent, lostAnswer }
 
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         switch self {
         case .time: writer.put(Tag.time)
         case .customer: writer.put(Tag.customer)
@@ -53,7 +55,7 @@ extension Snooze.Waker: Coded {
             writer.put(id)
         }
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let tag: Tag = try reader.takeCase()
         switch tag {
         case .time: self = .time

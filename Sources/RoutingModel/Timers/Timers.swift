@@ -16,13 +16,13 @@ public struct Timers: Hashable, Sendable {
 }
 
 extension Timers: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(firstReplyMilliseconds)
         writer.put(firstReplyMoves)
         writer.put(goneMilliseconds)
         writer.put(completeMilliseconds)
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init()
         firstReplyMilliseconds = try reader.take()
         firstReplyMoves = try reader.take()
@@ -33,7 +33,7 @@ extension Timers: Coded {
 
 extension Timers {
     /// What can't be as it is.
-    var refusal: Text? {
+    package var refusal: Text? {
         let spans = 1...ProjectSettings.longestSpan
         if let firstReplyMilliseconds, !spans.contains(firstReplyMilliseconds) {
             return "firstReply"

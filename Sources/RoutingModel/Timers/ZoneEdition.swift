@@ -22,11 +22,11 @@ public struct ZoneEdition: Hashable, Sendable {
 }
 
 extension ZoneEdition: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.text(release)
         writer.put(modified)
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(release: try reader.text(), modified: try reader.take())
     }
 }

@@ -43,11 +43,11 @@ public struct TranslationItem: Hashable, Sendable {
         languages.contains { $0.primarySubtag == sourceLanguage.primarySubtag }
     }
 
-    var withoutWords: TranslationItem {
+    package var withoutWords: TranslationItem {
         TranslationItem(of: of, writtenAt: writtenAt, language: language)
     }
 
-    var isWithinLimits: Bool {
+    package var isWithinLimits: Bool {
         (sourceLanguage.isEmpty || sourceLanguage.isLanguage)
             && text.utf8.count <= TranslationLimits.textBytes
             && changed.count <= TranslationLimits.changed
@@ -61,14 +61,14 @@ extension TranslationItem: Coded {
         .init(3, \.changed, default: []),
     ])
 
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(of)
         writer.put(writtenAt)
         writer.put(language)
         Self.extras.encode(self, into: &writer)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(of: try reader.take(), writtenAt: try reader.take(), language: try reader.take())
         try Self.extras.decode(into: &self, from: &reader)
     }
@@ -85,19 +85,19 @@ public struct OriginalText: Hashable, Sendable {
     public init(_ text: Text, language: Text) { (self.text, self.language) = (text, language) }
 
     /// Why it cannot be stored; nil if it can.
-    var objection: Text? {
+    package var objection: Text? {
         (1...TranslationLimits.textBytes).contains(text.utf8.count) && language.isLanguage
             ? nil : "original"
     }
 }
 
 extension OriginalText: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(text)
         writer.put(language)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(try reader.take(), language: try reader.take())
     }
 }

@@ -36,7 +36,7 @@ public struct TranslationSettings: Hashable, Sendable {
         Array(url.utf8.split(separator: UInt8(ascii: "/")).prefix(2))
     }
 
-    var isWithinLimits: Bool {
+    package var isWithinLimits: Bool {
         url.utf8.count <= Limits.secret && model.utf8.count <= Limits.model
             && Limits.dailyCharacters.contains(dailyCharacters)
     }
@@ -47,14 +47,14 @@ extension TranslationSettings: Coded {
         .init(1, \.url, default: ""), .init(2, \.model, default: ""),
     ])
 
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(isEnabled)
         writer.put(service)
         writer.put(dailyCharacters)
         Self.extras.encode(self, into: &writer)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         isEnabled = try reader.take()
         service = try reader.takeCase()
         dailyCharacters = try reader.take()

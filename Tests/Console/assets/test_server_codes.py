@@ -47,7 +47,7 @@ GROUPS = {
     | codes("Text/DeliveryWords.swift", WORD, "var code: String"),
     "deliveries.reason.":
         codes("Conversions/ConversionFacts.swift", WORD, "var word: String")
-        | codes("../Routing/Links/ReportableClick.swift", WORD, "var word: String"),
+        | codes("../Routing/Core/Links/ReportableClick.swift", WORD, "var word: String"),
     "words.reach.":
         {f"{code}.{part}" for code in UNREACHABLE for part in ("fact", "event", "advice")},
 }

@@ -21,7 +21,7 @@ NOT_SETTINGS = {
     "membersETag", "status", "openSessions"}
 DECLARATIONS = dict(re.findall(
     r'(?ms)^ +SettingField\(\s*"(\w+)",(.*?)\),$',
-    (ROOT / "Sources/Routing/Projects/ProjectSettings.swift").read_text()))
+    (ROOT / "Sources/RoutingModel/Projects/ProjectSettings.swift").read_text()))
 # These have schemas of their own, which the node's error messages do not describe.
 SCALARS = [name for name in DECLARATIONS
            if name not in ("assignOffline", "hours", "botProgram", "ratings")]

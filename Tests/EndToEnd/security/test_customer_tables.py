@@ -1,7 +1,7 @@
 """Every table with customer data is covered by export, erasure and retention.
 
-The tables come from `RowTable.definition`. One customer leaves every kind of data in `STORED`, and
-the test reads the rows that this adds to each table.
+The tables come from `RowTable.definition` and the features. One customer leaves every kind of data
+in `STORED`, and the test reads the rows that this adds to each table.
 """
 
 import contextlib
@@ -17,7 +17,7 @@ from hook_receiver import Receiver
 from markers import back_up, new_marker, search, user_bytes
 from test_customer_data import AT_ONCE, STORED, Customer, erase, expire, make_desk
 
-PERSISTENCE = pathlib.Path(__file__).resolve().parents[3] / "Sources/Routing/Persistence"
+SOURCES = pathlib.Path(__file__).resolve().parents[3] / "Sources"
 # The kinds of data that the export leaves out, as docs/openapi.yaml states.
 NOT_EXPORTED = {"private note", "file ID"}
 # How the export shows the tables whose rows have no text to put a marker in.
@@ -31,9 +31,12 @@ EVICTED = {"evictedSession", "evictedTags", "evictedByCustomer", "parkedUpdate"}
 
 def declared_tables():
     """Each table's number by its name, and the names of those with customer data."""
-    numbers = dict(re.findall(r"case (\w+) = (\d+)", (PERSISTENCE / "RowChange.swift").read_text()))
-    arms = re.findall(r"(?ms)^ {8}case ([\w.,\s]+):.*?[cC]ustomerData: (true|false)",
-                      (PERSISTENCE / "RowTable+Definition.swift").read_text())
+    numbers = dict(re.findall(
+        r"case (\w+) = (\d+)", (SOURCES / "RoutingModel/Results/RowChange.swift").read_text()))
+    files = [SOURCES / "Routing/Core/Persistence/RowTable+Definition.swift",
+             *SOURCES.glob("Routing/Features/*/*Feature.swift")]
+    arms = [arm for file in files for arm in re.findall(
+        r"(?ms)^ {8}(?:case )?(\.[\w.,\s]+):.*?[cC]ustomerData: (true|false)", file.read_text())]
     flags = {name: flag for names, flag in arms for name in re.findall(r"\w+", names)}
     assert set(flags) == set(numbers), "the pattern above no longer finds every definition"
     return numbers, {name for name, flag in flags.items() if flag == "true"}

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Tokens of integrations: who makes them, what stays of them.
 @Suite struct APITokenTests {

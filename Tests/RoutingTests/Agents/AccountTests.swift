@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Accounts, projects and who may change them.
 @Suite struct AccountTests {

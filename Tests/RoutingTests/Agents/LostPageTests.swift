@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Ana has a device and is available on her phone. Her colleague, a manager, has neither.
 private struct Shift {

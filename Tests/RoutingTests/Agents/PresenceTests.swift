@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Connection, visibility and declared availability.
 @Suite struct PresenceTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// A project with push notifications. Its agents are signed in, and have a device but no console.
 private struct Team {

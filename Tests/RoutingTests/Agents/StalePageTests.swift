@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// A page that hangs is open in front of somebody who learns nothing from it.
 @Suite struct StalePageTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 @Suite struct TokenManagedTests {
     @Test(arguments: [FeatureLevel.third, .fourth], [nil, 0, 5] as [UInt64?])

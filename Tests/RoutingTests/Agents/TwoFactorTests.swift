@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 @Suite struct TwoFactorTests {
     private static let recovery: Text = "hash-of-a-recovery-code-32-bytes"

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// The checks of a project that are about what its agents do, and what could not be delivered.
 @Suite struct CheckupPeopleTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// The checkup of a bot program.
 @Suite struct CheckupProgramTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// The ten checks of a project, each when all is well and for each thing that it finds wrong.
 @Suite struct CheckupTests {

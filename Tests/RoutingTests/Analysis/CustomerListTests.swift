@@ -3,6 +3,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 @testable import Storage
 
 /// The list of customers in reports.db: filters, words, paging and removal.

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// The numbers for managers, each with a history whose figures were computed by hand. Each
 /// case checks the full scan, and that reports.db agrees with it.

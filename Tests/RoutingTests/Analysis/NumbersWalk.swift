@@ -1,4 +1,5 @@
 @testable import Routing
+@testable import RoutingModel
 
 /// Walks through one session's history, oldest first, and adds it to `ScannedNumbers`.
 struct NumbersWalk: Sendable {

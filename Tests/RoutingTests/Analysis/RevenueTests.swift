@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 @testable import Storage
 
 /// Revenue in reports.db equals that of a ledger that the test keeps itself.

@@ -2,6 +2,7 @@ import Foundation
 import Testing
 
 @testable import Routing
+@testable import RoutingModel
 @testable import Storage
 
 /// The statistics in reports.db equal a full scan, whatever happens to the sessions and the files.

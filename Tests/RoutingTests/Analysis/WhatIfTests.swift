@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// What-if: the rules as they were give the decisions that were made; other rules give what can be
 /// worked out by hand.

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Who may be given a session: each reason of the rules, with its figures.
 @Suite struct CandidateTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// The law of fairness over random rosters, presence and load, through changes of leader.
 @Suite struct FairnessLawTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// The work of one log entry in a project with many members.
 @Suite struct LargeRosterTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Leaving with a successor, taking over, and what a giver sees afterwards.
 @Suite struct LeavingTests {

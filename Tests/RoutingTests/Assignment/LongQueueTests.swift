@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Agents come to a desk where many wait, so that one entry gives out many sessions: every limit
 /// holds all the same, counted here from what can be read.

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// How one of the candidates is chosen, and what happens without one.
 @Suite struct ModeTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// A project that allows phones for an hour, with two minutes to open a session.
 private struct Team {

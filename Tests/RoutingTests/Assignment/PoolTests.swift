@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Named pools: whom the sessions of a link are for.
 @Suite struct PoolTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Preference by languages and skills: tiers that never make a session wait.
 @Suite struct PreferenceTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 @Suite struct QueueLawTests {
     @Test(arguments: [UInt64](1...300))

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// When a decision is made: opening, reopening, waiting, draining.
 @Suite struct QueueTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Why a session waits: each single change that is named releases it when it is made.
 @Suite struct WhyNowTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// What customers do after a broadcast: answer, press its buttons, buy and unsubscribe.
 @Suite struct BroadcastAnswerTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Who can get a broadcast.
 @Suite struct BroadcastRecipientTests {

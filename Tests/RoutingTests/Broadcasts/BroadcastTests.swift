@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Each customer gets a broadcast at most once, and only while it is sending.
 @Suite struct BroadcastTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// A project whose customers 1 to 4 have a completed session each, and a draft for them.
 struct Mailing {

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Routing
+@testable import RoutingModel
 
 @Suite struct PackedPairsTests {
     @Test(arguments: [1, 1_000, 1 << 40] as [Int])

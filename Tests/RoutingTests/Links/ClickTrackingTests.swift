@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Click IDs, their retention, and a link's code as the start value.
 @Suite struct ClickTrackingTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Which events become conversions, and how their queue ends.
 @Suite struct ConversionTests {

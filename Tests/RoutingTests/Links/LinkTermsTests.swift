@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// What a link says besides its project, how it is edited, and what its clicks carry.
 @Suite struct LinkTermsTests {

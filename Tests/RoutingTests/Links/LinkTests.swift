@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Magic links: clicks, tokens, attribution.
 @Suite struct LinkTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// What a draft may contain, and what keeps it from being published.
 @Suite struct MenuCheckTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// A menu loses no request of a customer who ignores its instructions.
 @Suite struct MenuRequestTests {

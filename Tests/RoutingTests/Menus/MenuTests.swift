@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// A customer's way through a menu ends with a person or an answer, whatever happens.
 @Suite struct MenuTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// What a bot program sends, in the history.
 @Suite struct BotMessageTests {

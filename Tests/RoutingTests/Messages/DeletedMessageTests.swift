@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// A customer's message that the bot program deletes.
 @Suite struct DeletedMessageTests {

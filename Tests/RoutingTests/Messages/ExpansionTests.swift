@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Placeholders filled with long values.
 @Suite struct ExpansionTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// What goes along with a customer's text from the second level on.
 @Suite struct MessageExtrasTests {

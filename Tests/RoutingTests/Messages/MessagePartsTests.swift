@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// How a long answer is cut into messages.
 @Suite struct MessagePartsTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// What becomes of texts of which a project's rules speak.
 @Suite struct ModerationTests {

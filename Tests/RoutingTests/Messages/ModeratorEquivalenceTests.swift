@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// The bit-parallel matcher against a direct search with the semantics of the released one.
 @Suite struct ModeratorEquivalenceTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// How texts are compared with rules.
 @Suite struct ModeratorTests {

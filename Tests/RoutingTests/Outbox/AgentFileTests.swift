@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Photos and documents that agents send: the bytes are at one node, everything else is as with
 /// texts.

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// An album is several messages that share one call and its result.
 @Suite struct AlbumTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// What a project says by itself: welcome, privacy notice, nobody available.
 @Suite struct AutomaticMessageTests {

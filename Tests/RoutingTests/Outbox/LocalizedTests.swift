@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Texts by language, and the data of menu and rating buttons.
 @Suite struct LocalizedTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// The way of an answer: queued, sending, sent, failed, uncertain.
 @Suite struct OutboxTests {

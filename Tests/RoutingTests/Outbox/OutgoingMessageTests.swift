@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// `send`, and the older commands that stand for it below level 4.
 @Suite struct OutgoingMessageTests {

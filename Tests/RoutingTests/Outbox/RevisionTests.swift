@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// What agents do with messages that they wrote, and how texts are formatted.
 @Suite struct RevisionTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// A project in which Ana has a customer's session. Wei is her colleague, and Boss a manager.
 private struct Team {

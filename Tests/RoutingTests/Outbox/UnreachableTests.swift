@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Customers whom Telegram delivers nothing to, and why.
 @Suite struct UnreachableTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// How long clicks are kept, and what led a customer here over all their sessions.
 @Suite struct ClickRetentionTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Erasure and retention leave the state that a restart rebuilds, in whatever order they proceed.
 @Suite struct ErasedSessionsTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 extension World {
     /// Does what the leader's node does for erasures under way, from the rows.

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// An erasure can replace every user ID that the journal has.
 @Suite struct JournalCustomersTests {

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Routing
+@testable import RoutingModel
 @testable import Storage
 
 /// Retention keeps anonymous totals, so that reports read the same afterwards.

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// The values of removed fields, choices and tags are deleted.
 @Suite struct RemovedValuesTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Deleting completed sessions at the end of their retention period.
 @Suite struct SessionRetentionTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// The audit log: every change of the configuration leaves one line, and no secret is in any.
 @Suite struct AuditTests {

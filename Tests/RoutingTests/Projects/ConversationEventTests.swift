@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// The webhook events of level 4: when they are queued, what they hold and how that is bounded.
 @Suite struct ConversationEventTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Where nodes can be reached and where webhooks point: put down for all nodes, decided elsewhere.
 @Suite struct FrontDoorTests {

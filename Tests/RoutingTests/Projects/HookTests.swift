@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Hooks: which events wait for them, what becomes of these, and what bounds both.
 @Suite struct HookTests {

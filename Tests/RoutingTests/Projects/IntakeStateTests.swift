@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// The replicated record of changes that Telegram may not know yet.
 @Suite struct IntakeStateTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// The replicated part of a cluster key rotation.
 @Suite struct KeyRotationTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Archiving, restoring and deleting projects, links and agents.
 @Suite struct LifecycleTests {

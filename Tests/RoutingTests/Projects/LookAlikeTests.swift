@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Level 3 accepts look-alike bots and link codes. Level 4 keeps those, and refuses new ones.
 @Suite struct LookAlikeTests {

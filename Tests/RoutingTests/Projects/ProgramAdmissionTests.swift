@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// What a bot program gets of a customer who is blocked or exceeds `messagesPerMinute`.
 @Suite struct ProgramAdmissionTests {

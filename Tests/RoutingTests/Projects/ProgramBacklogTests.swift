@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// The backlog of a bot program, and the judgement that the program is unreachable.
 @Suite struct ProgramBacklogTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Versions of what is configured: a change that says which one it saw is done while it is that
 /// one.

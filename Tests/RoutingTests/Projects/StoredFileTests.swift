@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// The store of files for canned replies: uploads, limits and cleanup.
 @Suite struct StoredFileTests {

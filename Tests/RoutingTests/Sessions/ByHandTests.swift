@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// What people choose is stored as what the router chooses is, and sight is the state machine's.
 @Suite struct ByHandTests {

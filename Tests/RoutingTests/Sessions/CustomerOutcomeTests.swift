@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 @Suite struct CustomerOutcomeTests {
     private static let day: Int64 = 86_400_000

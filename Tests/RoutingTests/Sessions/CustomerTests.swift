@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Customers who are a nuisance, and pages that show nothing.
 @Suite struct CustomerTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// What agents do with sessions: claim, reply, hand on, give back, complete, reopen.
 @Suite struct DeskTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// A new session after the reopening time knows the one before it, and they are read together.
 @Suite struct EarlierSessionTests {

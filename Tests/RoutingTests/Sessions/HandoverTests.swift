@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// A chat has one speaker at a time: the project's bot or a person.
 @Suite struct HandoverTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// What customers send, as it reaches the history.
 @Suite struct InboundTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Mentions in team notes, and each agent's list of unread ones.
 @Suite struct MentionTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Topics and times of writing in the state machine.
 @Suite struct MessageContextTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Private notes, team remarks and tags.
 @Suite struct NoteTests {

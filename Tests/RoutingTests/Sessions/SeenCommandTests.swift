@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Actions that must not bury a message that the agent has not seen.
 @Suite struct SeenCommandTests {

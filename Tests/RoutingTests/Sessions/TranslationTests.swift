@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 @Suite struct TranslationTests {
     /// A project with a budget of 100 characters, and Ana's session with three messages.

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Ana's project at the newest level, with one customer who has just written.
 struct WaitingDesk {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Commands and rows as bytes. The bytes below are in logs: they never change.
 @Suite struct CodecTests {

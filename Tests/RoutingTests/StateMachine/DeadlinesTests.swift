@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// The heap of deadlines.
 @Suite struct DeadlinesTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// The bound of what ends by itself in one entry.
 @Suite struct ExpiryTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Numbered optional fields have exactly one encoding for each value.
 @Suite struct ExtraFieldsTests {

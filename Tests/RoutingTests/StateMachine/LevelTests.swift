@@ -3,6 +3,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// What hangs on the feature level, and that nothing of it shows before the raise.
 @Suite struct LevelTests {

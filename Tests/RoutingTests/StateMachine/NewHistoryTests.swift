@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// What `restore` and `recover` do to the state.
 @Suite struct NewHistoryTests {

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Routing
+@testable import RoutingModel
 
 @Suite struct OrderedSetTests {
     @Test(arguments: [UInt64](1...8))

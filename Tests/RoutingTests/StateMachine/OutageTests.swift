@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Nodes that die, alone or all together: nobody is offline before their lease ends, and a time of
 /// which nothing is known is nobody's.

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Customers' messages read without their words.
 @Suite struct PlainMessageTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// The laws over random rosters, modes, pools, preferences, presence, timers and load. They are
 /// checked after every command of 2,000 random worlds, or of 10,000 in a long run.

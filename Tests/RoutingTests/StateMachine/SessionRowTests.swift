@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// A session is kept as its row alone: what the row leaves out is lost at once.
 @Suite struct SessionRowTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Limits that level 3 divides between accounts or kinds of events, and level 2 does not.
 @Suite struct SharedLimitTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Log time is set back after it ran 40 days ahead.
 @Suite struct TimeResetTests {

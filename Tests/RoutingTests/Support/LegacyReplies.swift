@@ -1,6 +1,7 @@
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// The reply commands of feature levels 2 and 3, each with its own fields.
 extension Command {

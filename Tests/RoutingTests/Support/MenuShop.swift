@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// An online agent, in a project with `Menu.shop`. Customer 7 writes.
 struct MenuShop {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// A project with two agents who have a page open, and its bot.
 struct Office {

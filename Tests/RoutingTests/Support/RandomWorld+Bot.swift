@@ -1,6 +1,7 @@
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 extension World {
     /// A project's sessions that are with its bot or ended there, newest first.

@@ -1,6 +1,7 @@
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 extension RandomWorld {
     /// The next step of some broadcast, or a customer's press of one of its buttons.

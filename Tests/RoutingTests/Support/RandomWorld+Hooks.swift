@@ -1,6 +1,7 @@
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 extension RandomWorld {
     /// A manager does something with a hook, or the leader tells what became of deliveries.

@@ -1,6 +1,7 @@
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 extension Menu {
     /// A shop's menu with every type of step. Its questions need the fields `order` and `contact`.

@@ -1,6 +1,7 @@
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 extension OutcomeTypes {
     /// One type of each kind, named after it. Telegram's payments and refunds are recorded.

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 extension RandomWorld {
     /// Lets most projects assign sessions to phones from now on. It needs the newest level.

@@ -1,6 +1,7 @@
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 extension PushRegistration {
     /// The subscription of the browser with this number.

@@ -1,6 +1,7 @@
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 extension RandomWorld {
     mutating func randomRatings() -> RatingSettings {

@@ -1,6 +1,7 @@
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 extension RandomWorld {
     /// A change to a second factor, or to an account's own sign-ins.

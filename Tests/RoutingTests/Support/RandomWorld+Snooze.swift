@@ -1,6 +1,7 @@
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 extension RandomWorld {
     /// An agent snoozes or wakes a session, mentions a colleague in it, or reads a mention.

@@ -1,4 +1,5 @@
 @testable import Routing
+@testable import RoutingModel
 
 extension World {
     /// The stored totals of a project, by minor key.

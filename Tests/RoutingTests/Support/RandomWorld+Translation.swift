@@ -1,6 +1,7 @@
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 extension TranslationSettings {
     static func sample(dailyCharacters: Int64 = 100) -> TranslationSettings {

@@ -1,6 +1,7 @@
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// A world in which everything happens at random: what any user of the node could ask for.
 struct RandomWorld {

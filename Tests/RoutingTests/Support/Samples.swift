@@ -1,6 +1,7 @@
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// One of every command, with every optional field once present and once absent.
 enum Samples {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// A world's log in the form of the routing journal, from some entry on.
 struct Tape {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// A row's key, for the stand-in of state.db.
 struct RowKey: Hashable, Comparable {

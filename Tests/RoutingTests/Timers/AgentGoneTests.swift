@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Agent gone, beyond the moment at which the time is over.
 @Suite struct AgentGoneTests {

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Business hours, as the log knows them.
 @Suite struct HoursTests {

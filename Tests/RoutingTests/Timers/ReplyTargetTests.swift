@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 extension WaitingDesk {
     /// A desk with a reply target of one minute.

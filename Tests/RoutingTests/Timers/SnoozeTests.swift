@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// Snoozed sessions: capacity, timers, waking, and everything else that ends a snooze.
 @Suite struct SnoozeTests {

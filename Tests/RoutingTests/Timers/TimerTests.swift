@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 
 /// What happens by itself: first-reply timer, agent gone, auto-complete.
 @Suite struct TimerTests {

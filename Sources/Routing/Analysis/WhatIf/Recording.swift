@@ -139,10 +139,6 @@ extension Session {
     var chat: Chat { Chat(project: project, user: user) }
 }
 
-extension Outcome {
-    var isDone: Bool { if case .done = self { true } else { false } }
-}
-
 extension Command {
     /// Whether it is a reply.
     var isReply: Bool {

@@ -17,8 +17,8 @@ public struct TokenScopes: OptionSet, Hashable, Sendable {
 }
 
 extension TokenScopes: Coded {
-    func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(rawValue: try reader.u8())
     }
 }

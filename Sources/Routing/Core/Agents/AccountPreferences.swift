@@ -25,11 +25,11 @@ public struct AccountPreference: Hashable, Sendable {
 }
 
 extension AccountPreference: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(name)
         writer.put(value)
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(name: try reader.take(), value: try reader.take())
     }
 }

@@ -22,13 +22,13 @@ public struct SignInDetails: Hashable, Sendable {
 }
 
 extension SignInDetails: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(network)
         writer.put(client)
         writer.put(hasSecondFactor)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
         self.init(
             network: try reader.take(), client: try reader.take(),

@@ -50,7 +50,7 @@ public struct TwoFactor: Hashable, Sendable {
 }
 
 extension TwoFactor: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.blob(sealedSecret)
         writer.put(recoveryHashes)
         writer.put(lastStep)
@@ -58,7 +58,7 @@ extension TwoFactor: Coded {
         writer.put(lastFailure)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             sealedSecret: try reader.blob(), recoveryHashes: try reader.take(),
             step: try reader.take())

@@ -185,7 +185,7 @@ extension Command {
 }
 
 extension Command: Coded {
-    init(from r: inout ByteReader) throws(WireError) {
+    package init(from r: inout ByteReader) throws(WireError) {
         let start = r.offset
         let number = try r.u8()
         guard let tag = CommandTag(rawValue: number) else {

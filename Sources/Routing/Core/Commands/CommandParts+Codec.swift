@@ -1,7 +1,7 @@
 import Wire
 
 extension AgentChange: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         let parts: UInt8 = (name == nil ? 0 : 1) | (staying == nil ? 0 : 2)
         writer.u8(parts, isLonger: handOver != nil)
         if let name { writer.text(name) }
@@ -14,7 +14,7 @@ extension AgentChange: Coded {
         if let staying { writer.blob(staying) }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init()
         let start = reader.offset
         let (parts, isLonger) = try reader.u8OrLonger()
@@ -31,7 +31,7 @@ extension AgentChange: Coded {
 }
 
 extension Lease: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.varint(connection)
         writer.put(agent)
         writer.bool(isVisible)
@@ -39,7 +39,7 @@ extension Lease: Coded {
         writer.varint(shownIndex)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             connection: try reader.varint(), agent: try reader.take(),
             isVisible: try reader.bool(), mayNotify: try reader.bool(),

@@ -32,14 +32,14 @@ public struct EvictedSession: Hashable, Sendable {
 }
 
 extension EvictedSession: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(id)
         writer.blob(row)
         writer.blob(tags)
         writer.put(isExpiring)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(try reader.take(), row: try reader.blob(), tags: try reader.blob())
         isExpiring = try reader.take()
     }

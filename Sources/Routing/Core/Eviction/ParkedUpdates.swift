@@ -25,14 +25,14 @@ public struct ParkedUpdate: Hashable, Sendable {
 }
 
 extension ParkedUpdate: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(chat.project)
         writer.put(chat.user)
         writer.put(updateID)
         writer.blob(body)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let chat = Chat(project: try reader.take(), user: try reader.take())
         self.init(chat, updateID: try reader.take(), body: try reader.blob())
     }

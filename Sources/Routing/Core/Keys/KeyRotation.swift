@@ -74,24 +74,24 @@ extension RoutingState {
 }
 
 extension KeyRotation: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(number)
         writer.blob(fingerprint)
         writer.put(retired)
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             number: try reader.take(), fingerprint: try reader.blob(), retired: try reader.take())
     }
 }
 
 extension KeyRotation.Retired: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.blob(fingerprint)
         writer.blob(sealed)
         writer.put(at)
     }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(fingerprint: try reader.blob(), sealed: try reader.blob(), at: try reader.take())
     }
 }

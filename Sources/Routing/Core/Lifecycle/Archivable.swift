@@ -35,7 +35,7 @@ public enum Archivable: Hashable, Comparable, Sendable {
 }
 
 extension Archivable: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.u8(setting.kind.rawValue)
         switch self {
         case .project(let id): writer.put(id)
@@ -44,7 +44,7 @@ extension Archivable: Coded {
         }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
         let tag = try reader.u8()
         switch tag {

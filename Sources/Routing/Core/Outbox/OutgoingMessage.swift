@@ -73,14 +73,14 @@ extension OutgoingMessage: Coded {
         .init(7, \.original),
     ])
 
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(session)
         writer.put(author)
         writer.put(text)
         Self.extras.encode(self, into: &writer)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(try reader.take(), by: try reader.take(), text: try reader.take())
         try Self.extras.decode(into: &self, from: &reader)
     }

@@ -55,14 +55,14 @@ extension RoutingState {
 }
 
 extension HistoryPurge: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(session)
         writer.put(from)
         writer.put(notes)
         writer.put(revisions)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         session = try reader.take()
         from = try reader.take()
         notes = try reader.take()

@@ -14,14 +14,14 @@ public struct RetentionLedger: Equatable, Sendable {
 }
 
 extension RetentionLedger: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(totalsRevision)
         writer.put(sessionsLostBefore)
         writer.put(clicksLostBefore)
         writer.put(keptFromIndex)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             totalsRevision: try reader.take(), sessionsLostBefore: try reader.take(),
             clicksLostBefore: try reader.take(), keptFromIndex: try reader.take())

@@ -83,14 +83,14 @@ extension RoutingState {
 }
 
 extension SessionExpiry: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(sessions)
         writer.put(time)
         writer.put(items)
         writer.put(clicks)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             sessions: try reader.take(), time: try reader.take(), items: try reader.take(),
             clicks: try reader.take())

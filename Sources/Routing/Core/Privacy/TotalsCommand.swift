@@ -111,24 +111,24 @@ extension TotalsCommand: CommandFamily {
 }
 
 extension TotalsUpdate: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(project)
         writer.put(revision)
         writer.put(rows)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(try reader.take(), revision: try reader.take(), rows: try reader.take())
     }
 }
 
 extension TotalsUpdate.Row: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(minor)
         writer.blob(body)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         minor = try reader.take()
         body = try reader.blob()
     }

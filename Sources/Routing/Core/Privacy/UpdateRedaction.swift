@@ -28,12 +28,12 @@ struct UpdateRedaction {
     private var fullNames: [Text] = []
 
     /// The person's names are those of their latest session, and those in any of the updates.
-    init(of user: TelegramID, _ session: Session?, seenIn updates: [QueuedUpdate] = []) {
+    init(of user: TelegramID, _ session: Session?, seenIn updates: [[UInt8]] = []) {
         self.user = user.rawValue
         digits = Array("\(user.rawValue)".utf8)
         learn(name: session?.name ?? "", username: session?.username ?? "")
-        for queued in updates where !Self.places(of: digits, in: queued.update.fields).isEmpty {
-            if let update = Self.parse(queued.update.fields) { learnNames(in: update) }
+        for fields in updates where !Self.places(of: digits, in: fields).isEmpty {
+            if let update = Self.parse(fields) { learnNames(in: update) }
         }
     }
 
@@ -199,9 +199,7 @@ struct UpdateRedaction {
         byte &- UInt8(ascii: "A") < 26 ? byte | 0x20 : byte
     }
 
-    private static func isDigit(_ byte: UInt8) -> Bool { byte &- UInt8(ascii: "0") < 10 }
-
     private static func isWord(_ byte: UInt8) -> Bool {
-        isDigit(byte) || lowercased(byte) &- UInt8(ascii: "a") < 26 || byte == UInt8(ascii: "_")
+        byte.isDigit || lowercased(byte) &- UInt8(ascii: "a") < 26 || byte == UInt8(ascii: "_")
     }
 }

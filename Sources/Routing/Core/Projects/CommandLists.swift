@@ -18,12 +18,12 @@ public struct CommandLists: Hashable, Sendable {
 }
 
 extension CommandLists: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(languages)
         writer.text(digest)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(languages: try reader.take(), digest: try reader.take())
     }
 }

@@ -82,7 +82,7 @@ extension RoutingState {
 }
 
 extension WebhookPoint: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.text(url)
         writer.put(node)
         writer.put(gone)
@@ -91,7 +91,7 @@ extension WebhookPoint: Coded {
         writer.put(at)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             url: try reader.take(), node: try reader.take(), gone: try reader.take(),
             by: try reader.take(), isConfirmed: try reader.take())

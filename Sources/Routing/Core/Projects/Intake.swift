@@ -67,7 +67,7 @@ extension RoutingState {
 }
 
 extension IntakeReport: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         switch self {
         case .outOfSync: writer.u8(0)
         case .synced(let index):
@@ -83,7 +83,7 @@ extension IntakeReport: Coded {
         }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
         let tag = try reader.u8()
         switch tag {

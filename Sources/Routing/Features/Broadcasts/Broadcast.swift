@@ -170,8 +170,8 @@ extension Broadcast {
 }
 
 extension Broadcast.Problem: Coded {
-    func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
-    init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
+    package func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
+    package init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
 }
 
 extension BroadcastProgress: Coded {
@@ -183,9 +183,9 @@ extension BroadcastProgress: Coded {
         .init(9, \.report.revenue, default: []),
     ])
 
-    func encode(into writer: inout ByteWriter) { Self.fields.encode(self, into: &writer) }
+    package func encode(into writer: inout ByteWriter) { Self.fields.encode(self, into: &writer) }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init()
         try Self.fields.decode(into: &self, from: &reader)
     }

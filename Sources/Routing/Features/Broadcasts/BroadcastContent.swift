@@ -86,14 +86,14 @@ extension BroadcastContent: Coded {
         .init(4, \.unsubscribeLabel, default: ""), .init(5, \.startAt),
     ])
 
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(name)
         writer.put(segment)
         writer.put(text)
         Self.fields.encode(self, into: &writer)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(name: try reader.take(), segment: try reader.take(), text: try reader.take())
         try Self.fields.decode(into: &self, from: &reader)
     }

@@ -9,13 +9,13 @@ public struct BroadcastRevenue: Hashable, Sendable {
 }
 
 extension BroadcastRevenue: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(currency)
         writer.put(Int64(truncatingIfNeeded: units >> 64))
         writer.put(UInt64(truncatingIfNeeded: units))
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         currency = try reader.take()
         let (high, low): (Int64, UInt64) = (try reader.take(), try reader.take())
         units = Int128(high) << 64 | Int128(low)

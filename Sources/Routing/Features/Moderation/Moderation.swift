@@ -69,13 +69,13 @@ extension RoutingState {
 }
 
 extension Moderation: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(version)
         writer.put(rules)
         if wallets != WalletRule() { writer.put(wallets) }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(version: try reader.take(), rules: try reader.take())
         if !reader.isAtEnd { wallets = try reader.take() }
     }

@@ -20,13 +20,13 @@ public struct WalletRule: Hashable, Sendable {
 }
 
 extension WalletRule: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(action != nil)
         if let action { writer.put(action) }
         writer.put(approved)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let isOn: Bool = try reader.take()
         action = isOn ? try reader.takeCase() as ModerationRule.Action : nil
         approved = try reader.take()

@@ -205,30 +205,30 @@ extension RoutingState {
 }
 
 extension CustomerFilter.Tag: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(name)
         writer.put(number)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         (name, number) = (try reader.take(), try reader.take())
     }
 }
 
 extension CustomerFilter.Condition: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(key)
         writer.put(comparison)
         writer.put(value)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(try reader.take(), try reader.takeCase(), try reader.take())
     }
 }
 
 extension CustomerFilter: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(tags)
         writer.put(withoutTags)
         writer.put(fields)
@@ -240,7 +240,7 @@ extension CustomerFilter: Coded {
         writer.put(outcomeNumbers)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         (tags, withoutTags, fields) = (try reader.take(), try reader.take(), try reader.take())
         (language, link) = (try reader.take(), try reader.take())
         (activeWithinDays, inactiveForDays) = (try reader.take(), try reader.take())

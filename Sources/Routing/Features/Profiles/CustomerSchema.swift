@@ -71,14 +71,14 @@ public struct CustomerSchema: Hashable, Sendable {
 }
 
 extension CustomerTag: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(name)
         writer.put(pool)
         writer.put(prefer)
         writer.put(number)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             name: try reader.take(), pool: try reader.take(), prefer: try reader.take(),
             number: try reader.take())
@@ -86,14 +86,14 @@ extension CustomerTag: Coded {
 }
 
 extension CustomerSchema: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(fields)
         writer.put(tags)
         writer.put(lastField)
         writer.put(lastTag)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(fields: try reader.take(), tags: try reader.take())
         (lastField, lastTag) = (try reader.take(), try reader.take())
     }

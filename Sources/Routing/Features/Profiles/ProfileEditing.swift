@@ -19,7 +19,7 @@ public struct ProfileChange: Hashable, Sendable {
 }
 
 extension ProfileChange: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(replacesTags)
         writer.put(addTags)
         writer.put(removeTags)
@@ -27,7 +27,7 @@ extension ProfileChange: Coded {
         writer.put(hadValues)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         (replacesTags, addTags) = (try reader.take(), try reader.take())
         (removeTags, values) = (try reader.take(), try reader.take())
         hadValues = try reader.take()

@@ -42,6 +42,6 @@ public struct AllowedUpdates: Hashable, Sendable {
 }
 
 extension AllowedUpdates: Coded {
-    func encode(into writer: inout ByteWriter) { writer.put(names) }
-    init(from reader: inout ByteReader) throws(WireError) { names = try reader.take() }
+    package func encode(into writer: inout ByteWriter) { writer.put(names) }
+    package init(from reader: inout ByteReader) throws(WireError) { names = try reader.take() }
 }

@@ -14,7 +14,7 @@ extension RoutingState {
         let before = features.programs.all[chat.project]?.backlog.page() ?? []
         removeUpdates(of: chat.project) { $0.user == chat.user }
         guard level >= .fifth else { return }
-        let redaction = UpdateRedaction(of: chat.user, session, seenIn: before)
+        let redaction = UpdateRedaction(of: chat.user, session, seenIn: before.map(\.update.fields))
         for var queued in features.programs.all[chat.project]?.backlog.page() ?? [] {
             guard let fields = redaction.redacted(queued.update.fields) else { continue }
             queued.update.fields = fields

@@ -66,13 +66,13 @@ public struct Program: Equatable, Sendable {
 }
 
 extension ProgramWebhook: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.blob(sealed)
         writer.put(origin)
         writer.put(maxConnections)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             sealed: try reader.blob(), origin: try reader.take(), maxConnections: try reader.take())
     }

@@ -27,9 +27,9 @@ extension PollReport: Coded {
         .init(5, \.replacing, default: 0), .init(6, \.skipped, default: 0),
     ])
 
-    func encode(into writer: inout ByteWriter) { Self.fields.encode(self, into: &writer) }
+    package func encode(into writer: inout ByteWriter) { Self.fields.encode(self, into: &writer) }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         try Self.fields.decode(into: &self, from: &reader)
     }
 }

@@ -74,7 +74,7 @@ public struct QueuedUpdate: Hashable, Sendable {
 }
 
 extension ProgramUpdate: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(kind)
         writer.put(role)
         writer.put(lane)
@@ -82,7 +82,7 @@ extension ProgramUpdate: Coded {
         writer.blob(fields)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             kind: try reader.take(), role: try reader.takeCase(), lane: try reader.take(),
             user: try reader.take(), fields: try reader.blob())

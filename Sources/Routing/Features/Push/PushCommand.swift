@@ -33,13 +33,13 @@ public struct PushReport: Hashable, Sendable {
 }
 
 extension PushReport: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(device)
         writer.put(attempt)
         writer.put(retryAfterSeconds)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(try reader.take(), try reader.take(), retryAfterSeconds: try reader.take())
     }
 }

@@ -42,7 +42,7 @@ public struct PushRegistration: Hashable, Sendable {
 }
 
 extension PushRegistration: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.blob(endpointHash)
         writer.put(service)
         writer.blob(sealed)
@@ -51,7 +51,7 @@ extension PushRegistration: Coded {
         writer.put(language)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             endpointHash: try reader.blob(), service: try reader.take(), sealed: try reader.blob(),
             name: try reader.take(), showsText: try reader.take(), language: try reader.takeCase())

@@ -109,14 +109,14 @@ public struct PushQueue: Hashable, Sendable {
 }
 
 extension PushNotice: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(sequence)
         writer.put(kind)
         writer.put(session)
         writer.put(at)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             sequence: try reader.take(), kind: try reader.takeCase(), session: try reader.take(),
             at: try reader.take())
@@ -124,19 +124,19 @@ extension PushNotice: Coded {
 }
 
 extension PushQueue.LastResult: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(at)
         writer.put(status)
         writer.put(failure)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(at: try reader.take(), status: try reader.take(), failure: try reader.take())
     }
 }
 
 extension PushQueue: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(notices)
         writer.put(retry.failures)
         writer.put(retry.notBefore)
@@ -145,7 +145,7 @@ extension PushQueue: Coded {
         writer.put(finishedThrough)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         notices = try reader.take()
         (retry.failures, retry.notBefore) = (try reader.take(), try reader.take())
         lastResult = try reader.take()

@@ -107,14 +107,14 @@ extension ConversionRule.Trigger {
 }
 
 extension Conversion.Subject: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(trigger)
         writer.put(session)
         writer.put(touch)
         writer.put(outcome)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             trigger: try reader.take(), session: try reader.take(), touch: try reader.take(),
             outcome: try reader.take())

@@ -14,12 +14,12 @@ public struct ConversionReport: Hashable, Sendable {
 }
 
 extension ConversionReport: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(destination)
         writer.put(attempt)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(try reader.take(), try reader.take())
     }
 }

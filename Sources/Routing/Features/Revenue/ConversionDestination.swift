@@ -117,7 +117,7 @@ public struct ConversionDestination: Hashable, Sendable {
 }
 
 extension ConversionRule.Trigger: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         switch self {
         case .started: writer.u8(0)
         case .reachedPerson: writer.u8(1)
@@ -127,7 +127,7 @@ extension ConversionRule.Trigger: Coded {
         }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
         switch try reader.u8() {
         case 0: self = .started
@@ -139,12 +139,12 @@ extension ConversionRule.Trigger: Coded {
 }
 
 extension ConversionRule: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(trigger)
         writer.put(name)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(try reader.take(), name: try reader.take())
     }
 }
@@ -156,14 +156,14 @@ extension ConversionSettings: Coded {
         .init(5, \.testEventCode, default: ""),
     ])
 
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(name)
         writer.put(kind)
         writer.put(events)
         Self.extras.encode(self, into: &writer)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(name: try reader.take(), kind: try reader.takeCase(), events: try reader.take())
         try Self.extras.decode(into: &self, from: &reader)
     }

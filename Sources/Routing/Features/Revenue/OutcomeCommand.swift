@@ -135,13 +135,13 @@ extension OutcomeCommand: CommandFamily {
 }
 
 extension OutcomeChange: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(type)
         writer.put(amount)
         writer.put(isVoided)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         type = try Text?(from: &reader)
         amount = try Money??(from: &reader)
         isVoided = try Bool?(from: &reader)

@@ -20,12 +20,12 @@ public struct TranslationUsage: Hashable, Sendable {
 }
 
 extension TranslationUsage: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(day)
         writer.put(characters)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(day: try reader.take(), characters: try reader.take())
     }
 }

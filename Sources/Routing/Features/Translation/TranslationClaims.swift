@@ -198,7 +198,7 @@ extension TranslationClaim {
 }
 
 extension TranslationRequest: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(session)
         writer.put(language)
         writer.put(messages)
@@ -206,7 +206,7 @@ extension TranslationRequest: Coded {
         writer.put(token)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             try reader.take(), language: try reader.take(), try reader.take(),
             seen: try reader.take(), token: try reader.take())
@@ -214,12 +214,12 @@ extension TranslationRequest: Coded {
 }
 
 extension TranslationRequest.Message: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(ordinal)
         writer.put(characters)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(try reader.take(), characters: try reader.take())
     }
 }

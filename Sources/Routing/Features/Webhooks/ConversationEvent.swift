@@ -54,14 +54,14 @@ public struct ConversationEvent: Hashable, Sendable {
 }
 
 extension ConversationEvent: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(kind)
         writer.put(session)
         writer.put(version)
         Self.extras.encode(self, into: &writer)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             kind: try reader.takeCase(), session: try reader.take(), version: try reader.take())
         try Self.extras.decode(into: &self, from: &reader)
@@ -69,13 +69,13 @@ extension ConversationEvent: Coded {
 }
 
 extension ConversationEvent.Message: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(ordinal)
         writer.put(from)
         writer.text(kind)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(ordinal: try reader.take(), from: try reader.takeCase(), kind: try reader.take())
     }
 }

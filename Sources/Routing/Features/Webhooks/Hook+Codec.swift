@@ -2,8 +2,8 @@ import Wire
 
 /// A varint. The events of levels 2 and 3 fit in its first byte, which is all that they stored.
 extension HookEvents: Coded {
-    func encode(into writer: inout ByteWriter) { writer.varint(rawValue) }
-    init(from reader: inout ByteReader) throws(WireError) {
+    package func encode(into writer: inout ByteWriter) { writer.varint(rawValue) }
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(rawValue: try reader.varint())
     }
 }
@@ -13,7 +13,7 @@ extension HookSettings: Coded {
         .init(1, \.includesContent, default: false)
     ])
 
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         let hasExtras = !Self.extras.areDefault(in: self)
         writer.text(url)
         writer.put(events)
@@ -21,7 +21,7 @@ extension HookSettings: Coded {
         if hasExtras { Self.extras.encode(self, into: &writer) }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(url: try reader.take(), events: try reader.take())
         let start = reader.offset
         let (flag, isLonger) = try reader.u8OrLonger()
@@ -34,12 +34,12 @@ extension HookSettings: Coded {
 }
 
 extension HookReport: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(hook)
         writer.put(attempt)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(hook: try reader.take(), try reader.take())
     }
 }

@@ -43,12 +43,12 @@ public struct HookContent: Hashable, Sendable {
 }
 
 extension HookContent: Coded {
-    func encode(into writer: inout ByteWriter) {
+    package func encode(into writer: inout ByteWriter) {
         writer.put(session)
         Self.extras.encode(self, into: &writer)
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
+    package init(from reader: inout ByteReader) throws(WireError) {
         self.init(session: try reader.take())
         try Self.extras.decode(into: &self, from: &reader)
     }
