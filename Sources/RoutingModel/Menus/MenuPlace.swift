@@ -187,3 +187,8 @@ extension MenuPress: Coded {
         self.init(prompt: try r.take(), choice: try r.take(), at: try r.take())
     }
 }
+
+extension Menu {
+    /// The number by which a button names a step in every version: the hash of its ID.
+    package static func key(of id: Text) -> Int64 { Int64(id.masked.string, radix: 16) ?? 0 }
+}

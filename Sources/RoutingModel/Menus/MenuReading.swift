@@ -61,3 +61,27 @@ extension Menu.Answer {
         return labels.count >= 2 && !labels.contains(where: \.isEmpty)
     }
 }
+
+extension Text {
+    /// The text with ASCII in place of the full-width forms that Chinese and Japanese keyboards
+    /// type; nil if it is too long for a number or an address.
+    fileprivate var narrowed: Text? {
+        guard utf8.count <= 3 * Menu.Answer.emailBytes else { return nil }
+        guard utf8.contains(where: { $0 >= 0x80 }) else { return self }
+        let scalars = string.unicodeScalars.map { scalar -> Unicode.Scalar in
+            switch scalar.value {
+            case 0xff01...0xff5e: Unicode.Scalar(UInt8(scalar.value - 0xfee0))
+            case 0x3000: " "
+            case 0x3002: "."
+            default: scalar
+            }
+        }
+        return Text(String(String.UnicodeScalarView(scalars))).withoutSurroundingSpace
+    }
+
+    package var withoutSurroundingSpace: Text {
+        var bytes = utf8.drop { $0 <= 0x20 }
+        while let last = bytes.last, last <= 0x20 { bytes.removeLast() }
+        return Text(Array(bytes))
+    }
+}

@@ -229,8 +229,23 @@ extension OutboxMessage {
 }
 
 extension TelegramID {
-    fileprivate static let firstAlias: Int64 = 1 << 60
+    package static let firstAlias: Int64 = 1 << 60
 
     /// Whether it is neither a pseudonym nor an alias.
     public var isOfTelegram: Bool { (1..<Self.firstAlias).contains(rawValue) }
+}
+
+extension Menu.Destination {
+    package var forJournal: Menu.Destination {
+        Menu.Destination(pool: pool, language: language, whenClosed: whenClosed.masked)
+    }
+}
+
+extension ButtonPress {
+    /// The same press for the journal, whose menus have each step's hash as its ID.
+    var forJournal: ButtonPress {
+        guard feature == .menu, numbers.count == 4 else { return self }
+        let keys = numbers[2...].map { Menu.key(of: Text(String($0, radix: 16))) }
+        return ButtonPress(feature, numbers[..<2] + keys)
+    }
 }

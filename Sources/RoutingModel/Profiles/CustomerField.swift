@@ -86,7 +86,7 @@ public struct CustomerField: Hashable, Sendable {
             (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte | 0x20)
         }
         return text.utf8.count <= ProfileLimits.keyBytes && text.utf8.first.map(isLetter) == true
-            && text.utf8.allSatisfy { isLetter($0) || isDigit($0) || $0 == UInt8(ascii: "_") }
+            && text.utf8.allSatisfy { isLetter($0) || $0.isDigit || $0 == UInt8(ascii: "_") }
     }
 
     private static func isDate(_ text: Text) -> Bool {

@@ -32,7 +32,7 @@ public struct CustomerProfile: Hashable, Sendable {
     public var isEmpty: Bool { tags.isEmpty && values.isEmpty }
 
     /// The value of the field with this number.
-    public internal(set) subscript(field: UInt32) -> Text? {
+    public package(set) subscript(field: UInt32) -> Text? {
         get { values.first { $0.field == field }?.text }
         set {
             values.removeAll { $0.field == field }

@@ -433,3 +433,8 @@ extension Session {
         try reader.expectEnd()
     }
 }
+
+extension Session.Exclusion {
+    /// How many agents may be excluded at once; beyond, the earliest ends.
+    package static let limit = 8
+}

@@ -10,7 +10,7 @@ struct Load: Equatable, Sendable {
     /// The window of `newPerMinute`.
     static let windowMilliseconds: Int64 = 60_000
     /// The largest `newPerMinute` that can be set, and so what is worth remembering.
-    static let recentLimit: UInt32 = 240
+    static let recentLimit = ProjectSettings.mostPerMinute
 
     /// Assignments in the window, oldest first; kept only while some limit applies.
     private(set) var recent: [Recent] = []

@@ -229,8 +229,3 @@ extension RoutingState {
         for slot in desks[desk].rooms { noteDrain(slot) }
     }
 }
-
-extension Session.Exclusion {
-    /// How many agents may be excluded at once; beyond, the earliest ends.
-    static let limit = 8
-}

@@ -25,6 +25,8 @@ struct LegacyReply: CommandFamily {
     var forJournal: Command { message.forJournal }
 
     var customerTraces: [CustomerTrace] { [.session(message.session)] }
+    func evictedSessions(in state: RoutingState) -> [SessionID] { [] }
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
 
     func apply(to state: inout RoutingState) -> Outcome { state.send(message) }
 

@@ -165,7 +165,7 @@ struct UpdateRedaction {
         func byte(_ place: Int) -> UInt8 { bytes.indices.contains(place) ? bytes[place] : 0 }
         for start in Self.places(of: digits, in: bytes) {
             let end = start + digits.count
-            guard !Self.isDigit(byte(start - 1)), !Self.isDigit(byte(end)),
+            guard !byte(start - 1).isDigit, !byte(end).isDigit,
                 digits.count >= Self.minDigits || byte(start - 1) == UInt8(ascii: "=")
             else { continue }
             for place in start..<end { bytes[place] = UInt8(ascii: "0") }

@@ -137,37 +137,3 @@ extension [Member] {
         return true
     }
 }
-
-extension ProjectSettings {
-    /// The largest `newPerMinute`.
-    public static let mostPerMinute = Load.recentLimit
-
-    /// What can't be as it is.
-    fileprivate var refusal: Text? {
-        if name.isEmpty || name.utf8.count > FieldLimits.name { return "name" }
-        if botUsername.utf8.count > FieldLimits.login { return "botUsername" }
-        if sealedToken.count > FieldLimits.secret { return "token" }
-        if sealedSecret.count > FieldLimits.secret { return "webhookSecret" }
-        if newPerMinute > Load.recentLimit { return "newPerMinute" }
-        if let hiddenGraceMilliseconds, !Self.spans.contains(hiddenGraceMilliseconds) {
-            return "hiddenGrace"
-        }
-        if !Self.spans.contains(reopenMilliseconds) { return "reopen" }
-        if let why = timers.refusal { return why }
-        if let why = hours?.refusal { return why }
-        if messagesPerMinute > FieldLimits.messagesPerMinute { return "messagesPerMinute" }
-        if clickRetentionDays > Self.longestClickRetentionDays { return "clickRetentionDays" }
-        if let period = sessionRetentionMilliseconds, !(1...Self.longestSpan).contains(period) {
-            return "sessionRetention"
-        }
-        if case .after(let milliseconds) = assignOffline, !Self.spans.contains(milliseconds) {
-            return "assignOffline"
-        }
-        let outOfRange = Self.fields.first { $0.number != nil && !$0.isInRange(in: self) }
-        return outOfRange.map { Text($0.name) }
-    }
-
-    /// The longest span of time that a setting may have, in milliseconds: a century.
-    static let longestSpan: Int64 = 100 * 366 * 86_400_000
-    private static let spans: ClosedRange<Int64> = 0...longestSpan
-}

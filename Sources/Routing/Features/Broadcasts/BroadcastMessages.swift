@@ -156,7 +156,7 @@ extension RoutingState {
     mutating func countDiscarded(_ message: OutboxMessage) {
         guard let id = message.broadcast else { return }
         changeProgress(of: id) {
-            $0.report[keyPath: message.state == .queued ? \.skipped : \.uncertain] += 1
+            if message.state == .queued { $0.report.skipped += 1 } else { $0.report.uncertain += 1 }
         }
     }
 }

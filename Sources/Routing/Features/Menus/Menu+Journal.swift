@@ -35,12 +35,6 @@ extension Menu.Action {
     }
 }
 
-extension Menu.Destination {
-    var forJournal: Menu.Destination {
-        Menu.Destination(pool: pool, language: language, whenClosed: whenClosed.masked)
-    }
-}
-
 extension Localized {
     /// A text that is empty, missing or present if this one is.
     fileprivate var shape: Localized { isEmpty ? "" : isMissing ? " " : "x" }

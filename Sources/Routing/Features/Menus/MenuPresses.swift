@@ -141,17 +141,3 @@ extension ProjectMenu {
         return nil
     }
 }
-
-extension Menu {
-    /// The number by which a button names a step in every version: the hash of its ID.
-    static func key(of id: Text) -> Int64 { Int64(id.masked.string, radix: 16) ?? 0 }
-}
-
-extension ButtonPress {
-    /// The same press for the journal, whose menus have each step's hash as its ID.
-    var forJournal: ButtonPress {
-        guard feature == .menu, numbers.count == 4 else { return self }
-        let keys = numbers[2...].map { Menu.key(of: Text(String($0, radix: 16))) }
-        return ButtonPress(feature, numbers[..<2] + keys)
-    }
-}
