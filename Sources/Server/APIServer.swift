@@ -1,133 +1,222 @@
 import APIModels
-import Base
-import Crypto
 import HTTP
 import HTTPService
 import Jobs
 import NodeRuntime
-import Raft
 import Routing
+import Telegram
 import Transport
-import Wire
 
-/// Handles the HTTP requests of one node. Each endpoint file adds its routes in an extension and
-/// reaches the node through `node` and `services`. Loop's thread only.
-package final class APIServer: NodeDelegate, @unchecked Sendable {
-    // Other threads only carry a reference to `loop.post`.
-    let node: NodeHandle
-    let services: NodeServices
-    /// `Keyring.signers` for start tokens; on the loop only.
-    private(set) var tokenKeys: [(key: HMACKey, until: LogTime)] = []
-    /// Makes fingerprints of visitors; on the loop only.
-    private(set) var visitorKey = HMACKey([])
-    /// Makes fingerprints of requests; on the loop only.
-    private(set) var requestKey = HMACKey([])
-    /// The security headers, and the peers' URLs for which they were built.
-    var securityHeaders: (peers: [String], headers: HTTPHeaders)?
-    var passwordGate: PasswordGate
-    let quotas: Quotas
-    /// Lets operators' tools change the cluster.
-    var operatorGate = OperatorGate(keys: [])
-    /// Tells people's clicks from machines'.
-    var clickFlags = ClickFlags()
-    /// Unsealed webhook secrets, by project; dropped when the project changes.
-    var webhookSecrets: [ProjectID: Text] = [:]
-    /// Projects known to be active, so that an ordinary message needs no look at `state`.
-    var activeProjects: Set<ProjectID> = []
-    /// Whether a project has a bot program; dropped when the project changes.
-    var projectsHaveProgram: [ProjectID: Bool] = [:]
-    var projectsHaveMenu: [ProjectID: Bool] = [:]
-    let programPolls: ProgramPolls
-    /// The `pendingSync` of projects whose new secret the cluster cannot register itself.
-    var unconfirmedSyncs: [ProjectID: UInt64] = [:]
-    /// The rules about texts, by project; dropped when the project changes.
-    var moderators: [ProjectID: ProjectModerator] = [:]
-    /// Links clicked lately, by path; all dropped when a link or a project changes.
-    var preparedLinks: [[UInt8]: PreparedLink] = [:]
-    /// Each link as it was at its last event.
-    private var seenLinks: [LinkID: Link] = [:]
-    var typing = TypingPace()
-    var programGate = ProgramGate()
-    let programHistory: ProgramHistory
-    var routes = Router()
-    var loginIndex = LoginIndex()
-    /// The handlers of `dryRunOperations`.
-    var dryRunHandlers: [String: (APIServer, APICall) throws(Problem) -> Void] = [:]
-    /// Replaces `state` while a handler is called for a dry run.
-    var dryRunState: RoutingState?
+/// Constructs the HTTP handlers of one node, and passes requests and the node's events on to them.
+/// Loop's thread only.
+package final class APIServer: NodeDelegate {
+    private let node: NodeHandle
+    private let context: APIContext
+    private let routes: Routes
+    private let passwords: Passwords
+    private let moderation: TextModeration
+    private let clicks: ClickHandler
+    private let updates: UpdateHandler
+    private let botAPI: BotAPIHandler
+    private let monitoring: MonitoringHandlers
 
     /// The handlers of a node that is starting.
     package init(node: NodeHandle, services: NodeServices) {
         self.node = node
-        self.services = services
-        let configuration = services.configuration
-        passwordGate = PasswordGate(perMinute: configuration.limits.signInsPerMinute)
-        programPolls = ProgramPolls(node: node, loop: services.loop)
-        quotas = Quotas(configuration.limits)
-        programHistory = ProgramHistory(node: node, loop: services.loop, log: services.log)
+        context = APIContext(node: node, services: services)
+        routes = Routes(context: context)
+        passwords = Passwords(context: context, decoyHash: services.decoyHash)
+        moderation = TextModeration(node: node)
+        clicks = ClickHandler(node: node, services: services)
+        updates = UpdateHandler(
+            node: node, services: services, clicks: clicks, moderation: moderation)
+        botAPI = BotAPIHandler(context: context, calls: services.programCalls)
+        monitoring = MonitoringHandlers(
+            context: context, stalls: services.stalls,
+            operators: OperatorHandlers(context: context, passwords: passwords), routes: routes)
         keysChanged()
-        addRoutes()
+        addRoutes(services)
     }
 
-    // MARK: Short names for what most handlers use
+    private func addRoutes(_ services: NodeServices) {
+        let replies = ReplyHandlers(context: context, moderation: moderation)
+        let codeCheck = CodeCheck(context: context)
+        let signIns = SignInHandlers(context: context, passwords: passwords, codeCheck: codeCheck)
+        let account = OwnAccountHandlers(context: context)
+        let agents = AgentHandlers(context: context, passwords: passwords)
+        let projects = ProjectHandlers(
+            context: context, hours: services.hours, intake: services.intake)
+        let intake = IntakeHandlers(
+            context: context, webhooks: services.webhooks, frontDoor: services.frontDoor,
+            intake: services.intake)
+        let segments = SegmentHandlers(context: context)
+        let links = LinkHandlers(context: context)
+        let profiles = ProfileHandlers(context: context, moderation: moderation)
+        // The router tries routes in this order, so the most frequent come first.
+        let all: [any Handlers] = [
+            replies,
+            SessionHandlers(context: context),
+            SessionActionHandlers(context: context),
+            SessionListHandlers(context: context),
+            TypingHandlers(context: context, indicator: services.typing),
+            MessageHandlers(context: context, moderation: moderation),
+            FileHandlers(context: context, botFiles: services.botFiles),
+            UploadHandlers(
+                context: context, replies: replies, fileSender: services.fileSender,
+                incarnation: services.incarnation),
+            DeskHandlers(context: context),
+            MentionHandlers(context: context),
+            SearchHandlers(context: context),
+            LiveHandlers(context: context, live: services.live),
+            account, signIns, agents, projects, intake, segments, links, profiles, monitoring,
+            MoveHandlers(context: context, signIns: signIns),
+            OwnSignInHandlers(context: context),
+            PasswordLinkHandlers(
+                context: context, passwords: passwords, codeCheck: codeCheck, signIns: signIns),
+            TwoFactorHandlers(context: context, passwords: passwords, codeCheck: codeCheck),
+            TokenHandlers(context: context),
+            LifecycleHandlers(context: context, projects: projects, links: links, agents: agents),
+            BotCheckHandlers(context: context, botInquiries: services.botInquiries),
+            PoolHandlers(context: context),
+            StoredFileHandlers(context: context, fileSender: services.fileSender),
+            DataLossHandlers(context: context),
+            CustomerHandlers(context: context),
+            CustomerListHandlers(context: context, segments: segments),
+            ClusterHandlers(context: context),
+            CancelHandlers(context: context),
+            DryRunHandlers(context: context, routes: routes),
+            BroadcastHandlers(
+                context: context, moderation: moderation, audiences: services.audiences),
+            ConversionHandlers(context: context),
+            HookHandlers(context: context),
+            LinkReportHandlers(context: context),
+            MenuHandlers(context: context),
+            ModerationHandlers(context: context),
+            OutcomeHandlers(context: context, profiles: profiles),
+            PhoneHandlers(context: context, account: account),
+            ProgramStatusHandlers(context: context, intake: intake),
+            PushHandlers(context: context),
+            RatingHandlers(context: context),
+            TranslationHandlers(context: context, translator: services.translator),
+            AssignmentHandlers(context: context),
+            AuditHandlers(context: context),
+            BoardHandlers(context: context),
+            CheckupHandlers(context: context, botInquiries: services.botInquiries, intake: intake),
+            ExportHandlers(context: context),
+            StatisticsHandlers(context: context),
+            WhatIfHandlers(context: context),
+            AssetHandlers(context: context),
+        ]
+        for handlers in all { handlers.addRoutes(to: routes) }
+    }
 
-    var state: RoutingState {
-        _read {
-            if let dryRunState { yield dryRunState } else { yield node.state }
+    // MARK: Requests
+
+    package func route(_ exchange: Exchange) {
+        let request = exchange.request
+        if request.isBotAPICall { return botAPI.serveProgram(exchange) }
+        guard node.isVoter || !needsWholeState(request) else {
+            if !context.admitGuest(exchange) { context.refuse(exchange, .joining) }
+            return
+        }
+        if request.hasPathPrefix(UpdateHandler.webhookPrefix) { return updates.webhook(exchange) }
+        if clicks.clickPrepared(exchange) || context.admitGuest(exchange) { return }
+        let segments = request.routeSegments
+        let method = request.method == .head ? HTTPMethod.get : request.method
+        switch routes.router.match(method, segments) {
+        case .found(let handler, let name, let parts):
+            exchange.onStatus { [node, started = context.loop.now] status in
+                node.metrics.countResponse(
+                    method: method.name, route: name, status: status,
+                    seconds: Double(EventLoop.clock() - started) / 1e9)
+            }
+            handler(exchange, parts)
+        case .methodNotAllowed(let allowed): refuseMethod(exchange, allowed)
+        case .notFound:
+            do throws(Problem) {
+                guard method == .get, let first = segments.first, first != "api" else {
+                    throw .notFound
+                }
+                try clicks.click(exchange, path: segments)
+            } catch {
+                context.refuse(exchange, error)
+            }
         }
     }
-    var appliedIndex: LogIndex { node.appliedIndex }
-    var logTime: LogTime { node.logTime }
-    var metrics: Metrics {
-        _read { yield node.metrics }
-        _modify { yield &node.metrics }
+
+    /// Whether the answer can be wrong at a node that does not have everything yet: it would call
+    /// a project or a link unknown and a signed-in agent a stranger.
+    private func needsWholeState(_ request: HTTPRequest) -> Bool {
+        switch routes.router.match(.get, request.routeSegments) {
+        case .found(_, let name, _): return name.hasPrefix("/api/")
+        case .methodNotAllowed, .notFound: return true
+        }
     }
-    var configuration: NodeConfiguration { _read { yield services.configuration } }
-    var secrets: Keyring { node.secrets }
-    var loop: EventLoop { services.loop }
-    var log: Log { services.log }
-    var stores: Stores { services.stores }
-    var workers: Workers { services.workers }
+
+    private func refuseMethod(_ exchange: Exchange, _ allowed: [HTTPMethod]) {
+        var response = Problem(
+            405, "method_not_allowed", "Method not allowed",
+            detail: "This endpoint does not support \(exchange.request.method.name).",
+            hint: "Use one of the methods in the Allow header."
+        ).response
+        response.headers.append("Allow", allowed.map(\.name).joined(separator: ", "))
+        context.send(response, to: exchange)
+    }
+
+    package func consider(_ body: LargeBody) {
+        body.head.request.isBotAPICall ? botAPI.considerProgramBody(body) : routes.consider(body)
+    }
+
+    package func routeOperations(_ exchange: Exchange) { monitoring.routeOperations(exchange) }
+
+    package var waitingStrangers: Int { context.quotas.anonymousWaits.used }
+
+    package func answerClicks(_ visitors: [ClickIntake.Visitor], areSafe: Bool) {
+        clicks.answerClicks(visitors, areSafe: areSafe)
+    }
+
+    package func receive(
+        _ update: Update, body: [UInt8], of project: ProjectID, completion: @escaping (Bool) -> Void
+    ) {
+        updates.receive(update, body: body, of: project, completion: completion)
+    }
+
+    package func deliver(_ parked: ParkedUpdate, completion: @escaping (Bool) -> Void) {
+        updates.deliver(parked, completion: completion)
+    }
+
+    package func runMethod(
+        in response: HTTPResponse, of project: ProjectID, completion: @escaping () -> Void
+    ) {
+        botAPI.runMethod(in: response, of: project, completion: completion)
+    }
 
     // MARK: Changes in the node
 
     package var subscriptions: Set<EventKind> { [.project, .link, .program] }
 
     package func applied(_ event: Event) {
-        if case .programChanged(let id, _) = event { return programPolls.programChanged(id) }
-        if case .linkChanged(let id) = event, onlyCountsChanged(of: id) { return }
-        preparedLinks = [:]
+        if case .programChanged(let id, _) = event { return botAPI.polls.programChanged(id) }
+        if case .linkChanged(let id) = event { return clicks.linkChanged(id) }
         guard case .projectChanged(let id) = event else { return }
-        webhookSecrets[id] = nil
-        activeProjects.remove(id)
-        projectsHaveProgram[id] = nil
-        projectsHaveMenu[id] = nil
-        moderators[id] = nil
-        programGate.forgetTokens()
-    }
-
-    /// Every click and every `/start` changes a link's counts, which no redirect depends on.
-    private func onlyCountsChanged(of id: LinkID) -> Bool {
-        let (old, new) = (seenLinks[id], node.state.link(id))
-        if let old, let new, old.lifecycle == new.lifecycle, old.settings == new.settings,
-            old.terms == new.terms
-        {
-            return true
-        }
-        seenLinks[id] = new
-        return false
+        clicks.projectChanged()
+        updates.projectChanged(id)
+        moderation.projectChanged(id)
+        botAPI.gate.forgetTokens()
     }
 
     package func keysChanged() {
-        tokenKeys = secrets.signers.map { (HMACKey($0.key.tokenKey), $0.until) }
-        visitorKey = HMACKey(secrets.active.visitorKey)
-        requestKey = HMACKey(secrets.active.requestKey)
-        webhookSecrets = [:]
-        programGate.forgetTokens()
-        operatorGate.keys = secrets.listed.map(\.operatorKey)
+        context.keysChanged()
+        clicks.keysChanged()
+        updates.keysChanged()
+        botAPI.gate.forgetTokens()
+        monitoring.operators.keysChanged()
     }
 
-    package func membersChanged(count: Int) { passwordGate.share(among: count) }
+    package func membersChanged(count: Int) { passwords.gate.share(among: count) }
 
-    package func retire() { (preparedLinks, seenLinks, moderators) = ([:], [:], [:]) }
+    package func retire() {
+        clicks.retire()
+        moderation.retire()
+    }
 }

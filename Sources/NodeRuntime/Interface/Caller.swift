@@ -1,4 +1,3 @@
-import HTTP
 import Routing
 
 /// Who asks: an agent whose sign-in is good, or an integration that acts for one.
@@ -26,21 +25,4 @@ package struct Caller {
     /// Whose private notes may be read here. An administrator makes tokens that act for anybody, so
     /// none reads any.
     package var noteReader: AgentID? { scopes == nil ? agent : nil }
-
-    /// Whether a token's scopes allow a request; a sign-in may ask for anything.
-    package func mayAsk(_ method: HTTPMethod, _ pattern: String) -> Bool {
-        guard let scopes else { return true }
-        if method == .get { return scopes.contains(.read) }
-        let changesNothing =
-            pattern == "/api/v1/dry-run" || pattern == "/api/v1/projects/*/data-loss"
-        if changesNothing, scopes.contains(.read) { return true }
-        if pattern == "/api/v1/projects/*/customers/*/profile"
-            || pattern == "/api/v1/projects/*/customers/*/outcomes"
-        {
-            return !scopes.isDisjoint(with: [.sessions, .manage])
-        }
-        let isOfSessions = ["/api/v1/sessions/", "/api/v1/outbox/", "/api/v1/me/"]
-            .contains { pattern.hasPrefix($0) }
-        return scopes.contains(isOfSessions ? .sessions : .manage)
-    }
 }

@@ -2,11 +2,6 @@ import APIModels
 import NodeRuntime
 import Routing
 
-extension APIServer {
-    /// The response to a request that needs a damaged row.
-    var damageProblem: Problem { services.repair.isUnderWay ? .repairing : .unreadable }
-}
-
 // `state.session` is nil for an evicted session, unless a request has borrowed it.
 extension APICall {
     /// Keeps sessions readable for the rest of the request, and goes on once they are. A failure is
@@ -25,12 +20,12 @@ extension APICall {
         _ wanted: @escaping () -> [SessionID], skipsLost: Bool = false,
         then proceed: @escaping () throws(Problem) -> Void
     ) {
-        let loan = held.sessions ?? server.node.makeLoan()
+        let loan = held.sessions ?? node.makeLoan()
         held.sessions = loan
         loan.borrow(skipsLost: skipsLost, wanted) { isRead in
             guard isRead else {
-                let isDamaged = server.services.repair.isUnderWay || !loan.damaged.isEmpty
-                return respond(isDamaged ? server.damageProblem : Problem.overloaded)
+                let isDamaged = context.repair.isUnderWay || !loan.damaged.isEmpty
+                return respond(isDamaged ? damageProblem : Problem.overloaded)
             }
             do throws(Problem) { try proceed() } catch { respond(error) }
         }

@@ -1,5 +1,4 @@
 import APIModels
-import Base
 import HTTP
 import HTTPService
 import NodeRuntime
@@ -9,8 +8,8 @@ import Transport
 import Wire
 
 /// One API request of a signed-in agent: reads its parts, asks the cluster, answers.
-struct APICall {
-    let server: APIServer
+struct APICall: ContextUser {
+    let context: APIContext
     let exchange: Exchange
     let caller: Caller
     /// What the route's `*` stood for.
@@ -35,6 +34,15 @@ struct APICall {
 
     /// A parameter of the query.
     func parameter(_ name: Text) -> String? { exchange.request.queryItem(name)?.string }
+
+    /// An identifier in the query; nil if the parameter is absent.
+    func id<ID: Identifier>(named name: Text, is meaning: String = "an ID") throws(Problem) -> ID? {
+        guard let text = parameter(name) else { return nil }
+        guard let number = Int64(text), number > 0 else {
+            throw .invalidParameter("\(name)", .format, "must be \(meaning).")
+        }
+        return ID(number)
+    }
 
     /// A whole number in the query, within bounds.
     func number(
@@ -70,8 +78,7 @@ struct APICall {
 
     /// Answers with a value, and with the tag of its version where it has one.
     func respond(_ value: some Encodable, status: Int = 200, version: Int64? = nil) {
-        var response = HTTPResponse(
-            status: status, contentType: "application/json", body: JSON.encode(value))
+        var response = HTTPResponse.json(value, status: status)
         if let version { response.headers.append("ETag", "\"\(version)\"") }
         send(response)
     }
@@ -85,7 +92,12 @@ struct APICall {
     func respondNothing() { send(HTTPResponse(status: 204)) }
 
     /// Answers with what went wrong.
-    func respond(_ problem: Problem) { server.refuse(exchange, problem) }
+    func respond(_ problem: Problem) { context.refuse(exchange, problem) }
+
+    /// Submits a command, and responds with 204 once it is applied.
+    func perform(_ command: Command, refused: @escaping (Refusal) -> Problem? = { _ in nil }) {
+        submit(command, refused: refused) { _ in respondNothing() }
+    }
 
     /// Asks the cluster; a refusal is answered here, in the words of `refused` where it has some,
     /// and anything done goes to `done` with the id. `undone` is called where it is certain that
@@ -98,7 +110,7 @@ struct APICall {
             undone()
             respond(problem)
         }
-        if let refusal = server.node.refusalOfChanges { return refuse(refusal) }
+        if let refusal = node.refusalOfChanges { return refuse(refusal) }
         let key: RequestKey?
         var asked = command
         do throws(Problem) {
@@ -108,14 +120,12 @@ struct APICall {
             return refuse(error)
         }
         if let dryRun {
-            guard
-                case .refused(let refusal) = server.node.state.outcome(
-                    of: command, assuming: dryRun)
+            guard case .refused(let refusal) = node.state.outcome(of: command, assuming: dryRun)
             else { return respondNothing() }
             return refuse(refused(refusal) ?? problem(refusal, of: command))
         }
-        let given = server.node.level < .second ? asked : asked.given(by: caller.token)
-        server.node.submit(given, key: key) { answer in
+        let given = node.level < .second ? asked : asked.given(by: caller.token)
+        node.submit(given, key: key) { answer in
             var answer = answer
             // The cluster takes a retry for another request if the first attempt's fingerprint was
             // made with another cluster key, or with none.
@@ -125,9 +135,7 @@ struct APICall {
             switch answer {
             case .applied(_, .done(let id)):
                 // One iteration may apply many commands whose responses are large.
-                server.loop.paced {
-                    server.node.isRetired ? respond(Problem.unknownOutcome) : done(id)
-                }
+                loop.paced { node.isRetired ? respond(Problem.unknownOutcome) : done(id) }
             case .applied(_, .duplicate): done(0)
             case .applied(_, .blocked): refuse(.textBlocked(command))
             case .applied(_, .refused(let refusal)):
@@ -139,7 +147,7 @@ struct APICall {
                 }
                 refuse(refused(refusal) ?? problem(refusal, of: command))
             // This is certain: the request is in no log and never will be.
-            case .refused(.damaged): refuse(server.damageProblem)
+            case .refused(.damaged): refuse(damageProblem)
             case .refused: refuse(Problem(answer))
             case .unknown, .readable: respond(Problem(answer))
             }

@@ -2,11 +2,9 @@ import APIModels
 import Base
 import Foundation
 import HTTP
-import HTTPService
 import NodeRuntime
 import Raft
 import Routing
-import Transport
 import Wire
 
 // Conditions of requests (RFC 9110, section 13) on what is configured. An ETag is
@@ -16,18 +14,17 @@ import Wire
 extension APICall {
     /// Answers with a view of a setting and its ETag; without a body (304) where the client has it.
     func respond(_ value: some Encodable, setting: Setting, status: Int = 200) {
-        respond(
-            json: JSON.encode(value), version: server.state.version(of: setting), status: status)
+        respond(json: JSON.encode(value), version: state.version(of: setting), status: status)
     }
 
     /// The same for a view that takes too long to encode on the loop. The response to a change must
     /// not be refused, so the loop does encode it when the query thread's queue is full.
     func respond(large value: some Encodable & Sendable, setting: Setting) {
-        let version = server.state.version(of: setting)
-        let started = server.workers.queries.submit(on: server.loop) {
+        let version = state.version(of: setting)
+        let started = workers.queries.submit(on: loop) {
             JSON.encode(value)
         } completion: { body in
-            guard !server.node.isRetired else { return respond(Problem.unknownOutcome) }
+            guard !node.isRetired else { return respond(Problem.unknownOutcome) }
             respond(json: body, version: version, status: 200)
         }
         if !started { respond(value, setting: setting) }
@@ -64,11 +61,11 @@ extension APICall {
     func conditional(_ command: Command) throws(Problem) -> Command {
         if let answered = command.answered { return try conditional(answered.session, command) }
         guard let setting = command.setting, let seen = try matching,
-            server.state.version(of: setting) != nil
+            state.version(of: setting) != nil
         else { return command }
         // Absent fields of a body were taken from what this node knows. If that is older than what
         // the client saw, the condition would hold and old values would come back.
-        if LogIndex(seen) > server.appliedIndex { throw .behind }
+        if LogIndex(seen) > appliedIndex { throw .behind }
         return .ifUnchanged(since: seen, command)
     }
 
@@ -77,8 +74,8 @@ extension APICall {
     private func conditional(
         _ session: SessionID, _ command: Command
     ) throws(Problem) -> Command {
-        let seen = try matching ?? server.state.session(session)?.version
-        guard server.node.level >= .second, let seen else { return command }
+        let seen = try matching ?? state.session(session)?.version
+        guard node.level >= .second, let seen else { return command }
         return .ifUnchanged(since: seen, command)
     }
 
@@ -102,17 +99,17 @@ extension APICall {
 
     /// Somebody changed a setting since the client looked: who, if the audit log knows.
     func changed(_ setting: Setting) -> Problem {
-        let last = server.state.lastChange(of: setting)
+        let last = state.lastChange(of: setting)
         let who = last.map { last in
-            last.by.map { server.state.named($0).name } ?? "An operator or the cluster"
+            last.by.map { state.named($0).name } ?? "An operator or the cluster"
         }
         var problem = Problem(
             412, "version_conflict", "Version conflict",
             detail: "\(who ?? "Someone") changed this resource after you loaded it. Your change "
                 + "was not applied.",
             hint: "Reload it and try again.")
-        problem.version = server.state.version(of: setting).map { Int64(clamping: $0) }
-        problem.changedBy = last?.by.map(server.state.named)
+        problem.version = state.version(of: setting).map { Int64(clamping: $0) }
+        problem.changedBy = last?.by.map(state.named)
         problem.changedAt = last?.at.text
         return problem
     }

@@ -4,14 +4,10 @@ import HTTP
 import HTTPService
 import NodeRuntime
 import Raft
-import Replica
 import Wire
 
 /// How new an answer must be: at least what the sender saw elsewhere, or what is decided now.
-extension APIServer {
-    /// Requests without a known caller that wait for a quorum.
-    package var waitingStrangers: Int { quotas.anonymousWaits.used }
-
+extension APIContext {
     /// Goes on once this node may answer: it has applied the index that the request carries, and
     /// everything that was decided when the request came if that says `fresh=1`, or if its
     /// credential or its `subject`, the first identifier in its path, may be news.
@@ -30,7 +26,9 @@ extension APIServer {
                         "\(Agreed.atLeastHeader) must be a log index, digits only.", .format,
                         field: Agreed.atLeastHeader)))
         }
-        guard LogIndex(index) > appliedIndex else { return whenFresh(exchange, subject, proceed) }
+        guard LogIndex(index) > node.appliedIndex else {
+            return whenFresh(exchange, subject, proceed)
+        }
         var ticket = quotas.waits.take(for: requester(of: exchange))
         guard ticket != nil else { return proceed(.failure(.behind)) }
         node.waitUntilApplied(LogIndex(index)) { [self] isApplied in
@@ -56,7 +54,7 @@ extension APIServer {
             return whenCurrent(exchange) { proceed($0.map { nil }) }
         }
         // No identifier is less than the log index of the entry that made its thing.
-        if let id = subject.flatMap({ UInt64($0.string) }), LogIndex(id) > appliedIndex,
+        if let id = subject.flatMap({ UInt64($0.string) }), LogIndex(id) > node.appliedIndex,
             credential(exchange) != nil
         {
             return whenCurrent(exchange) { proceed($0.map { nil }) }
@@ -81,6 +79,18 @@ extension APIServer {
             case .refused(.overloaded): proceed(.failure(.overloaded))
             case .refused, .unknown, .applied:
                 proceed(.failure(node.isRetired ? .ending : .noQuorum))
+            }
+        }
+    }
+
+    /// The same for a handler that continues only on success. Responds with any problem.
+    func catchUp(_ exchange: Exchange, then proceed: @escaping () throws(Problem) -> Void) {
+        whenCurrent(exchange) { [self] result in
+            do throws(Problem) {
+                try result.get()
+                try proceed()
+            } catch {
+                refuse(exchange, error)
             }
         }
     }

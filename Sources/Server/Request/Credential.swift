@@ -1,6 +1,5 @@
 import APIModels
 import Crypto
-import HTTP
 import HTTPService
 import NodeRuntime
 import Routing
@@ -13,11 +12,16 @@ enum Credential {
     /// An API token, in `Authorization: Bearer`.
     case token(hash: [UInt8])
 
+    /// What every token begins with, so that people and scanners know one when they see it.
+    static let tokenPrefix = "rh_"
+    /// How `Authorization` says that a token follows, in lower case.
+    private static let bearerScheme = "bearer "
+
     /// Nil where there is none, or none of a form that a node gives out.
     init?(_ exchange: Exchange) {
         let header = exchange.request.header("Authorization")?.string ?? ""
-        if !header.isEmpty, header.lowercased().hasPrefix(APIServer.bearerScheme) {
-            let scheme = APIServer.bearerScheme + APIServer.tokenPrefix
+        if !header.isEmpty, header.lowercased().hasPrefix(Self.bearerScheme) {
+            let scheme = Self.bearerScheme + Self.tokenPrefix
             guard header.lowercased().hasPrefix(scheme),
                 let hash = Self.hash(Array(header.utf8.dropFirst(scheme.utf8.count)))
             else { return nil }
@@ -41,7 +45,7 @@ extension Exchange {
     var cookieName: Text { isSecure ? "__Host-roundhouse" : "roundhouse" }
 }
 
-extension APIServer {
+extension APIContext {
     /// Who sent a request, by this node's state; nil without a good sign-in or API token.
     func caller(_ exchange: Exchange) -> Caller? { credential(exchange).flatMap(caller) }
 
@@ -51,21 +55,15 @@ extension APIServer {
         return guestTicket(exchange.request).map { .cookie(hash: $0.tokenHash) }
     }
 
-    /// The routes that a sign-in may use while its account must enrol a second factor.
-    private static let enrolmentRoutes: Set<String> = [
-        "/api/v1/me/two-factor", "/api/v1/me/two-factor/secret", "/api/v1/sign-out",
-    ]
-
     /// The sender of a request, if the credential is valid for the route. `known` is the result
     /// of `whenCallerIsCertain`, which saves a second lookup.
     func authorizedCaller(
-        _ exchange: Exchange, _ method: HTTPMethod, _ pattern: String, known: Caller? = nil
+        _ exchange: Exchange, scope: TokenScopes, beforeEnrolment: Bool = false,
+        known: Caller? = nil
     ) throws(Problem) -> Caller {
         guard let caller = known ?? caller(exchange) else { throw .notSignedIn }
-        guard caller.mayAsk(method, pattern) else { throw .needsScope }
-        if known == nil, caller.scopes == nil, state.mustEnrol(caller.agent),
-            !Self.enrolmentRoutes.contains(pattern)
-        {
+        if let scopes = caller.scopes, scopes.isDisjoint(with: scope) { throw .needsScope }
+        if known == nil, caller.scopes == nil, state.mustEnrol(caller.agent), !beforeEnrolment {
             throw Problem(
                 403, "enrolment_required", "Two-factor sign-in must be set up",
                 detail: "An administrator requires two-factor sign-in, and this account has not "
@@ -93,12 +91,12 @@ extension APIServer {
         let state = state
         switch credential {
         case .cookie(let hash):
-            guard let signIn = state.signIn(tokenHash: hash), signIn.expires > logTime,
+            guard let signIn = state.signIn(tokenHash: hash), signIn.expires > node.logTime,
                 let agent = state.agent(signIn.agent), agent.isActive
             else { return nil }
             return Caller(agent: agent.id, isAdmin: agent.isAdmin, tokenHash: hash)
         case .token(let hash):
-            guard let token = state.apiToken(hash: hash), token.counts(at: logTime),
+            guard let token = state.apiToken(hash: hash), token.counts(at: node.logTime),
                 let agent = state.agent(token.agent), agent.isActive
             else { return nil }
             return Caller(

@@ -1,9 +1,6 @@
 import APIModels
-import Base
 import Crypto
 import HTTP
-import HTTPService
-import NodeRuntime
 import Replica
 import Routing
 import Wire
@@ -41,9 +38,9 @@ extension APICall {
             guard let hashes = try hashes else { return nil }
             let path = exchange.request.path
             let isUnkeyed =
-                server.node.level < .fourth
+                node.level < .fourth
                 && Self.pathsWithoutSecrets.contains { path.starts(with: $0.utf8) }
-            return hashes.key(under: isUnkeyed ? nil : server.requestKey)
+            return hashes.key(under: isUnkeyed ? nil : context.requestKey)
         }
     }
 
@@ -52,8 +49,8 @@ extension APICall {
     var earlierOutcome: Outcome? {
         get throws(Problem) {
             guard let hashes = try hashes else { return nil }
-            let keys = server.secrets.signers.map { hashes.key(under: HMACKey($0.key.requestKey)) }
-            return (keys + [hashes.key(under: nil)]).compactMap(server.node.outcome).first
+            let keys = secrets.signers.map { hashes.key(under: HMACKey($0.key.requestKey)) }
+            return (keys + [hashes.key(under: nil)]).compactMap(node.outcome).first
         }
     }
 

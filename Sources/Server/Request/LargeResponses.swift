@@ -1,7 +1,6 @@
 import APIModels
 import HTTP
 import HTTPService
-import NodeRuntime
 
 /// Responses that are too large to build in one iteration of the loop, or to hold for every reader.
 extension APICall {
@@ -25,8 +24,14 @@ extension APICall {
         if response.body.count > HTTPFront.partBytes, lacksMemory {
             return respond(Problem.overloaded)
         }
-        server.addAnswerHeaders(&response)
-        exchange.respond(response)
+        context.send(response, to: exchange)
+    }
+
+    /// Responds with bytes that are written on the query thread: many would hold up the loop.
+    func respondLarge(
+        contentType: String = "application/json", _ body: @escaping @Sendable () -> [UInt8]
+    ) {
+        offLoop(body) { respond(bytes: $0, contentType: contentType) }
     }
 
     /// Sends a part of a response. `next` is called when the client is ready for another part;
@@ -39,11 +44,11 @@ extension APICall {
             return exchange.send(part, then: nil)
         }
         // The state of a retired node is empty, so the remaining parts would be wrong.
-        let proceed = { server.node.isRetired ? respond(Problem.ending) : next() }
+        let proceed = { node.isRetired ? respond(Problem.ending) : next() }
         guard !exchange.isStreaming else { return exchange.send(part, then: proceed) }
         guard !lacksMemory else { return respond(Problem.overloaded) }
         var response = HTTPResponse(status: 200, contentType: contentType, body: part)
-        server.addAnswerHeaders(&response)
+        context.addAnswerHeaders(&response)
         exchange.begin(response, then: proceed)
     }
 
@@ -61,7 +66,7 @@ extension APICall {
     func respond<Thing>(
         items things: [Thing], next: String?, view: @escaping (Thing) -> some Encodable
     ) {
-        let page = API.Page<String>(index: "\(server.appliedIndex)", items: [], next: next)
+        let page = API.Page<String>(index: "\(appliedIndex)", items: [], next: next)
         respond(page, with: things, view: view)
     }
 

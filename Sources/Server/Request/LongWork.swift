@@ -1,7 +1,6 @@
 import APIModels
 import Base
 import HTTP
-import HTTPService
 import NodeRuntime
 import Transport
 
@@ -12,10 +11,10 @@ extension APICall {
         in pool: WorkerPool? = nil, _ work: @escaping @Sendable () -> Value,
         completion: @escaping (Value) throws(Problem) -> Void
     ) {
-        let started = (pool ?? server.workers.queries).submit(on: server.loop, work) { value in
-            server.loop.paced {
+        let started = (pool ?? workers.queries).submit(on: loop, work) { value in
+            loop.paced {
                 // The state of a retired node is empty: it would report that nothing exists.
-                guard !server.node.isRetired else { return respond(Problem.ending) }
+                guard !node.isRetired else { return respond(Problem.ending) }
                 do throws(Problem) { try completion(value) } catch { respond(error) }
             }
         }
@@ -51,8 +50,8 @@ extension APICall {
         let end = EventLoop.clock() + APICall.sliceNanoseconds
         while step() {
             guard EventLoop.clock() >= end else { continue }
-            return server.loop.inBackground {
-                guard !server.node.isRetired else { return respond(Problem.ending) }
+            return loop.inBackground {
+                guard !node.isRetired else { return respond(Problem.ending) }
                 inSlices(step, completion: completion)
             }
         }

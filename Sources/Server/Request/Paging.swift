@@ -1,11 +1,27 @@
 import APIModels
 import Routing
-import Wire
 
 /// Lists page by page: `next` of a page is the `cursor` of the one behind it.
 extension APICall {
     /// Most things on a page of what administrators configure, and how many without `limit`.
     static let maxThings = 1000
+    /// Most items on a page of sessions, notes, history items or search results.
+    static let maxPageItems = 200
+
+    /// The parameter `limit` of such a page.
+    var pageLimit: Int {
+        get throws(Problem) { try number("limit", default: 50, in: 1...Self.maxPageItems) }
+    }
+
+    /// The numbers that the parameter `cursor` consists of; nil for the first page.
+    func cursor(
+        of count: Int, separator: Character, or problem: Problem = .badCursor
+    ) throws(Problem) -> [Int64]? {
+        guard let parts = parameter("cursor")?.split(separator: separator) else { return nil }
+        let numbers = parts.compactMap { Int64($0) }
+        guard parts.count == count, numbers.count == count else { throw problem }
+        return numbers
+    }
 
     /// The number behind which a page begins.
     var idCursor: Int64? {
@@ -19,13 +35,9 @@ extension APICall {
     /// The place behind which a page of a list in order of time begins.
     var placeCursor: QueuePlace? {
         get throws(Problem) {
-            guard let text = parameter("cursor") else { return nil }
-            let parts = text.split(separator: "-").map { Int64($0) }
-            guard parts.count == 2, let since = parts[0], let session = parts[1] else {
-                throw .badCursor
+            try cursor(of: 2, separator: "-").map {
+                QueuePlace(since: LogTime(milliseconds: $0[0]), session: SessionID($0[1]))
             }
-            return QueuePlace(
-                since: LogTime(milliseconds: since), session: SessionID(session))
         }
     }
 

@@ -1,5 +1,4 @@
 import APIModels
-import HTTPService
 import NodeRuntime
 import Routing
 
@@ -18,15 +17,12 @@ extension APICall {
         guard let precheck else { return submit(command, refused: refused, done: done) }
         let proceed = {
             // `submit` reports a malformed key.
-            let isRetry = (try? requestKey).map(server.node.hasAnswered) ?? false
+            let isRetry = (try? requestKey).map(node.hasAnswered) ?? false
             if !isRetry, let problem = precheck() { return respond(problem) }
             submit(command, refused: refused, done: done)
         }
         guard dryRun == nil else { return proceed() }
-        if let refusal = server.node.refusalOfChanges { return respond(refusal) }
-        server.whenCurrent(exchange) { result in
-            if case .failure(let problem) = result { return respond(problem) }
-            proceed()
-        }
+        if let refusal = node.refusalOfChanges { return respond(refusal) }
+        context.catchUp(exchange, then: proceed)
     }
 }

@@ -1,8 +1,5 @@
 import APIModels
-import HTTP
-import HTTPService
 import Routing
-import Wire
 
 // What the router refuses, in the API's words.
 extension APICall {
@@ -17,10 +14,10 @@ extension APICall {
                 hint: "Choose another one.")
         case .ownedBy(let owner):
             var problem = Problem(
-                server.state.agent(owner) == nil ? 409 : 403, "owned", "Assigned to another agent",
-                detail: "This session is assigned to \(server.state.named(owner).name).",
+                state.agent(owner) == nil ? 409 : 403, "owned", "Assigned to another agent",
+                detail: "This session is assigned to \(state.named(owner).name).",
                 hint: "Ask that agent to transfer the session, or ask a manager to reassign it.")
-            problem.owner = server.state.named(owner)
+            problem.owner = state.named(owner)
             return problem
         case .versionConflict(let owner, let version):
             return conflict(owner: owner, version: version)
@@ -77,13 +74,13 @@ extension APICall {
     private func conflict(owner: AgentID?, version: UInt64) -> Problem {
         let who =
             owner.map {
-                "The session has changed and is now assigned to \(server.state.named($0).name)."
+                "The session has changed and is now assigned to \(state.named($0).name)."
             } ?? "The session has changed and now has no agent."
         let isByTag = exchange.request.header("If-Match") != nil
         var problem = Problem(
             isByTag ? 412 : 409, "version_conflict", "Version conflict", detail: who,
             hint: "Reload the session and try again.")
-        problem.owner = owner.map(server.state.named)
+        problem.owner = owner.map(state.named)
         problem.version = Int64(clamping: version)
         return problem
     }
@@ -94,7 +91,7 @@ extension APICall {
         _ reasons: Reasons, against receiver: (session: SessionID, agent: AgentID)?
     ) -> [API.Reason] {
         guard let receiver else { return reasons.views }
-        let members = server.state.blockers(receiver.session, at: server.logTime)
+        let members = state.blockers(receiver.session, at: logTime)
         let seen = members.first { $0.agent == receiver.agent }?.reasonViews ?? []
         return reasons.views.map { general in seen.first { $0.code == general.code } ?? general }
     }

@@ -10,7 +10,7 @@ from driver.processes import get_json
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 # What only the operations listener says; it is no part of the API.
-OTHER_LISTENER = {"OperatorEndpoints.swift", "KeyRotationEndpoint.swift", "MemberAddresses.swift"}
+OTHER_LISTENER = {"OperatorHandlers.swift", "KeyRotationEndpoint.swift", "MemberAddresses.swift"}
 
 
 def codes_in_sources():

@@ -1,0 +1,172 @@
+import APIModels
+import Base
+import NodeRuntime
+import Reports
+import Routing
+import Storage
+import Wire
+
+/// A project's customers from reports.db, for its managers.
+struct CustomerListHandlers: Handlers {
+    let context: APIContext
+    let segments: SegmentHandlers
+
+    /// The most customers on a page, and in one part of a CSV export.
+    private static let maxCustomers = 200
+
+    /// A CSV download in progress.
+    private struct CustomerExport: Sendable {
+        let query: CustomerQuery
+        let table: CustomerCSV
+        /// reports.db must include this log index.
+        let index: UInt64
+    }
+
+    func addRoutes(to routes: Routes) {
+        routes.api(.get, "/projects/*/customers", scope: .read, listCustomers)
+    }
+
+    private func listCustomers(_ call: APICall) throws(Problem) {
+        let project = try call.managedProject().id
+        let (filter, segment) = try selection(in: project, call)
+        let text = call.parameter("text")?.unpadded ?? ""
+        try SearchHandlers.checkLength(of: text)
+        let (schema, zone) = (state.customerSchema(of: project), try call.zone)
+        let query = CustomerQuery(
+            of: project, schema, filter: filter, text: Text(text), at: logTime)
+        if let form = try call.csv {
+            let export = CustomerExport(
+                query: query, table: CustomerCSV(schema, zone: zone),
+                index: min(appliedIndex, stores.state.writtenIndex).rawValue)
+            return try begin(export, as: form, of: project, segment: segment, call)
+        }
+        let limit = try call.number("limit", default: 50, in: 1...Self.maxCustomers)
+        let (order, isFirst) = (try call.customerOrder, call.parameter("cursor") == nil)
+        try call.hold(quotas.scans)
+        call.readReport { store throws(StorageError) in
+            let records = try query.records(in: store, order, limit: limit + 1)
+            guard isFirst else { return (records, nil) }
+            return (
+                records, records.count > limit ? try query.count(in: store) : Int64(records.count)
+            )
+        } completion: { (found: (records: [CustomerRecord], total: Int64?), _) in
+            let last = found.records.count > limit ? found.records[limit - 1] : nil
+            let page = API.CustomerPage(
+                index: "\(appliedIndex)", next: last.map { order.continued(after: $0).cursor },
+                total: found.total)
+            call.respond(page, with: Array(found.records.prefix(limit))) { record in
+                API.ListedCustomer(record, schema, link: record.link.map(state.named), zone: zone)
+            }
+        }
+    }
+
+    /// The resolved filter of a request, and the name of its segment if it has one.
+    private func selection(
+        in project: ProjectID, _ call: APICall
+    ) throws(Problem) -> (CustomerFilter, segment: Text) {
+        guard let id = call.parameter("segment") else {
+            return (try segments.fitting(try call.customerFilter, project), "")
+        }
+        guard call.parameter("filter") == nil else {
+            throw .invalidParameter("filter", .conflict, "cannot be combined with segment.")
+        }
+        guard let segment = Int64(id).flatMap({ state.segment(SegmentID($0), of: project) }) else {
+            throw .invalidParameter("segment", .reference, "must be the ID of a project's segment.")
+        }
+        let (filter, mismatch) = state.resolve(segment.filter, in: project)
+        if let mismatch { throw .outdatedSegment(mismatch, in: filter) }
+        return (filter, segment.name)
+    }
+
+    // MARK: CSV
+
+    private func begin(
+        _ export: CustomerExport, as form: CSV.Form, of project: ProjectID, segment: Text,
+        _ call: APICall
+    ) throws(Problem) {
+        guard node.level >= .fourth else { throw .needsLevel }
+        if let refusal = node.refusalOfChanges { throw refusal }
+        try call.hold(quotas.scans)
+        call.readReport { store throws(StorageError) in
+            try export.query.count(in: store)
+        } completion: { count, _ in
+            let command = Command.segments(
+                .recordExport(
+                    of: project, by: call.caller.agent, customers: count, segment: segment))
+            call.recordExport(command) {
+                send(export, .id(), after: form.prefix + export.table.header, call)
+            }
+        }
+    }
+
+    /// Sends one part, and reads the next when the client is ready for it.
+    private func send(
+        _ export: CustomerExport, _ order: CustomerQuery.Order, after header: [UInt8],
+        _ call: APICall
+    ) {
+        let store = stores.reports
+        call.offLoop(in: workers.reports) { () -> [CustomerRecord]? in
+            // After an error or a rebuild the download is aborted, so it never looks complete.
+            let found = try? export.query.records(in: store, order, limit: Self.maxCustomers)
+            return store.includes(export.index) ? found : nil
+        } completion: { found throws(Problem) in
+            guard let found else { throw .reportsBuilding }
+            let links = Dictionary(
+                uniqueKeysWithValues: Set(found.compactMap(\.link)).map {
+                    ($0, state.named($0).name)
+                })
+            let last = found.count < Self.maxCustomers ? nil : found.last
+            call.offLoop {
+                header + export.table.rows(found, links: links)
+            } completion: { part in
+                call.respond(
+                    part: part, contentType: "text/csv; charset=utf-8",
+                    then: last.map { last in
+                        { send(export, order.continued(after: last), after: [], call) }
+                    })
+            }
+        }
+    }
+}
+
+extension CustomerQuery.Order {
+    fileprivate var cursor: String {
+        switch self {
+        case .activity(let at, let session): "\(at).\(session)"
+        case .id(let user): "\(user)"
+        }
+    }
+}
+
+extension APICall {
+    /// The parameter `filter`. An unknown field in it is an error, because ignoring one would
+    /// select too many customers.
+    fileprivate var customerFilter: CustomerFilter {
+        get throws(Problem) {
+            guard let json = parameter("filter") else { return CustomerFilter() }
+            let bytes = Array(json.utf8)
+            // Any failure of the parser has the same remedy.
+            guard (try? JSONValue.parse(bytes))?.members != nil else {
+                throw .invalidParameter("filter", .format, "must be a JSON object.")
+            }
+            func decoded() throws(Problem) -> CustomerFilter {
+                let (body, unknown) = try JSON.decodeTracking(API.FilterBody.self, from: bytes)
+                if let problem = unknown.problem { throw problem }
+                return try body.checked()
+            }
+            return try API.within("filter", decoded())
+        }
+    }
+
+    fileprivate var customerOrder: CustomerQuery.Order {
+        get throws(Problem) {
+            switch parameter("order") ?? "activity" {
+            case "id": return .id(after: try idCursor ?? 0)
+            case "activity":
+                guard let numbers = try cursor(of: 2, separator: ".") else { return .activity() }
+                return .activity(before: numbers[0], session: numbers[1])
+            default: throw .invalidParameter("order", .choice, "must be activity or id.")
+            }
+        }
+    }
+}

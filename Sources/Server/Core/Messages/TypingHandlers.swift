@@ -1,0 +1,35 @@
+import APIModels
+import Base
+import Bots
+import HTTP
+import Routing
+
+/// Typing indicators. Loop's thread only.
+final class TypingHandlers: Handlers {
+    let context: APIContext
+    private let indicator: TypingIndicator
+    private var pace = TypingPace()
+
+    init(context: APIContext, indicator: TypingIndicator) {
+        (self.context, self.indicator) = (context, indicator)
+    }
+
+    func addRoutes(to routes: Routes) {
+        routes.api(.post, "/sessions/*/typing", scope: .sessions, tellTyping)
+    }
+
+    /// Lets the customer see that the session's agent is typing; what fails here is not said.
+    private func tellTyping(_ call: APICall) throws(Problem) {
+        let id = try call.visibleSession()
+        guard let session = state.session(id), session.owner == call.caller.agent else {
+            throw .forbidden
+        }
+        call.respondNothing()
+        guard session.state == .assigned, !session.isOutOfReach,
+            let project = state.project(session.project),
+            let token = secrets.open(project.settings.sealedToken, for: .botToken),
+            pace.mayTell(id, now: loop.now)
+        else { return }
+        indicator.show(in: session.user.rawValue, topic: session.topic, token: token)
+    }
+}

@@ -1,0 +1,60 @@
+import APIModels
+import Bots
+import HTTPService
+import Routing
+import Telegram
+import Wire
+
+/// `POST /api/v1/bots/check`: asks Telegram which bot a token belongs to. Stores nothing.
+struct BotCheckHandlers: Handlers {
+    let context: APIContext
+    let botInquiries: BotInquiries
+    private let quota = Quota("bot token checks", each: 2, total: 4)
+
+    private struct Body: Decodable {
+        var token: String
+        var project: String?
+    }
+    private struct Bot: Encodable {
+        var id: String
+        var username: String
+        var name: String
+    }
+
+    func addRoutes(to routes: Routes) {
+        routes.api(.post, "/bots/check", scope: .manage, checkBot)
+    }
+
+    private func checkBot(_ call: APICall) throws(Problem) {
+        guard call.managesAnything else { throw .forbidden }
+        let body = try call.body(Body.self)
+        let project = body.project.flatMap { Int64($0) }.map { ProjectID($0) }
+        guard project.map({ call.mayManage($0) }) ?? call.caller.isAdmin else { throw .forbidden }
+        guard let token = BotToken.extract(from: Text(body.token.plain)) else {
+            throw Self.invalidToken("The text contains no bot token.", .format)
+        }
+        try call.hold(quota)
+        botInquiries.identify(token: token) { answer in
+            switch answer {
+            case .told(let bot):
+                call.respond(
+                    Bot(id: "\(bot.id)", username: bot.username.string, name: bot.name.string))
+            case .refused, .noToken:
+                call.respond(Self.invalidToken("Telegram rejected the bot token.", .reference))
+            case .silent(let reason):
+                call.respond(
+                    Problem(
+                        502, "telegram", "Telegram request failed",
+                        detail: "The token could not be checked: \(reason).",
+                        hint: "Check the node's connection to Telegram, then try again."))
+            }
+        }
+    }
+
+    private static func invalidToken(_ detail: String, _ rule: Problem.Rule) -> Problem {
+        Problem(
+            422, "invalid_token", "Invalid bot token", detail: detail,
+            hint: "Copy the whole token from BotFather; it looks like 123456:ABC-DEF.", rule: rule,
+            field: "token")
+    }
+}

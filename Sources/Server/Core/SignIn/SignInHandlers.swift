@@ -1,0 +1,101 @@
+import APIModels
+import Crypto
+import HTTP
+import HTTPService
+import Replica
+import Routing
+import Wire
+
+/// Signing in and out. The cookie is 256 random bits of which only the hash is stored.
+struct SignInHandlers: Handlers {
+    let context: APIContext
+    let passwords: Passwords
+    let codeCheck: CodeCheck
+
+    /// A sign-in ends after this long without use.
+    private static let signInIdle: Int64 = 12 * 3_600_000
+    /// A sign-in ends after this long in any case.
+    private static let signInAbsolute: Int64 = 7 * 24 * 3_600_000
+
+    func addRoutes(to routes: Routes) {
+        routes.unauthenticated(.post, "/api/v1/sign-in", signIn)
+        routes.api(.post, "/sign-out", scope: .manage, beforeEnrolment: true, signOut)
+    }
+
+    private func signIn(_ exchange: Exchange) throws(Problem) {
+        try context.refuseCrossSite(exchange)
+        let body = try exchange.body(API.SignIn.self)
+        guard body.login.utf8.count <= Passwords.maxLoginBytes else {
+            node.metrics.count(.signInsRefused)
+            throw Self.wrongPassword
+        }
+        // The account, its password or its known networks may be news from another node.
+        context.whenCurrent(exchange) { result in
+            if case .failure(let problem) = result {
+                return refuse(exchange, node.refusalOfChanges ?? problem)
+            }
+            let claim = Passwords.Claim(
+                login: body.login, account: passwords.account(typed: body.login),
+                password: body.password, refusal: Self.wrongPassword)
+            passwords.verify(claim, exchange) { agent, network in
+                codeCheck.verify(code: body.code, of: agent, exchange) {
+                    admit(agent, from: network, hasSecondFactor: $0, exchange)
+                }
+            }
+        }
+    }
+
+    func admit(_ agent: Agent, from network: UInt64, hasSecondFactor: Bool, _ exchange: Exchange) {
+        if let refusal = node.refusalOfChanges { return refuse(exchange, refusal) }
+        // The password may have changed while the code was checked.
+        guard state.agent(agent.id)?.passwordHash == agent.passwordHash else {
+            return refuse(exchange, Self.wrongPassword)
+        }
+        let isReplicated = node.level >= .third
+        if !isReplicated { passwords.gate.localNetworks[agent.id, default: .init()].add(network) }
+        let token = SecureRandom.bytes(32)
+        let details = SignInDetails(
+            network: network, client: exchange.signInClient, hasSecondFactor: hasSecondFactor)
+        let command = Command.signIn(
+            agent.id, tokenHash: SHA256.hash(token), idleMilliseconds: Self.signInIdle,
+            absoluteMilliseconds: Self.signInAbsolute, details: isReplicated ? details : nil)
+        node.submit(command) { answer in
+            switch answer {
+            // The password may also have changed just before the sign-in was applied.
+            case .applied(_, .done) where state.agent(agent.id)?.passwordHash == agent.passwordHash:
+                respondSignedIn(agent.id, token, exchange)
+            // The account enrolled a second factor a moment ago.
+            case .applied(_, .refused(.wrongState)): refuse(exchange, .codeRequired)
+            // The account was deactivated a moment ago.
+            case .applied: refuse(exchange, Self.wrongPassword)
+            case .refused(.noRoom): refuse(exchange, .disksFull)
+            // Should it be done yet, nobody has its cookie.
+            case .refused, .unknown, .readable: refuse(exchange, .noQuorum)
+            }
+        }
+    }
+
+    /// Tells a browser as whom it is signed in, and gives it its cookie unless it has it.
+    func respondSignedIn(_ agent: AgentID, _ token: [UInt8]?, _ exchange: Exchange) {
+        struct Answer: Encodable { var agent: API.Named }
+        var response = HTTPResponse.json(Answer(agent: state.named(agent)))
+        if let token {
+            var cookie = "\(exchange.cookieName)=\(Base64URL.string(token)); Path=/; HttpOnly"
+            cookie += "; SameSite=Strict; Max-Age=\(Self.signInAbsolute / 1000)"
+            // A proxy may end TLS in front of this node: then the page's origin alone tells.
+            let origin = exchange.request.header("Origin")?.string ?? ""
+            if exchange.isSecure || origin.hasPrefix("https://") { cookie += "; Secure" }
+            response.headers.append("Set-Cookie", cookie)
+        }
+        context.send(response, to: exchange)
+    }
+
+    private func signOut(_ call: APICall) throws(Problem) {
+        try call.requireSignIn()
+        call.perform(.signOut(call.caller.agent, tokenHash: call.caller.tokenHash))
+    }
+
+    private static let wrongPassword = Problem(
+        401, "wrong_password", "Sign-in failed", detail: "The login or password is incorrect.",
+        hint: "Try again, or ask an administrator to reset the password.")
+}

@@ -1,0 +1,211 @@
+import APIModels
+import HTTP
+import NodeRuntime
+import Routing
+
+/// A project's broadcasts, for members with the Broadcast permission.
+struct BroadcastHandlers: Handlers {
+    let context: APIContext
+    let moderation: TextModeration
+    let audiences: Audiences
+
+    /// How far `startAt` may lie in the past when a broadcast is started, for clocks that differ.
+    private static let lateStartMilliseconds: Int64 = 60_000
+
+    func addRoutes(to routes: Routes) {
+        let path = "/projects/*/broadcasts"
+        routes.api(.get, path, scope: .read) { call throws(Problem) in
+            let project = try broadcastingProject(call).id
+            let list = API.BroadcastList(
+                index: "\(appliedIndex)", menu: state.activeMenu(of: project))
+            call.respond(list, with: state.broadcasts(of: project).reversed()) {
+                API.BroadcastView($0, in: state)
+            }
+        }
+        routes.api(.post, path, scope: .manage) { call throws(Problem) in
+            try saveBroadcast(nil, call)
+        }
+        routes.api(.get, path + "/*", scope: .read) { call throws(Problem) in
+            respondBroadcast(try broadcast(call).id, call)
+        }
+        routes.api(.put, path + "/*", scope: .manage) { call throws(Problem) in
+            try saveBroadcast(try broadcast(call), call)
+        }
+        routes.api(.delete, path + "/*", scope: .manage) { call throws(Problem) in
+            let id = try broadcast(call).id
+            call.perform(
+                .broadcast(.remove(id, by: call.caller.agent)), refused: { problem($0, of: id) })
+        }
+        routes.api(.get, path + "/*/estimate", scope: .read, estimate)
+        routes.api(.post, path + "/*/start", scope: .manage, startBroadcast)
+        routes.api(.post, path + "/*/pause", scope: .manage) { call throws(Problem) in
+            let id = try broadcast(call).id
+            submit(.pause(id, by: call.caller.agent), for: id, call)
+        }
+        routes.api(.post, path + "/*/resume", scope: .manage) { call throws(Problem) in
+            let broadcast = try broadcast(call)
+            moderate(broadcast.content, in: broadcast.project, call) {
+                submit(.resume(broadcast.id, by: call.caller.agent), for: broadcast.id, call)
+            }
+        }
+        routes.api(.post, path + "/*/cancel", scope: .manage) { call throws(Problem) in
+            let id = try broadcast(call).id
+            submit(.cancel(id, by: call.caller.agent), for: id, call)
+        }
+        routes.api(.post, path + "/*/trial", scope: .manage, sendTrial)
+    }
+
+    private func broadcastingProject(_ call: APICall) throws(Problem) -> Project {
+        let project = try call.visibleProject()
+        guard state.mayBroadcast(call.caller.agent, in: project.id) else { throw .forbidden }
+        return project
+    }
+
+    private func broadcast(_ call: APICall) throws(Problem) -> Broadcast {
+        let project = try broadcastingProject(call).id
+        guard let broadcast = state.broadcast(try call.id(1, as: BroadcastID.self)),
+            broadcast.project == project
+        else { throw .notFound }
+        return broadcast
+    }
+
+    private func saveBroadcast(_ old: Broadcast?, _ call: APICall) throws(Problem) {
+        let project = try broadcastingProject(call).id
+        let before = old?.content
+        call.decodeOffLoop(API.BroadcastBody.self) { body throws(Problem) in
+            try body.content(replacing: before)
+        } completion: { content throws(Problem) in
+            guard state.segment(content.segment, of: project) != nil else { throw .unknownSegment }
+            try checkFileAndSteps(of: content, in: project)
+            moderate(content, in: project, call) {
+                call.submit(
+                    .broadcast(.save(old?.id, in: project, by: call.caller.agent, content)),
+                    refused: { refusal in old.flatMap { problem(refusal, of: $0.id) } },
+                    done: { id in
+                        respondBroadcast(BroadcastID(id), status: old == nil ? 201 : 200, call)
+                    })
+            }
+        }
+    }
+
+    private func estimate(_ call: APICall) throws(Problem) {
+        let broadcast = try broadcast(call)
+        let filter = try audience(of: broadcast)
+        try call.hold(quotas.scans)
+        audiences.estimate(filter, in: broadcast.project) { found in
+            guard let found else { return call.respond(Problem.reportsBuilding) }
+            call.respond(
+                API.Estimate(
+                    recipients: found.recipients, excluded: found.excluded, seconds: found.seconds))
+        }
+    }
+
+    private func startBroadcast(_ call: APICall) throws(Problem) {
+        let broadcast = try broadcast(call)
+        let start = {
+            submit(.start(broadcast.id, by: call.caller.agent), for: broadcast.id, call)
+        }
+        // The cluster refuses this, unless the request repeats the one that started it.
+        guard broadcast.state == .draft else { return start() }
+        _ = try audience(of: broadcast)
+        try checkFileAndSteps(of: broadcast.content, in: broadcast.project)
+        if let time = broadcast.content.startAt,
+            time.adding(milliseconds: Self.lateStartMilliseconds) < logTime
+        {
+            throw .invalid(
+                "The time in startAt has passed.", .range, field: "startAt",
+                hint: "Choose a later time, or remove it to send now.")
+        }
+        moderate(broadcast.content, in: broadcast.project, call, accepted: start)
+    }
+
+    private func sendTrial(_ call: APICall) throws(Problem) {
+        let broadcast = try broadcast(call)
+        let user = try call.body(API.TrialBody.self).customer()
+        // A stranger's ID must not enter the log.
+        guard state.latestSession(project: broadcast.project, user: user) != nil else {
+            throw .invalid(
+                "The project has no customer with this Telegram ID.", .reference,
+                field: "telegramId", hint: "Write to the bot from that account first.")
+        }
+        moderate(broadcast.content, in: broadcast.project, call) {
+            call.submit(
+                .broadcast(.trial(broadcast.id, by: call.caller.agent, to: user)),
+                refused: { problem($0, of: broadcast.id) },
+                done: { call.respond(["sessionId": "\($0)"], status: 202) })
+        }
+    }
+
+    /// The filter that selects a broadcast's customers, resolved in its project.
+    private func audience(of broadcast: Broadcast) throws(Problem) -> CustomerFilter {
+        let segment = state.segment(broadcast.content.segment, of: broadcast.project)
+        let frozen = broadcast.state == .draft ? nil : broadcast.filter
+        guard let filter = frozen ?? segment?.filter else { throw .unknownSegment }
+        let (resolved, mismatch) = state.resolve(filter, in: broadcast.project)
+        if let mismatch { throw .outdatedSegment(mismatch, in: resolved, field: "segmentId") }
+        return resolved
+    }
+
+    private func checkFileAndSteps(of content: BroadcastContent, in project: ProjectID)
+        throws(Problem)
+    {
+        if let file = content.file {
+            guard state.canUse(file, in: project) else {
+                throw .invalidField("fileId", .reference, "must be a stored file of this project.")
+            }
+            guard content.isDocument || state.isPicture(file, in: project) else {
+                throw .invalid(
+                    "The file in fileId is not a JPEG, PNG or WebP picture.", .format,
+                    field: "fileId", hint: "Send it as a document.")
+            }
+        }
+        let menu = state.activeMenu(of: project)
+        for (place, button) in content.buttons.enumerated()
+        where !button.step.isEmpty && menu?.index(of: button.step) == nil {
+            throw .invalidField(
+                "buttons[\(place)].step", .reference, "must be a step of the published menu.")
+        }
+    }
+
+    private func moderate(
+        _ content: BroadcastContent, in project: ProjectID, _ call: APICall,
+        accepted: @escaping () -> Void
+    ) {
+        let file = content.file.flatMap { state.storedFile($0, of: project) }
+        let name = file.map { [(field: "fileId", text: $0.name)] } ?? []
+        moderation.refuseBlocked(
+            content.outboundTexts + name, in: project, call, accepted: accepted)
+    }
+
+    private func submit(_ command: BroadcastCommand, for id: BroadcastID, _ call: APICall) {
+        call.submit(
+            .broadcast(command), refused: { problem($0, of: id) },
+            done: { _ in respondBroadcast(id, call) })
+    }
+
+    private func respondBroadcast(_ id: BroadcastID, status: Int = 200, _ call: APICall) {
+        guard let broadcast = state.broadcast(id) else { return call.respond(Problem.notFound) }
+        call.respond(
+            API.BroadcastView(broadcast, in: state), setting: Setting(.broadcast, of: id),
+            status: status)
+    }
+
+    /// The problem for a refusal that has a meaning of its own for broadcasts.
+    private func problem(_ refusal: Refusal, of id: BroadcastID) -> Problem? {
+        if refusal == .invalid("telegramId") {
+            return .invalid(
+                "This customer has unsubscribed, is blocked or cannot be reached.", .state,
+                field: "telegramId", hint: "Choose another customer.")
+        }
+        guard refusal == .wrongState, let word = state.broadcast(id)?.state.word else { return nil }
+        return Problem(
+            409, "wrong_state", "Invalid broadcast state",
+            detail: "This action is not allowed for a broadcast in the state \(word).",
+            hint: "Reload the broadcast.")
+    }
+}
+
+extension Problem {
+    fileprivate static let unknownSegment = Problem.invalidField(
+        "segmentId", .reference, "must be the ID of a segment of this project.")
+}

@@ -1,0 +1,92 @@
+import APIModels
+import HTTP
+import Routing
+import Storage
+
+/// A project's menu, for its managers.
+struct MenuHandlers: Handlers {
+    let context: APIContext
+
+    /// The range of a report without `from`.
+    private static let reportMilliseconds: Int64 = 7 * 86_400_000
+
+    func addRoutes(to routes: Routes) {
+        routes.api(.get, "/projects/*/menu", scope: .read) { call throws(Problem) in
+            respondMenu(of: try call.managedProject().id, call)
+        }
+        routes.api(.put, "/projects/*/menu/draft", scope: .manage, dryRun: true, saveMenuDraft)
+        routes.api(.post, "/projects/*/menu/check", scope: .manage, dryRun: true, checkMenu)
+        routes.api(.post, "/projects/*/menu/publish", scope: .manage, publishMenu)
+        routes.api(.post, "/projects/*/menu/unpublish", scope: .manage) { call throws(Problem) in
+            let project = try call.managedProject().id
+            call.submit(.menu(.unpublish(project, by: call.caller.agent))) { _ in
+                respondMenu(of: project, call)
+            }
+        }
+        routes.api(.get, "/projects/*/menu/report", scope: .read, reportOnMenu)
+    }
+
+    private func respondMenu(of project: ProjectID, _ call: APICall) {
+        call.respond(
+            large: API.MenuState(of: project, in: state), setting: Setting(.menu, of: project))
+    }
+
+    private func saveMenuDraft(_ call: APICall) throws(Problem) {
+        let project = try call.managedProject().id
+        call.decodeOffLoop(API.MenuBody.self) { body throws(Problem) in
+            try body.menu()
+        } completion: { menu throws(Problem) in
+            // The state machine would save the draft without the picture.
+            let problems = state.problems(of: menu, in: project)
+            if let lost = problems.first(where: { $0.code == .unknownPicture }) {
+                throw .unknownPicture(lost)
+            }
+            call.submit(.menu(.saveDraft(project, by: call.caller.agent, menu))) { _ in
+                respondMenu(of: project, call)
+            }
+        }
+    }
+
+    private func checkMenu(_ call: APICall) throws(Problem) {
+        let project = try call.managedProject().id
+        call.decodeOffLoop(API.MenuBody.self) { body throws(Problem) in
+            try body.menu()
+        } completion: { menu throws(Problem) in
+            guard call.dryRun != nil else {
+                return call.respond(API.MenuCheck(state.problems(of: menu, in: project)))
+            }
+            // The fields, tags, pools and links of a dry run may not exist yet.
+            if let problem = menu.problems.first(where: \.isBlocking) {
+                throw .menuIncomplete(problem)
+            }
+            call.respondNothing()
+        }
+    }
+
+    private func publishMenu(_ call: APICall) throws(Problem) {
+        let project = try call.managedProject().id
+        // The state machine does not check the draft's references to the project.
+        if let draft = state.menu(of: project).draft,
+            let problem = state.problems(of: draft, in: project).first(where: \.isBlocking)
+        {
+            throw .menuIncomplete(problem)
+        }
+        call.submit(
+            .menu(.publish(project, by: call.caller.agent)),
+            refused: { $0 == .invalid("draft") ? .menuIncomplete(nil) : nil },
+            done: { _ in respondMenu(of: project, call) })
+    }
+
+    /// How many conversations reach and leave each step of the menu, from reports.db.
+    private func reportOnMenu(_ call: APICall) throws(Problem) {
+        let project = try call.managedProject()
+        let span = try call.span(milliseconds: Self.reportMilliseconds, until: logTime)
+        let query = MenuQuery(of: project.id, in: span)
+        try call.hold(quotas.reports)
+        call.readReport { store throws(StorageError) in
+            try query.counts(in: store)
+        } completion: { counts, _ in
+            call.respond(API.MenuReport(counts, in: span))
+        }
+    }
+}

@@ -1,0 +1,156 @@
+import APIModels
+import Jobs
+import NodeRuntime
+import Routing
+import Wire
+
+/// Checks the texts that this node receives against their project's moderation rules.
+final class TextModeration {
+    private let node: NodeHandle
+    private var moderators: [ProjectID: ProjectModerator] = [:]
+
+    init(node: NodeHandle) { self.node = node }
+
+    func projectChanged(_ id: ProjectID) { moderators[id] = nil }
+
+    func retire() { moderators = [:] }
+
+    /// What a project's rules say of a text; nil: nothing.
+    func verdict(on text: Text, _ way: ModerationRule.Way, in project: ProjectID) -> Verdict? {
+        count(moderator(of: project).verdict(on: text, way))
+    }
+
+    /// False if the project is known to have no rules.
+    func mayModerate(_ project: ProjectID) -> Bool { moderators[project]?.hasWordRules ?? true }
+
+    private func moderator(of project: ProjectID) -> ProjectModerator {
+        if let known = moderators[project] { return known }
+        let moderator = ProjectModerator(node.state.moderation(of: project))
+        moderators[project] = moderator
+        return moderator
+    }
+
+    private func count(_ verdict: Verdict?) -> Verdict? {
+        if verdict != nil { node.metrics.count(.textsModerated) }
+        return verdict
+    }
+
+    /// Checks the size and content of an agent's text. Calls `accepted` with the verdict if the
+    /// text may be submitted, and otherwise responds to the request.
+    func moderate(
+        _ text: Text, _ entities: [TextEntity], fileNames: [Text] = [], in id: SessionID,
+        isConfirmed: Bool, _ call: APICall, accepted: @escaping (Verdict?) -> Void
+    ) throws(Problem) {
+        try ReplySize.check(text, entities)
+        guard let project = node.state.session(id)?.project else { return accepted(nil) }
+        let judge = { [self] (found: Verdict?) throws(Problem) in
+            guard let verdict = count(found) else { return accepted(nil) }
+            switch verdict.action {
+            // A retry gets the outbox ID of a first attempt that preceded the rule.
+            case .block: call.queue(.refuseReply(id, by: call.caller.agent, verdict), in: id)
+            case .confirm where !isConfirmed:
+                try askToConfirm(verdict, call) { accepted(verdict) }
+            case .flag, .confirm: accepted(verdict)
+            }
+        }
+        let (moderator, whole) = (moderator(of: project), text.withAddresses(of: entities))
+        let details = moderator.details(of: text, entities, fileNames: fileNames)
+        let bytes = details.reduce(whole.utf8.count) { $0 + $1.utf8.count }
+        let check = { @Sendable in moderator.verdict(on: whole, .outbound, details: details) }
+        guard bytes > moderator.maxBytesOnLoop else { return try judge(check()) }
+        call.offLoop(check, completion: judge)
+    }
+
+    /// Calls `accepted` unless the wallet rule blocks one of the values of a customer's fields.
+    /// Placeholders put them into automatic messages, which no rule reads.
+    func refuseWallets(
+        in values: [(field: String, text: Text)], of project: ProjectID, _ call: APICall,
+        accepted: @escaping () -> Void
+    ) {
+        let moderator = moderator(of: project)
+        guard moderator.walletAction == .block, !values.isEmpty else { return accepted() }
+        call.offLoop {
+            values.first { moderator.walletVerdict(on: $0.text) != nil }?.field
+        } completion: { field throws(Problem) in
+            guard let field else { return accepted() }
+            throw .invalidField(
+                field, .moderation, "has a wallet address that is not approved.",
+                hint: "Write the address in a note, or ask a manager to set the field.")
+        }
+    }
+
+    /// Checks the texts of a broadcast. Calls `accepted` unless a rule blocks one of them. The
+    /// wallet rule blocks whatever its action is, because no session would show its mark.
+    func refuseBlocked(
+        _ texts: [(field: String, text: Text)], in project: ProjectID, _ call: APICall,
+        accepted: @escaping () -> Void
+    ) {
+        let moderator = moderator(of: project)
+        let blanks =
+            [Placeholder("customer", "")]
+            + node.state.customerSchema(of: project).placeholders(of: CustomerProfile())
+        call.offLoop { () -> (field: String, verdict: Verdict)? in
+            for (field, text) in texts {
+                // A placeholder without a value joins the parts of an address or a word.
+                let joined = text.withoutLines(of: "minutes").filled(blanks)
+                let forms = joined == text ? [text] : [text, joined]
+                if let verdict = forms.lazy.compactMap(moderator.refusal).first {
+                    return (field, verdict)
+                }
+            }
+            return nil
+        } completion: { [self] found throws(Problem) in
+            guard let found else { return accepted() }
+            throw Problem(
+                422, "text_blocked", "Message blocked",
+                detail: "The moderation rule \"\(found.verdict.rule)\" blocks \(found.field).",
+                hint: "Change the text.", rule: .moderation, field: found.field,
+                verdict: count(found.verdict))
+        }
+    }
+
+    /// Responds that the text needs confirmation, unless the request is a retry: its first attempt
+    /// may have been sent before the rule existed.
+    private func askToConfirm(
+        _ verdict: Verdict, _ call: APICall, retry: @escaping () -> Void
+    ) throws(Problem) {
+        let problem = Problem(
+            422, "confirm_text", "Confirmation required",
+            detail: verdict.walletFinding
+                ?? "The message matches the moderation rule \"\(verdict.rule)\".",
+            hint: "Change the text, or send it again with \"confirm\": true. The confirmation "
+                + "is recorded.", rule: .moderation, verdict: verdict)
+        guard let key = try call.requestKey else { throw problem }
+        call.context.catchUp(call.exchange) { [node] in
+            if node.hasAnswered(key) { retry() } else { call.respond(problem) }
+        }
+    }
+}
+
+extension Problem {
+    /// A rule blocks the text of a request, or did at its first attempt.
+    static func textBlocked(_ command: Command) -> Problem {
+        let verdict: Verdict? =
+            if case .refuseReply(_, _, let verdict) = command { verdict } else { nil }
+        return Problem(
+            422, "text_blocked", "Message blocked",
+            detail: verdict?.walletFinding
+                ?? verdict.map { "The moderation rule \"\($0.rule)\" blocks this message." }
+                ?? "A moderation rule blocked this message when it was first submitted.",
+            hint: "Change the text. The attempt is recorded in the session.",
+            rule: .moderation, verdict: verdict)
+    }
+}
+
+extension Text {
+    /// The text, and in lines of their own the addresses that lie behind its words: what leads
+    /// somewhere is said, too.
+    func withAddresses(of entities: [TextEntity]) -> Text {
+        var text = self
+        for entity in entities where entity.kind == .textLink {
+            text.utf8.append(UInt8(ascii: "\n"))
+            text.utf8 += entity.value.utf8
+        }
+        return text
+    }
+}

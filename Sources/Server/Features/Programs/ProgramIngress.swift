@@ -1,0 +1,62 @@
+import Routing
+import Telegram
+import Wire
+
+/// Converts a Telegram update into the command of a project with a bot program.
+extension UpdateHandler {
+    /// Updates without a chat are ordered per person, apart from that person's private chat.
+    private static let chatlessLanes: Int64 = 1 << 60
+
+    /// Who pressed a button; nil for other updates.
+    func presser(in update: Update) -> Presser? {
+        guard case .callbackQuery(let query) = update.content, query.from.id > 0,
+            node.level >= .fifth
+        else { return nil }
+        let user = query.from
+        return .customer(name: user.name, username: user.username, language: user.languageCode)
+    }
+
+    /// The command for an update whose JSON is `body`.
+    func programCommand(for inbound: InboundUpdate, presser: Presser?, body: [UInt8]) -> Command {
+        let raw = RawUpdate(body)
+        let update = raw.flatMap { programUpdate($0, inbound) }
+        guard inbound.verdict?.action != .block else {
+            // A rule keeps a Mini App's order from the agents, but not from the program.
+            let order = update?.role == .press ? update : nil
+            return .program(.update(state.storedPart(of: inbound), asks: nil, order))
+        }
+        var inbound = inbound
+        // A press in a group or on an inline message is not part of the private conversation.
+        if case .callback = inbound.content, let raw, raw.isInline || raw.chat ?? 0 < 0 {
+            inbound.content = .unsupported(kind: raw.kind)
+        } else {
+            inbound.presser = presser
+        }
+        let asks = state.project(inbound.project)?.settings.handoverCause(of: inbound)
+        return .program(.update(inbound, asks: asks, update))
+    }
+
+    /// Nil for a press of one of Roundhouse's buttons.
+    private func programUpdate(_ raw: RawUpdate, _ inbound: InboundUpdate) -> ProgramUpdate? {
+        var update = ProgramUpdate(
+            kind: raw.kind, role: .other, lane: raw.chat ?? Self.chatlessLanes | (raw.user ?? 0),
+            user: raw.user.map { TelegramID($0) }, fields: raw.fields)
+        switch inbound.content {
+        case .message(let message):
+            update.role = message.isProgramInput ? .press : .message
+            update.lane = message.user.rawValue
+            // A token that is meant for another bot stays in the text, as it does for agents.
+            if case .click(let link, _, _, _, _, _) = message.start, message.text == "/start" {
+                update.fields = raw.fields(startingWith: state.link(link)?.terms.programStart ?? "")
+            }
+        case .edit(let message): (update.role, update.lane) = (.change, message.user.rawValue)
+        case .callback(let user, let data):
+            guard !BotButton.isReserved(data) else { return nil }
+            if raw.chat == user.rawValue { update.role = .press }
+        case .blocked, .unsupported: break
+        }
+        if raw.isPayment { update.role = .payment }
+        if update.fields.count > ProgramBacklog.Limits.updateBytes { update.fields = [] }
+        return update
+    }
+}
