@@ -374,7 +374,7 @@ extension API {
     static func checkedUsername(_ text: String) throws(Problem) -> Text {
         let name = text.utf8.count <= Agreed.maxURLBytes ? BotName.extract(from: text) : ""
         guard (5...32).contains(name.utf8.count),
-            name.utf8.allSatisfy({ isWordByte($0) && $0 != UInt8(ascii: "-") })
+            name.utf8.allSatisfy({ $0.isURLSafe && $0 != UInt8(ascii: "-") })
         else {
             throw .invalidField(
                 "botUsername", .format, "must be 5 to 32 characters from A-Z a-z 0-9 _.",
@@ -384,7 +384,7 @@ extension API {
     }
     /// What Telegram takes as a webhook's secret.
     static func checkedSecret(_ text: String) throws(Problem) -> Text {
-        guard (1...256).contains(text.utf8.count), text.utf8.allSatisfy(isWordByte) else {
+        guard (1...256).contains(text.utf8.count), text.utf8.allSatisfy(\.isURLSafe) else {
             throw .invalidField(
                 "webhookSecret", .format, "must be 1 to 256 characters from A-Z a-z 0-9 _ -.")
         }
@@ -396,7 +396,7 @@ extension API {
         "robots.txt", "index.html", "login", "admin", "console", "well-known",
     ]
     package static func checkedCode(_ text: String) throws(Problem) -> Text {
-        guard (1...64).contains(text.utf8.count), text.utf8.allSatisfy(isWordByte) else {
+        guard (1...64).contains(text.utf8.count), text.utf8.allSatisfy(\.isURLSafe) else {
             throw .invalidField("code", .format, "must be 1 to 64 characters from A-Z a-z 0-9 _ -.")
         }
         guard !reservedCodes.contains(text.lowercased()) else {
@@ -412,13 +412,5 @@ extension API {
         // 8 of 31 characters; a collision is refused by the cluster. The bias of the remainder is
         // of no consequence, as codes are public.
         return Text(SecureRandom.bytes(8).map { alphabet[Int($0) % alphabet.count] })
-    }
-    package static func isWordByte(_ byte: UInt8) -> Bool {
-        switch byte {
-        case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-            UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "_"), UInt8(ascii: "-"):
-            true
-        default: false
-        }
     }
 }

@@ -34,7 +34,7 @@ extension API {
         package func apply(to settings: inout ProjectSettings) throws(Problem) {
             for change in changes { try change(&settings) }
             let name = settings.clickIDParameter.utf8
-            guard name.allSatisfy({ API.isWordByte($0) || $0 == UInt8(ascii: ".") }) else {
+            guard name.allSatisfy({ $0.isURLSafe || $0 == UInt8(ascii: ".") }) else {
                 throw .invalidField(
                     "clickIdParameter", .format, "must consist of A-Z a-z 0-9 _ . -.",
                     hint: "Give only the parameter's name, such as subid.")

@@ -1,4 +1,5 @@
 import Base
+import HTTP
 import Wire
 
 /// The fields of a request body that had no effect.
@@ -49,11 +50,7 @@ package struct UnknownFields: Sendable {
 
     private static func encoded(_ name: Text) -> String {
         guard !name.isEmpty else { return "\"\"" }
-        return name.utf8.map { byte in
-            let isPlain =
-                (0x30...0x39).contains(byte) || (0x61...0x7a).contains(byte | 0x20)
-                || "._-[]".utf8.contains(byte)
-            return isPlain ? String(Unicode.Scalar(byte)) : "%" + Hex.string([byte]).uppercased()
-        }.joined()
+        let bytes = URLEncoding.encode(name.utf8) { $0.isURLSafe || ".[]".utf8.contains($0) }
+        return Text(bytes).string
     }
 }

@@ -1,4 +1,5 @@
 import Glibc
+import Wire
 
 /// The wall clock: only for log time's target, log lines, expiry of certificates, and what a person
 /// at the command line means by an hour ago.
@@ -34,7 +35,7 @@ package enum RFC3339 {
             rest += 86_400_000
             days -= 1
         }
-        let (year, month, day) = civil(days: days)
+        let (year, month, day) = Gregorian.date(days: days)
         let seconds = rest / 1000
         // Every view has several times, so the text is built without intermediate strings.
         let start = pad(year, 4)
@@ -72,7 +73,7 @@ package enum RFC3339 {
         var rest = bytes[19...]
         var fraction: Int64 = 0
         if rest.first == UInt8(ascii: ".") {
-            let digits = rest.dropFirst().prefix(while: isDigit)
+            let digits = rest.dropFirst().prefix(while: \.isDigit)
             guard let leading = number(digits.prefix(3)) else { return nil }
             fraction = leading * [100, 10, 1][min(digits.count, 3) - 1]
             rest = rest[digits.endIndex...]
@@ -88,11 +89,9 @@ package enum RFC3339 {
         let bytes = Array(text.utf8)
         guard bytes.count == 10, bytes[4] == UInt8(ascii: "-"), bytes[7] == UInt8(ascii: "-"),
             let year = number(bytes[..<4]), let month = number(bytes[5..<7]),
-            let day = number(bytes[8...])
+            let day = number(bytes[8...]), Gregorian.exists(year: year, month: month, day: day)
         else { return nil }
-        let result = days(year: year, month: month, day: day)
-        // A date that does not exist comes back as another one.
-        return civil(days: result) == (year, month, day) ? result : nil
+        return Gregorian.days(year: year, month: month, day: day)
     }
 
     private static func offsetMinutes(_ bytes: ArraySlice<UInt8>) -> Int64? {
@@ -115,33 +114,8 @@ package enum RFC3339 {
     }
 
     private static func number(_ digits: ArraySlice<UInt8>) -> Int64? {
-        guard !digits.isEmpty, digits.allSatisfy(isDigit) else { return nil }
+        guard !digits.isEmpty, digits.allSatisfy(\.isDigit) else { return nil }
         return digits.reduce(0) { $0 * 10 + Int64($1 - 48) }
-    }
-
-    private static func isDigit(_ byte: UInt8) -> Bool { byte >= 48 && byte <= 57 }
-
-    /// The proleptic Gregorian date of a day number since 1970-01-01.
-    package static func civil(days: Int64) -> (year: Int64, month: Int64, day: Int64) {
-        let shifted = days + 719_468
-        let era = (shifted >= 0 ? shifted : shifted - 146_096) / 146_097
-        let dayOfEra = shifted - era * 146_097
-        let yearOfEra =
-            (dayOfEra - dayOfEra / 1460 + dayOfEra / 36_524 - dayOfEra / 146_096) / 365
-        let dayOfYear = dayOfEra - (365 * yearOfEra + yearOfEra / 4 - yearOfEra / 100)
-        let shiftedMonth = (5 * dayOfYear + 2) / 153
-        let month = shiftedMonth < 10 ? shiftedMonth + 3 : shiftedMonth - 9
-        let day = dayOfYear - (153 * shiftedMonth + 2) / 5 + 1
-        return (yearOfEra + era * 400 + (month <= 2 ? 1 : 0), month, day)
-    }
-
-    static func days(year: Int64, month: Int64, day: Int64) -> Int64 {
-        let shifted = month <= 2 ? year - 1 : year
-        let era = (shifted >= 0 ? shifted : shifted - 399) / 400
-        let yearOfEra = shifted - era * 400
-        let dayOfYear = (153 * (month > 2 ? month - 3 : month + 9) + 2) / 5 + day - 1
-        let dayOfEra = yearOfEra * 365 + yearOfEra / 4 - yearOfEra / 100 + dayOfYear
-        return era * 146_097 + dayOfEra - 719_468
     }
 
     private static func pad(_ value: Int64, _ width: Int) -> String {
@@ -160,7 +134,7 @@ package enum HTTPDate {
     /// `Sat, 21 Nov 2026 10:00:00 GMT` for milliseconds since 1970.
     package static func text(milliseconds: Int64) -> String {
         let days = milliseconds / 86_400_000
-        let (year, month, day) = RFC3339.civil(days: days)
+        let (year, month, day) = Gregorian.date(days: days)
         let seconds = milliseconds / 1000 % 86_400
         func two(_ value: Int64) -> String { value < 10 ? "0\(value)" : "\(value)" }
         return "\(weekdays[Int(days % 7)]), \(two(day)) \(months[Int(month - 1)]) \(year) "

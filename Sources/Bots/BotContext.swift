@@ -23,7 +23,6 @@ package protocol BotContext: JobContext {
     /// Reads a stored file from this node's disk. Completes with nil if that is not possible now.
     func read(_ file: StoredFile, completion: @escaping ([UInt8]?) -> Void)
 
-    var members: [NodeID] { get }
     var peers: PeerLinks { get }
     /// The other voters that are connected and not draining; those that are not ready come last.
     var successors: [NodeID] { get }

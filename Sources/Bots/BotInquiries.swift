@@ -103,10 +103,7 @@ package final class BotInquiries {
         case .failure(.notSent(let reason)), .failure(.lost(let reason)):
             return .silent(shown(Text(reason)))
         case .success(let response):
-            let answer = BotAnswer.classify(
-                status: response.status, retryAfter: response.header("Retry-After"),
-                body: response.body)
-            switch answer {
+            switch response.botAnswer {
             case .ok(let result):
                 return value(result).map { .told($0) }
                     ?? .silent("the Bot API response has an unexpected format")

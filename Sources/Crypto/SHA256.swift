@@ -5,6 +5,8 @@ enum Algorithm {
     // Immutable, and shared between threads by OpenSSL's own contract.
     nonisolated(unsafe) static let sha256 = found(EVP_MD_fetch(nil, "SHA256", nil))
     // Immutable, as above.
+    nonisolated(unsafe) static let sha1 = found(EVP_MD_fetch(nil, "SHA1", nil))
+    // Immutable, as above.
     nonisolated(unsafe) static let hmac = found(EVP_MAC_fetch(nil, "HMAC", nil))
     // Immutable, as above.
     nonisolated(unsafe) static let aes256GCM = found(EVP_CIPHER_fetch(nil, "AES-256-GCM", nil))
@@ -15,6 +17,22 @@ enum Algorithm {
         }
         return algorithm
     }
+
+    static func hash(_ message: [UInt8], with algorithm: OpaquePointer, length: Int) -> [UInt8] {
+        [UInt8](unsafeUninitializedCapacity: length) { buffer, count in
+            let result = EVP_Digest(message, message.count, buffer.baseAddress, nil, algorithm, nil)
+            precondition(result == 1, "hashing failed")
+            count = length
+        }
+    }
+}
+
+/// SHA-1, which the WebSocket handshake prescribes. It does not resist collisions.
+public enum SHA1 {
+    /// The 20-byte digest of `message`.
+    public static func hash(_ message: [UInt8]) -> [UInt8] {
+        Algorithm.hash(message, with: Algorithm.sha1, length: 20)
+    }
 }
 
 /// SHA-256 (FIPS 180-4).
@@ -24,12 +42,7 @@ public enum SHA256 {
 
     /// The 32-byte digest of `message`.
     public static func hash(_ message: [UInt8]) -> [UInt8] {
-        [UInt8](unsafeUninitializedCapacity: length) { buffer, count in
-            let result = EVP_Digest(
-                message, message.count, buffer.baseAddress, nil, Algorithm.sha256, nil)
-            precondition(result == 1, "SHA-256 failed")
-            count = length
-        }
+        Algorithm.hash(message, with: Algorithm.sha256, length: length)
     }
 }
 

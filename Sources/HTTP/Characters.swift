@@ -22,16 +22,6 @@ enum Characters {
         (byte >= 0x20 && byte != 0x7F) || byte == 0x09
     }
 
-    /// A hexadecimal digit's value.
-    static func hexValue(_ byte: UInt8) -> Int? {
-        switch byte {
-        case UInt8(ascii: "0")...UInt8(ascii: "9"): Int(byte) - 48
-        case UInt8(ascii: "a")...UInt8(ascii: "f"): Int(byte) - 87
-        case UInt8(ascii: "A")...UInt8(ascii: "F"): Int(byte) - 55
-        default: nil
-        }
-    }
-
     /// The small letter of a capital; any other byte unchanged.
     static func lowercased(_ byte: UInt8) -> UInt8 {
         byte &- 65 < 26 ? byte | 0x20 : byte

@@ -1,3 +1,5 @@
+import Wire
+
 /// Takes a chunked body apart (RFC 9112, section 7.1). Extensions and trailer fields are checked
 /// and left out.
 struct ChunkedBody: Sendable {
@@ -105,10 +107,10 @@ struct ChunkedBody: Sendable {
         var number = 0
         var digits = 0
         while digits < line.count, digits < maxSizeDigits,
-            let value = Characters.hexValue(line[digits])
+            let value = Hex.value(of: line[digits])
         {
             guard number >> 58 == 0 else { throw HTTPError(413, "the body is too large") }
-            number = number << 4 | value
+            number = number << 4 | Int(value)
             digits += 1
         }
         guard digits > 0 else { throw HTTPError(400, "a chunk has no size") }

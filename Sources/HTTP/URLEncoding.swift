@@ -13,11 +13,11 @@ public enum URLEncoding {
             let byte = bytes[index]
             let next = bytes.index(after: index)
             if byte == UInt8(ascii: "%"), next < bytes.endIndex,
-                let high = Characters.hexValue(bytes[next])
+                let high = Hex.value(of: bytes[next])
             {
                 let second = bytes.index(after: next)
-                if second < bytes.endIndex, let low = Characters.hexValue(bytes[second]) {
-                    result.append(UInt8(high << 4 | low))
+                if second < bytes.endIndex, let low = Hex.value(of: bytes[second]) {
+                    result.append(high << 4 | low)
                     index = bytes.index(after: second)
                     continue
                 }
@@ -30,19 +30,20 @@ public enum URLEncoding {
 
     /// The bytes with everything but letters, digits and "-._~" written as `%XX`.
     public static func encode(_ bytes: [UInt8]) -> [UInt8] {
+        encode(bytes) { $0.isURLSafe || $0 == UInt8(ascii: ".") || $0 == UInt8(ascii: "~") }
+    }
+
+    /// The bytes with all that are not kept written as `%XX`.
+    public static func encode(_ bytes: [UInt8], keeping isKept: (UInt8) -> Bool) -> [UInt8] {
         var result: [UInt8] = []
         for byte in bytes {
-            switch byte {
-            case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-                UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "-"), UInt8(ascii: "."),
-                UInt8(ascii: "_"), UInt8(ascii: "~"):
-                result.append(byte)
-            default:
-                appendEscaped(byte, to: &result)
-            }
+            if isKept(byte) { result.append(byte) } else { appendEscaped(byte, to: &result) }
         }
         return result
     }
+
+    /// A text as a path segment or as a value in a query.
+    public static func string(_ text: String) -> String { Text(encode(Array(text.utf8))).string }
 
     /// Appends `%XX`.
     static func appendEscaped(_ byte: UInt8, to bytes: inout [UInt8]) {

@@ -1,8 +1,10 @@
+import Wire
+
 /// The opening handshake of RFC 6455, section 4. No extension and no subprotocol is agreed on.
 public enum WebSocketHandshake {
-    /// The answer to a `Sec-WebSocket-Key`.
-    public static func accept(key: [UInt8]) -> [UInt8] {
-        Base64.encode(SHA1.digest(key + Array("258EAFA5-E914-47DA-95CA-C5AB0DC85B11".utf8)))
+    /// The answer to a `Sec-WebSocket-Key`. This module is pure, so the caller supplies SHA-1.
+    public static func accept(key: [UInt8], sha1: ([UInt8]) -> [UInt8]) -> [UInt8] {
+        Base64.encode(sha1(key + Array("258EAFA5-E914-47DA-95CA-C5AB0DC85B11".utf8)))
     }
 
     /// Whether a request asks for a WebSocket at all.
@@ -14,7 +16,9 @@ public enum WebSocketHandshake {
     /// The 101 response to an upgrade request, or why there can't be one (400, 405, 426).
     ///
     /// Whether the origin may connect is the caller's to check first.
-    public static func response(to request: HTTPRequest) throws(HTTPError) -> HTTPResponse {
+    public static func response(
+        to request: HTTPRequest, sha1: ([UInt8]) -> [UInt8]
+    ) throws(HTTPError) -> HTTPResponse {
         guard isUpgrade(request) else {
             throw HTTPError(426, "this endpoint requires a WebSocket upgrade")
         }
@@ -31,45 +35,14 @@ public enum WebSocketHandshake {
             throw HTTPError(426, "Sec-WebSocket-Version must be 13")
         }
         let keys = request.headers.all("Sec-WebSocket-Key")
-        guard keys.count == 1, Base64.isSixteenBytes(keys[0]) else {
+        guard keys.count == 1, let nonce = Base64.decode(keys[0]), nonce.count == 16,
+            Base64.encode(nonce) == keys[0]
+        else {
             throw HTTPError(400, "Sec-WebSocket-Key must be 16 bytes in Base64")
         }
         var response = HTTPResponse(
             status: 101, headers: ["Upgrade": "websocket", "Connection": "Upgrade"])
-        response.headers.append("Sec-WebSocket-Accept", accept(key: keys[0]))
+        response.headers.append("Sec-WebSocket-Accept", accept(key: keys[0], sha1: sha1))
         return response
-    }
-
-    /// A client's request; `nonce` is 16 random bytes.
-    public static func request(
-        target: String, host: String, nonce: [UInt8], headers: HTTPHeaders = [:]
-    ) -> HTTPRequest {
-        precondition(nonce.count == 16, "a nonce has 16 bytes")
-        var all: HTTPHeaders = ["Host": host, "Upgrade": "websocket", "Connection": "Upgrade"]
-        all.append("Sec-WebSocket-Version", "13")
-        all.append("Sec-WebSocket-Key", Base64.encode(nonce))
-        for field in headers { all.append(name: field.name, value: field.value) }
-        return HTTPRequest(method: .get, target: target, headers: all)
-    }
-
-    /// Checks the server's answer to `request(target:host:nonce:headers:)`.
-    public static func check(_ response: HTTPResponse, nonce: [UInt8]) throws(HTTPError) {
-        let headers = response.headers
-        guard response.status == 101 else {
-            throw HTTPError(
-                502, "the server rejected the WebSocket upgrade with status \(response.status)")
-        }
-        guard headers.hasToken("Upgrade", "websocket"), headers.hasToken("Connection", "upgrade")
-        else { throw HTTPError(502, "the server did not upgrade to WebSocket") }
-        let key = Base64.encode(nonce)
-        guard headers.all("Sec-WebSocket-Accept") == [accept(key: key)] else {
-            throw HTTPError(502, "Sec-WebSocket-Accept does not match the key")
-        }
-        guard !headers.contains("Sec-WebSocket-Extensions"),
-            !headers.contains("Sec-WebSocket-Protocol")
-        else {
-            throw HTTPError(
-                502, "the server chose an extension or subprotocol that was not offered")
-        }
     }
 }

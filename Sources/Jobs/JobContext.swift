@@ -17,6 +17,8 @@ package protocol JobContext: AnyObject {
 
     /// The routing state as applied on this node. Without `@_borrowed`, each read would copy it.
     @_borrowed var state: RoutingState { get }
+    /// The index of the last applied entry.
+    var appliedIndex: LogIndex { get }
     /// An estimate of log time now. Never use it for a routing decision.
     var logTime: LogTime { get }
     /// This node's wall clock, corrected if the cluster knows it to be wrong.
@@ -24,12 +26,16 @@ package protocol JobContext: AnyObject {
 
     /// The node's Raft role, term and leader.
     var role: Raft.RoleChange { get }
+    /// The voters and learners of the cluster.
+    var members: [NodeID] { get }
     /// The term in which this node is the active leader; nil if it is not.
     var officeEpoch: UInt64? { get }
     /// False until a joining node has caught up.
     var isVoter: Bool { get }
     /// Why the node is not ready; nil if it is.
     var whyNotReady: String? { get }
+    /// Why the node accepts no writes now; nil if it does.
+    var refusalOfChanges: Problem? { get }
     /// Whether the node is shutting down or has been replaced. A job then begins no new work.
     var isStopping: Bool { get }
 
@@ -37,4 +43,21 @@ package protocol JobContext: AnyObject {
     func submit(_ command: Command, completion: @escaping (Answer) -> Void)
     /// Completes with `readable` once a quorum has confirmed that `state` is current.
     func confirmRead(completion: @escaping (Answer) -> Void)
+}
+
+extension JobContext {
+    /// Runs `step` after a pause, unless the node is stopping by then.
+    package func after(_ pause: Duration, _ step: @escaping () -> Void) {
+        _ = loop.schedule(after: pause) { [weak self] in
+            if self?.isStopping == false { step() }
+        }
+    }
+
+    /// Runs `step` after each `interval`, until the node stops.
+    package func every(_ interval: Duration, _ step: @escaping () -> Void) {
+        after(interval) { [unowned self] in
+            step()
+            every(interval, step)
+        }
+    }
 }

@@ -82,6 +82,14 @@ extension Node {
     }
 }
 
+protocol JoiningContext: JobContext {
+    var peers: PeerLinks { get }
+    /// Whether the newest configuration in the log lists this node.
+    var isMember: Bool { get }
+    var isRehearsal: Bool { get }
+    func plan(for members: Configuration) -> PeerPlan
+}
+
 /// Finds the members for a node that can't know them: one that joins, or that was away until all
 /// it knew had moved. Asks the addresses of `join` as long as nobody can be reached or its own log
 /// does not list it. Loop's thread only.
@@ -89,33 +97,30 @@ final class Joining: Job {
     /// Between two rounds of asking.
     static let pause: Duration = .seconds(1)
 
-    private unowned let node: Node
+    private unowned let node: any JoiningContext
     private var said: [HostPort: String] = [:]
 
-    init(node: Node) { self.node = node }
+    init(node: any JoiningContext) { self.node = node }
 
     /// Asks from now on whenever it is needed.
     func start() {
         guard !node.configuration.join.isEmpty else { return }
         ask()
+        node.every(Joining.pause) { [self] in ask() }
     }
 
     private var isNeeded: Bool {
         // A rehearsal's `join` setting may be that of the production node that it copies.
-        (node.peers.reachable.isEmpty && !node.host.isRehearsal)
-            || !node.replica.raft.configuration.contains(node.configuration.node)
+        (node.peers.reachable.isEmpty && !node.isRehearsal) || !node.isMember
     }
 
     private func ask() {
-        guard !node.isStopping else { return }
-        if isNeeded {
-            for address in node.configuration.join {
-                node.peers.askIntroduction(at: address) { [weak self] result in
-                    self?.heard(result, from: address)
-                }
+        guard isNeeded else { return }
+        for address in node.configuration.join {
+            node.peers.askIntroduction(at: address) { [weak self] result in
+                self?.heard(result, from: address)
             }
         }
-        _ = node.loop.schedule(after: Joining.pause) { [weak self] in self?.ask() }
     }
 
     private func heard(

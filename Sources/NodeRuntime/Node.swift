@@ -378,10 +378,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     }
 
     private func applied(_ effects: Replica.Effects, _ mark: Replica.Mark) {
-        stores.state.submit(
-            effects.rows,
-            applied: AppliedMark(
-                index: mark.index, term: mark.term, digest: mark.digest, meta: mark.meta))
+        stores.state.submit(effects.rows, applied: mark)
         metrics.count(.commandsApplied, by: effects.commandCount)
         borrowed.applied(effects.rows)
         indexWaits.applied(mark.index)

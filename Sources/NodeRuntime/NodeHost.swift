@@ -181,9 +181,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
 
     /// Does something on the thread that ends with loaded rows, then serves.
     private func run(_ body: @escaping @Sendable () throws -> Loaded) {
-        let started = worker.submit(on: loop) { () -> Result<Loaded, any Error> in
-            Result { try body() }
-        } completion: { [self] result in
+        let started = worker.attempt(on: loop, body) { [self] result in
             guard ending == nil else { return }
             do {
                 switch result {
@@ -213,10 +211,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
             configuration: try FoundingMembers.configuration(
                 of: configuration, isPinned: known == nil),
             stored: loaded.found.stored, state: loaded.state,
-            mark: Replica.Mark(
-                index: applied.index, term: applied.term, digest: applied.digest,
-                meta: applied.meta),
-            limits: limits, seed: SecureRandom.uint64(),
+            mark: applied, limits: limits, seed: SecureRandom.uint64(),
             now: Instant(nanoseconds: EventLoop.clock()),
             wall: LogTime(milliseconds: WallClock.now()))
         let relay = StorageRelay(loop: loop)

@@ -188,10 +188,6 @@ public struct Raft: Sendable {
 
     /// The last index in the log.
     public var lastIndex: LogIndex { log.last.index }
-    /// Index and term of the last entry.
-    public var lastPosition: LogPosition { log.last }
-    /// Index and term just before the first entry kept on the disk.
-    public var basePosition: LogPosition { log.base }
     /// The last index durable here.
     public var durableIndex: LogIndex { log.durable }
     /// The entries in memory from an index on, oldest first; for a caller that starts.

@@ -48,25 +48,7 @@ extension Replica {
     }
 
     /// How far the state is applied; stored with the rows in one transaction.
-    public struct Mark: Hashable, Sendable {
-        /// The last entry applied.
-        public var index: LogIndex
-        /// Its term.
-        public var term: Term
-        /// The rolling digest over all row changes up to it.
-        public var digest: UInt64
-        /// The replica's own scalars, opaque to the store; `Meta` reads them.
-        public var meta: [UInt8]
-        /// A mark of these parts; the default is the empty state's.
-        public init(
-            index: LogIndex = .zero, term: Term = .zero, digest: UInt64 = 0, meta: [UInt8] = []
-        ) {
-            self.index = index
-            self.term = term
-            self.digest = digest
-            self.meta = meta
-        }
-    }
+    public typealias Mark = AppliedMark
 
     /// Something an operator should know.
     public enum Notice: Hashable, Sendable {

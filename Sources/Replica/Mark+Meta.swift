@@ -2,7 +2,7 @@ import Raft
 import Routing
 import Wire
 
-extension Replica.Mark {
+extension AppliedMark {
     /// What `meta` holds: the scalars that belong to the applied state and are in no row.
     ///
     /// A copy of state.db is a snapshot because of it: together with index, term and digest it

@@ -66,17 +66,6 @@ public enum BotMethod: Hashable, Sendable {
         }
     }
 
-    /// Whether doing it twice shows: such a call must not be repeated when its answer was lost.
-    public var isRepeatable: Bool {
-        switch self {
-        case .sendMessage, .sendPhoto, .sendDocument: false
-        case .getMe, .editMessageText, .editMessageCaption, .deleteMessage, .sendChatAction,
-            .answerCallbackQuery, .getFile, .setWebhook, .getWebhookInfo, .deleteWebhook,
-            .getUpdates, .setMyCommands, .deleteMyCommands:
-            true
-        }
-    }
-
     /// The request's target, `/bot<token>/<method>`. Holds the token: never log it as it is.
     public func target(token: Text) -> [UInt8] { Self.target(name, token: token) }
 
@@ -251,7 +240,7 @@ public struct WebhookSettings: Hashable, Sendable {
 
     /// Whether Telegram accepts this secret: 1 to 256 letters, digits, `_` and `-`.
     public static func isValidSecret(_ secret: Text) -> Bool {
-        (1...256).contains(secret.utf8.count) && secret.utf8.allSatisfy(isURLSafe)
+        (1...256).contains(secret.utf8.count) && secret.utf8.allSatisfy(\.isURLSafe)
     }
 
     func write(into json: inout JSONWriter) {
@@ -265,15 +254,5 @@ public struct WebhookSettings: Hashable, Sendable {
         }
         if dropsPending { json.field("drop_pending_updates", true) }
         json.field("secret_token", secret)
-    }
-}
-
-/// Whether a byte is a letter, a digit, `_` or `-`.
-func isURLSafe(_ byte: UInt8) -> Bool {
-    switch byte {
-    case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-        UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "_"), UInt8(ascii: "-"):
-        true
-    default: false
     }
 }

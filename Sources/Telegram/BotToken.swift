@@ -14,7 +14,7 @@ public enum BotToken {
     public static func extract(from pasted: Text) -> Text? {
         guard pasted.utf8.count <= maxPastedBytes else { return nil }
         let colon = UInt8(ascii: ":")
-        let words = pasted.utf8.split { !isURLSafe($0) && $0 != colon }
+        let words = pasted.utf8.split { !$0.isURLSafe && $0 != colon }
         func token(_ bytes: some Collection<UInt8>) -> Text? {
             let hasPrefix = bytes.prefix(3).map { $0 | 0x20 }.elementsEqual("bot".utf8)
             let text = Text(Array(bytes.dropFirst(hasPrefix ? 3 : 0)))
@@ -39,7 +39,7 @@ public enum BotToken {
         else { return nil }
         let number = token.utf8[..<colon]
         let secret = token.utf8[(colon + 1)...]
-        guard number.allSatisfy(isDigit), !secret.isEmpty, secret.allSatisfy(isURLSafe),
+        guard number.allSatisfy(\.isDigit), !secret.isEmpty, secret.allSatisfy(\.isURLSafe),
             let id = Int64(String(decoding: number, as: UTF8.self)), id > 0, id < 1 << 54
         else { return nil }
         return id
@@ -76,7 +76,7 @@ public enum BotToken {
         guard bytes[index...].starts(with: prefix) else { return nil }
         let start = index + prefix.count
         var end = start
-        while end < bytes.count, isURLSafe(bytes[end]) || bytes[end] == UInt8(ascii: ":") {
+        while end < bytes.count, bytes[end].isURLSafe || bytes[end] == UInt8(ascii: ":") {
             end += 1
         }
         guard bytes[start..<end].contains(UInt8(ascii: ":")) else { return nil }
@@ -85,16 +85,14 @@ public enum BotToken {
 
     /// The colon and the end of a token that starts here, at the first of its digits.
     private static func token(in bytes: [UInt8], at index: Int) -> (colon: Int, end: Int)? {
-        guard isDigit(bytes[index]), index == 0 || !isDigit(bytes[index - 1]) else { return nil }
+        guard bytes[index].isDigit, index == 0 || !bytes[index - 1].isDigit else { return nil }
         var colon = index
-        while colon < bytes.count, isDigit(bytes[colon]) { colon += 1 }
+        while colon < bytes.count, bytes[colon].isDigit { colon += 1 }
         guard colon - index >= 3, colon < bytes.count, bytes[colon] == UInt8(ascii: ":") else {
             return nil
         }
         var end = colon + 1
-        while end < bytes.count, isURLSafe(bytes[end]) { end += 1 }
+        while end < bytes.count, bytes[end].isURLSafe { end += 1 }
         return end - colon > 8 ? (colon, end) : nil
     }
-
-    private static func isDigit(_ byte: UInt8) -> Bool { (0x30...0x39).contains(byte) }
 }

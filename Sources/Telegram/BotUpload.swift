@@ -244,6 +244,6 @@ extension Text {
     }
 
     private static func isOfMediaType(_ byte: UInt8) -> Bool {
-        isURLSafe(byte) || byte == UInt8(ascii: "+") || byte == UInt8(ascii: ".")
+        byte.isURLSafe || byte == UInt8(ascii: "+") || byte == UInt8(ascii: ".")
     }
 }

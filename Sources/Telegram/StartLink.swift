@@ -4,7 +4,7 @@ import Wire
 public enum StartLink {
     /// Whether Telegram passes this payload on: 1 to 64 letters, digits, `_` and `-`.
     public static func isValidPayload(_ payload: Text) -> Bool {
-        (1...64).contains(payload.utf8.count) && payload.utf8.allSatisfy(isURLSafe)
+        (1...64).contains(payload.utf8.count) && payload.utf8.allSatisfy(\.isURLSafe)
     }
 
     /// `https://t.me/<bot>?start=<payload>`.

@@ -38,9 +38,6 @@ package final class Translator {
         var memory: Duration = .seconds(300)
     }
 
-    /// The longest time until `translate` completes.
-    package static let longestCall = Limits().wait + Limits().connect + Limits().response
-
     /// One HTTP request, for one or more texts.
     private final class Request {
         let http: HTTPRequest

@@ -104,8 +104,6 @@ public final class Connection {
     public var unacknowledgedBytes: Int {
         phase == .closed ? 0 : pendingWriteBytes + sendQueueBytes(of: fd)
     }
-    /// This side's address.
-    public var localAddress: SocketAddress? { phase == .closed ? nil : boundAddress(of: fd) }
 
     /// See `ConnectionLimits.idleTimeout`.
     public var idleTimeout: Duration? {

@@ -66,13 +66,6 @@ final class WorkQueue: @unchecked Sendable {
         mutex.deallocate()
     }
 
-    /// How much work waits for a thread.
-    var count: Int {
-        pthread_mutex_lock(mutex)
-        defer { pthread_mutex_unlock(mutex) }
-        return waiting.count - first
-    }
-
     /// Adds work; false when the queue is full or closed.
     func push(_ work: @escaping @Sendable () -> Void) -> Bool {
         pthread_mutex_lock(mutex)

@@ -24,9 +24,6 @@ public final class WorkerPool: Sendable {
         threads.withLock { for thread in $0 { thread.detach() } }
     }
 
-    /// How much work waits for a thread.
-    public var waitingCount: Int { queue.count }
-
     /// Runs `work` on a thread of the pool, then `completion` on `loop` (call it on the loop's
     /// thread). False, and nothing happens, when the queue is full.
     public func submit<Value: Sendable>(
@@ -38,6 +35,14 @@ public final class WorkerPool: Sendable {
             let value = work()
             loop.post { completion.take()(value) }
         }
+    }
+
+    /// Like `submit`, for work that can fail.
+    public func attempt<Value: Sendable, Failure>(
+        on loop: EventLoop, _ work: @escaping @Sendable () throws(Failure) -> Value,
+        completion: @escaping (Result<Value, Failure>) -> Void
+    ) -> Bool {
+        submit(on: loop, { Result(catching: work) }, completion: completion)
     }
 
     /// Finishes what is queued and ends the threads.

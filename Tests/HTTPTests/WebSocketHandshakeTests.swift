@@ -1,3 +1,4 @@
+import Crypto
 import HTTP
 import Testing
 import Wire
@@ -12,11 +13,13 @@ private func upgrade(_ change: (inout HTTPHeaders) -> Void = { _ in }) -> HTTPRe
 }
 
 private func status(_ request: HTTPRequest) -> Int {
-    do { return try WebSocketHandshake.response(to: request).status } catch { return error.status }
+    do { return try WebSocketHandshake.response(to: request, sha1: SHA1.hash).status } catch {
+        return error.status
+    }
 }
 
 @Test func `The key of RFC 6455 gives its answer`() throws {
-    let response = try WebSocketHandshake.response(to: upgrade())
+    let response = try WebSocketHandshake.response(to: upgrade(), sha1: SHA1.hash)
     #expect(response.status == 101)
     #expect(response.header("Sec-WebSocket-Accept") == "s3pPLMBiTxaQ9kYGzzhZRbK+xOo=")
     var out: [UInt8] = []
@@ -24,18 +27,6 @@ private func status(_ request: HTTPRequest) -> Int {
     #expect(
         text(out) == "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\n"
             + "Connection: Upgrade\r\nSec-WebSocket-Accept: s3pPLMBiTxaQ9kYGzzhZRbK+xOo=\r\n\r\n")
-}
-
-@Test(arguments: [
-    ("", "Kfh9QIsMVZcl6xEPYxPHzW8SZ8w="),
-    ("a", "FtgH8qqfEKHvZKEZYEWkYDhlXNY="),
-    // Keys whose padding needs no, one and nearly two blocks with the 36 bytes behind them.
-    (String(repeating: "k", count: 19), "tWclcP21hrR+xgjYVswtQRW71GQ="),
-    (String(repeating: "k", count: 20), "tSsjsIAvEVIQ+IC5K8+T/OkG8nU="),
-    (String(repeating: "k", count: 92), "LY9EluoxzTck+ySKVLqXrQNaqCc="),
-])
-func `Keys of any length are digested`(key: String, expected: String) {
-    #expect(text(WebSocketHandshake.accept(key: Array(key.utf8))) == expected)
 }
 
 @Test func `A handshake that is not one is refused`() {
@@ -72,9 +63,7 @@ func `Keys of any length are digested`(key: String, expected: String) {
 }
 
 @Test func `A client's handshake goes through a server`() throws {
-    let nonce = (1...16).map { UInt8($0) }
-    let request = WebSocketHandshake.request(
-        target: "/live?after=1", host: "h:80", nonce: nonce, headers: ["Cookie": "a=b"])
+    let request = upgrade { $0.append("Cookie", "a=b") }
     var client = HTTPClientConnection()
     var server = HTTPServerConnection()
     var out: [UInt8] = []
@@ -83,23 +72,9 @@ func `Keys of any length are digested`(key: String, expected: String) {
     let heard = try #require(try server.nextRequest())
     #expect(heard.cookie("a") == "b")
     var back: [UInt8] = []
-    server.respond(try WebSocketHandshake.response(to: heard), into: &back)
+    server.respond(try WebSocketHandshake.response(to: heard, sha1: SHA1.hash), into: &back)
     #expect(server.phase == .upgraded)
     client.receive(back)
     let response = try #require(try client.nextResponse())
-    try WebSocketHandshake.check(response, nonce: nonce)
-    #expect(throws: HTTPError.self) {
-        try WebSocketHandshake.check(response, nonce: Array(nonce.reversed()))
-    }
-    for (name, value) in [
-        ("Upgrade", "h2c"), ("Connection", "close"), ("Sec-WebSocket-Protocol", "x"),
-        ("Sec-WebSocket-Extensions", "permessage-deflate"),
-    ] {
-        var other = response
-        other.headers.set(name, value)
-        #expect(throws: HTTPError.self) { try WebSocketHandshake.check(other, nonce: nonce) }
-    }
-    var refused = response
-    refused.status = 403
-    #expect(throws: HTTPError.self) { try WebSocketHandshake.check(refused, nonce: nonce) }
+    #expect(response.header("Sec-WebSocket-Accept") == "s3pPLMBiTxaQ9kYGzzhZRbK+xOo=")
 }

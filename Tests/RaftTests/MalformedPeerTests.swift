@@ -21,9 +21,9 @@ import Testing
         raft.persisted(id: raft.takeEffects().persist!.id)
         #expect(raft.takeEffects().committed.map(\.index) == [LogIndex(1)])
         raft.received(append([entry(1, 1), entry(2, 1)], after: .zero, term: 5))
-        #expect(raft.lastPosition == at(1, 5))
+        #expect(raft.log.last == at(1, 5))
         raft.received(append([entry(1, 5), entry(2, 5)], after: .zero, term: 5))
-        #expect(raft.lastPosition == at(2, 5))
+        #expect(raft.log.last == at(2, 5))
         raft.checkInvariants()
     }
 }

@@ -98,7 +98,7 @@ import Testing
         var raft = follower(log, term: 3)
         let next = entry(previous.index.rawValue + 1, 3, "new")
         raft.received(append(3, after: previous, [next]))
-        #expect((raft.lastPosition == at(next.index.rawValue, 3)) == isTaken)
+        #expect((raft.log.last == at(next.index.rawValue, 3)) == isTaken)
         if !isTaken { #expect(terms(raft) == log, "and nothing is changed") }
     }
 
@@ -198,10 +198,10 @@ import Testing
         net.elect(1)
         net.propose(1, "a")
         let sent = net.sent
-        let logs = net.ids.map { net.members[$0]!.lastPosition }
+        let logs = net.ids.map { net.members[$0]!.log.last }
         net.queue = sent + sent
         net.settle()
-        #expect(net.ids.map { net.members[$0]!.lastPosition } == logs)
+        #expect(net.ids.map { net.members[$0]!.log.last } == logs)
         for id in 1...3 as ClosedRange<UInt64> { #expect(net.texts(id) == ["a"]) }
     }
 

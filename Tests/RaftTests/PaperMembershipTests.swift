@@ -88,7 +88,7 @@ import Testing
         net.elect(1)
         net.propose(1, "a", "b", "c")
         net.cut(2, through: 3)
-        #expect(net[2].basePosition == at(3, 1) && net[1].basePosition == .zero)
+        #expect(net[2].log.base == at(3, 1) && net[1].log.base == .zero)
         net.propose(1, "d")
         #expect(net.texts(2) == ["a", "b", "c", "d"])
     }
@@ -98,11 +98,11 @@ import Testing
         net.elect(1)
         net.propose(1, "a")
         net.cut(2, through: 2)
-        #expect(net[2].term(at: LogIndex(2)) == net[1].term && net[2].lastPosition == at(2, 1))
+        #expect(net[2].term(at: LogIndex(2)) == net[1].term && net[2].log.last == at(2, 1))
         net.restart(2, applied: LogIndex(2))
         net.propose(1, "b")
         net.run(.milliseconds(100))
-        #expect(net[2].lastPosition == net[1].lastPosition)
+        #expect(net[2].log.last == net[1].log.last)
     }
 
     @Test func `7 A follower whose next entry is gone gets a snapshot, and then the rest`() {
@@ -120,7 +120,7 @@ import Testing
         net[1].snapshotSent(to: NodeID(3), index: LogIndex(3))
         net.settle()
         net.run(.milliseconds(100))
-        #expect(net.texts(3) == ["a", "b", "c"] && net[3].basePosition == at(3, 1))
+        #expect(net.texts(3) == ["a", "b", "c"] && net[3].log.base == at(3, 1))
     }
 
     @Test func `7 A snapshot of what is there already changes nothing`() {

@@ -65,7 +65,7 @@ import Testing
         net.restart(2, applied: LogIndex(2))
         net.restart(3, applied: LogIndex(2))
         net.elect(2)
-        #expect(net[2].lastPosition == at(4, 3))
+        #expect(net[2].log.last == at(4, 3))
         net.restart(1, applied: LogIndex(6), tail: 1)
         reconnect(&net)
         #expect(net.fences == [keeper: .leaderLostCommitted(leader: NodeID(2), index: LogIndex(5))])

@@ -22,7 +22,7 @@ import Testing
 
     @Test func `One that needs entries that are gone gets a snapshot, wanted once`() {
         var net = farBehind()
-        #expect(net[1].basePosition == at(8, 1))
+        #expect(net[1].log.base == at(8, 1))
         rejoin(&net)
         #expect(net.snapshotsWanted[NodeID(1)] == [NodeID(3)])
         net.run(.seconds(2))
@@ -32,7 +32,7 @@ import Testing
         net[1].snapshotSent(to: NodeID(3), index: LogIndex(10))
         net.propose(1, "k")
         #expect(net.texts(3) == ["a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k"])
-        #expect(net[3].basePosition == at(10, 1))
+        #expect(net[3].log.base == at(10, 1))
     }
 
     @Test func `One that lacks just what is kept needs none`() {
@@ -186,7 +186,7 @@ import Testing
     @Test func `A member that starts from a snapshot votes by its end`() {
         var net = farBehind()
         net.install(from: 1, to: 3, through: 9)
-        #expect(net[3].lastPosition == at(9, 1))
+        #expect(net[3].log.last == at(9, 1))
         func granted(_ position: LogPosition) -> Bool {
             var voter = net[3]
             voter.received(
@@ -206,7 +206,7 @@ import Testing
         net.propose(1, "k")
         #expect(net.texts(2).last == "k")
         net[1].logCut(through: LogIndex(4), term: Term(1))
-        #expect(net[1].basePosition == at(11, 1), "an older cut changes nothing")
+        #expect(net[1].log.base == at(11, 1), "an older cut changes nothing")
     }
 
     @Test func `A read of the disk that is not answered is asked for again`() {

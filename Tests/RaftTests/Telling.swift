@@ -26,7 +26,7 @@ enum Telling {
         var line = "\(raft.id) is \(raft.role) in term \(raft.term)"
         line += ", voted for \(raft.votedFor.map { "\($0)" } ?? "nobody")"
         line += ", leader \(raft.leader.map { "\($0)" } ?? "unknown")"
-        line += ", last \(raft.lastPosition), durable \(raft.durableIndex), commit \(raft.commit)"
+        line += ", last \(raft.log.last), durable \(raft.durableIndex), commit \(raft.commit)"
         if raft.fenced != nil { line += ", fenced" }
         var lines = [line, "  members \(told(raft.configuration))", "  disk \(told(disk))"]
         for peer in raft.progress {

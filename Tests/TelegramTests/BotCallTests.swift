@@ -61,11 +61,6 @@ import Wire
             String(decoding: method.target(token: "1:a"), as: UTF8.self) == "/bot1:a/\(name)")
     }
 
-    @Test func `only a message shows twice`() {
-        #expect(!BotMethod.sendMessage(chat: 1, text: "x").isRepeatable)
-        #expect(BotMethod.getMe.isRepeatable)
-    }
-
     @Test func `files have their own target`() {
         let target = BotMethod.fileTarget(token: "1:a", path: "photos/f.jpg")
         #expect(String(decoding: target, as: UTF8.self) == "/file/bot1:a/photos/f.jpg")

@@ -92,7 +92,6 @@ import Wire
                 == #"{"chat_id":7,"message_id":8,"caption":"x","#
                 + #""caption_entities":[{"type":"italic","offset":0,"length":1}]}"#)
         #expect(text(method.target(token: "1:a")) == "/bot1:a/editMessageCaption")
-        #expect(method.isRepeatable)
     }
 
     @Test(

@@ -24,7 +24,7 @@ import Testing
             connection.write(Array("hello ".utf8))
             connection.write(appending: { $0 += Array("world".utf8) })
             #expect(connection.remoteAddress == server.address)
-            #expect(connection.localAddress?.ip == "127.0.0.1")
+            #expect(boundAddress(of: connection.fd)?.ip == "127.0.0.1")
         }
         run(loop)
         #expect(String(decoding: received, as: UTF8.self) == "hello world")

@@ -130,17 +130,20 @@ import Testing
     }
 
     @Test func `a loop on its own thread takes posts and stops`() throws {
-        let thread = try LoopThread(name: "loop")
+        let loop = try EventLoop()
+        let thread = try OSThread(name: "loop") {
+            loop.run()
+            loop.shutDown()
+        }
         let value = Mutex(0)
-        let loop = thread.loop
         for _ in 0..<10 {
             loop.post {
                 precondition(loop.isOnLoop)
                 value.withLock { $0 += 1 }
             }
         }
-        thread.stop()
-        thread.stop()
+        loop.post { loop.stop() }
+        thread.join()
         #expect(value.withLock { $0 } == 10)
         #expect(!loop.isOnLoop)
     }

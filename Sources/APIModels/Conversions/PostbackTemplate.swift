@@ -1,4 +1,5 @@
 import Base
+import HTTP
 import Routing
 import Wire
 
@@ -88,14 +89,10 @@ package struct PostbackTemplate {
     /// Keeps only the unreserved characters of RFC 3986. A value of dots alone is encoded too,
     /// because it would name another directory in a path.
     private static func percentEncoded(_ value: Text) -> String {
-        let marks = value.utf8.allSatisfy { $0 == UInt8(ascii: ".") } ? "" : ".~"
-        return value.utf8.reduce(into: "") { encoded, byte in
-            if API.isWordByte(byte) || marks.utf8.contains(byte) {
-                encoded.unicodeScalars.append(Unicode.Scalar(byte))
-            } else {
-                encoded += "%" + Hex.string([byte]).uppercased()
-            }
-        }
+        let isDots = value.utf8.allSatisfy { $0 == UInt8(ascii: ".") }
+        return Text(
+            isDots ? URLEncoding.encode(value.utf8) { _ in false } : URLEncoding.encode(value.utf8)
+        ).string
     }
 }
 

@@ -9,7 +9,7 @@ extension AdminCommand {
     var revenueParameters: [String] {
         let by = ["link", "agent"].contains(revenueGroup) ? nil : revenueGroup
         return [("touch", arguments.options["touch"]), ("by", by)].compactMap { name, value in
-            value.map { "\(name)=" + Text(URLEncoding.encode(Array($0.utf8))).string }
+            value.map { "\(name)=" + URLEncoding.string($0) }
         }
     }
 

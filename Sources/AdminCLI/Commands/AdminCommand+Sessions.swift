@@ -81,7 +81,7 @@ extension AdminCommand {
     }
 
     private func searchSessions(_ text: String) throws {
-        let encoded = String(decoding: URLEncoding.encode(Array(text.utf8)), as: UTF8.self)
+        let encoded = URLEncoding.string(text)
         output.list(
             try client.items("/api/v1/search?text=\(encoded)" + projectParameter(), limit: limit),
             [

@@ -1,5 +1,6 @@
 import Base
 import Foundation
+import HTTP
 import Routing
 import Wire
 
@@ -22,9 +23,9 @@ extension AdminCommand {
             throw Arguments.Problem(description: "--kind must be photo, document, video or voice")
         }
         let name = file.split(separator: "/").last.map(String.init) ?? "file"
-        var path = try sessionPath(session) + "/files?kind=\(kind)&name=\(Self.escaped(name))"
+        var path = try sessionPath(session) + "/files?kind=\(kind)&name=" + URLEncoding.string(name)
         if let caption = arguments.options["caption"] {
-            path += "&caption=\(Self.escaped(caption))"
+            path += "&caption=\(URLEncoding.string(caption))"
         }
         if arguments.flags.contains("confirm") { path += "&confirm=true" }
         let answer = try client.upload(path, bytes, type: type)
@@ -32,20 +33,5 @@ extension AdminCommand {
         output.done(
             "\(name) queued as a \(kind); `roundhouse session history \(session)` shows its "
                 + "delivery state")
-    }
-
-    /// A value of a query.
-    private static func escaped(_ text: String) -> String {
-        var escaped: [UInt8] = []
-        for byte in text.utf8 {
-            let isPlain = (0x30...0x39).contains(byte) || (0x61...0x7a).contains(byte | 0x20)
-            if isPlain {
-                escaped.append(byte)
-            } else {
-                let digits = String(byte, radix: 16)
-                escaped += Array(("%" + (digits.utf8.count == 1 ? "0" : "") + digits).utf8)
-            }
-        }
-        return String(decoding: escaped, as: UTF8.self)
     }
 }

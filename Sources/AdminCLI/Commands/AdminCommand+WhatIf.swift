@@ -29,9 +29,7 @@ extension AdminCommand {
 
     /// The query of a report: these parameters, and the time zone of `--zone`.
     func query(_ parameters: [String] = []) -> String {
-        let zone = arguments.options["zone"].map {
-            "zone=" + String(decoding: URLEncoding.encode(Array($0.utf8)), as: UTF8.self)
-        }
+        let zone = arguments.options["zone"].map { "zone=" + URLEncoding.string($0) }
         let all = parameters + [zone].compactMap { $0 }
         return all.isEmpty ? "" : "?" + all.joined(separator: "&")
     }

@@ -38,7 +38,7 @@ extension NodeConfiguration {
         try operations.finish()
         members = [:]
         if let name = try top.word("cluster") {
-            guard name.utf8.count <= 64, name.utf8.allSatisfy(Self.isNameByte) else {
+            guard name.utf8.count <= 64, name.utf8.allSatisfy(\.isURLSafe) else {
                 throw top.problem("cluster", "must be 1 to 64 characters from A-Z a-z 0-9 _ -")
             }
             cluster = Text(name)
@@ -46,15 +46,6 @@ extension NodeConfiguration {
         try readPeers(&top, absolute)
         try readRest(&top, absolute)
         try top.finish()
-    }
-
-    private static func isNameByte(_ byte: UInt8) -> Bool {
-        switch byte {
-        case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-            UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "_"), UInt8(ascii: "-"):
-            true
-        default: false
-        }
     }
 
     private mutating func readRest(

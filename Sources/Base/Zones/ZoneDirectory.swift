@@ -1,5 +1,6 @@
 import Foundation
 import Glibc
+import Wire
 
 /// The system's time zone database. Nothing is cached, so an updated `tzdata` needs no restart.
 package struct ZoneDirectory: Sendable {
@@ -72,9 +73,6 @@ package struct ZoneDirectory: Sendable {
 
     /// Without a dot, a name cannot leave the directory.
     private static func isNameByte(_ byte: UInt8) -> Bool {
-        switch Unicode.Scalar(byte) {
-        case "a"..."z", "A"..."Z", "0"..."9", "_", "-", "+": true
-        default: false
-        }
+        byte.isURLSafe || byte == UInt8(ascii: "+")
     }
 }

@@ -1,3 +1,5 @@
+import Wire
+
 /// The rule at the end of a TZif file, such as `CET-1CEST,M3.5.0,M10.5.0/3`: a POSIX TZ string with
 /// the extensions of RFC 9636. Times and offsets are in seconds.
 struct ZoneFooter: Sendable {
@@ -18,7 +20,7 @@ struct ZoneFooter: Sendable {
 
         func localTime(in year: Int64) -> Int64 {
             func first(_ month: Int64) -> Int64 {
-                RFC3339.days(year: year + month / 13, month: (month - 1) % 12 + 1, day: 1)
+                Gregorian.days(year: year + month / 13, month: (month - 1) % 12 + 1, day: 1)
             }
             var date: Int64
             switch day {
@@ -53,7 +55,7 @@ struct ZoneFooter: Sendable {
     /// How far local time is ahead of UTC at a time.
     func offset(at time: Int64) -> Int64 {
         guard let daylight else { return standard }
-        let year = RFC3339.civil(days: time / Self.daySeconds).year
+        let year = Gregorian.date(days: time / Self.daySeconds).year
         var latest = (at: Int64.min, offset: standard)
         // A change can fall a week outside its year. Where daylight saving time lasts all year, its
         // start coincides with the previous year's end, and wins.

@@ -166,10 +166,7 @@ package final class BotFiles {
         switch result {
         case .failure(let failure): return .failure(refused(failure))
         case .success(let response):
-            let answer = BotAnswer.classify(
-                status: response.status, retryAfter: response.header("Retry-After"),
-                body: response.body)
-            switch answer {
+            switch response.botAnswer {
             case .ok(let value):
                 return BotFile(value).map { .success($0) }
                     ?? .failure(.refused("the Bot API response has an unexpected format"))

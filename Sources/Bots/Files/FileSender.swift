@@ -96,10 +96,7 @@ package final class FileSender: Job {
     /// Begins to look after what is kept.
     package func start() {
         look()
-        _ = node.loop.schedule(after: Limits.look) { [weak self] in
-            guard let self, !node.isStopping else { return }
-            start()
-        }
+        node.after(Limits.look) { [self] in start() }
     }
 
     // MARK: Keeping
@@ -159,10 +156,7 @@ package final class FileSender: Job {
             guard let self else { return }
             isForgetting = false
             if case .applied = answer { return }
-            _ = node.loop.schedule(after: Limits.again) { [weak self] in
-                guard let self, !node.isStopping else { return }
-                look()
-            }
+            node.after(Limits.again) { [self] in look() }
         }
     }
 
@@ -176,8 +170,7 @@ package final class FileSender: Job {
         // Without files here, only messages whose files are lost matter. One search finds them all.
         guard !isSearchDue else { return }
         isSearchDue = true
-        node.loop.schedule(after: Limits.search) { [weak self] in
-            guard let self, !node.isStopping else { return }
+        node.after(Limits.search) { [self] in
             isSearchDue = false
             for message in node.state.outbox(heldBy: node.configuration.node.rawValue) {
                 changed(message.id)

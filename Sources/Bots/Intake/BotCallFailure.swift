@@ -47,10 +47,7 @@ package struct BotCallFailure: Error {
         case .failure(.lost(let reason)): failure = .init(.unavailable, Text(reason))
         case .success(let response):
             if (200...299).contains(response.status) { return .success(response) }
-            let answer = BotAnswer.classify(
-                status: response.status, retryAfter: response.header("Retry-After"),
-                body: response.body)
-            switch answer {
+            switch response.botAnswer {
             case .ok: return .success(response)
             case .retryAfter(let seconds, let reason):
                 failure = .init(.rateLimited, reason)

@@ -1,8 +1,14 @@
 import HTTP
+import Telegram
 import Wire
 
 /// Responses in the Bot API's format.
 extension HTTPResponse {
+    /// What the Bot API answered.
+    var botAnswer: BotAnswer {
+        .classify(status: status, retryAfter: header("Retry-After"), body: body)
+    }
+
     /// A success; `json` is the encoded result.
     package static func botResult(json: [UInt8], description: String? = nil) -> HTTPResponse {
         var writer = JSONWriter(capacity: json.count + 128)

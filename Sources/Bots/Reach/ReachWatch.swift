@@ -37,13 +37,7 @@ final class ReachWatch: Job {
     init(node: any BotContext) { self.node = node }
 
     /// Looks periodically until the node stops.
-    func start() {
-        _ = node.loop.schedule(after: Limits.look) { [weak self] in
-            guard let self, !node.isStopping else { return }
-            look()
-            start()
-        }
-    }
+    func start() { node.every(Limits.look) { [self] in look() } }
 
     private var isLeader: Bool { node.officeEpoch != nil && !node.isStopping }
 

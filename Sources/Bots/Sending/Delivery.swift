@@ -210,9 +210,7 @@ package final class Delivery: Job {
     }
 
     private func read(_ response: HTTPResponse, of message: OutboxMessage) -> BotAnswer {
-        let answer = BotAnswer.classify(
-            status: response.status, retryAfter: response.header("Retry-After"),
-            body: response.body)
+        let answer = response.botAnswer
         switch answer {
         case .ok, .retryAfter, .failed: scheduler.pace.answered(message.address)
         case .unavailable: break

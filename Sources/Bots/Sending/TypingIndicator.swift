@@ -16,8 +16,7 @@ package final class TypingIndicator {
         let method = BotMethod.sendChatAction(chat: chat, action: "typing", topic: topic)
         client.call(method, token: token) { [weak self] answer in
             guard topic != 0, case .success(let response) = answer,
-                case .failed(let failure) = BotAnswer.classify(
-                    status: response.status, body: response.body), failure.isTopicGone
+                case .failed(let failure) = response.botAnswer, failure.isTopicGone
             else { return }
             self?.show(in: chat, topic: 0, token: token)
         }

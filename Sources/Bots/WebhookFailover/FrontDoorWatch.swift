@@ -75,11 +75,7 @@ package final class FrontDoorWatch: Job {
 
     /// Begins to look.
     package func start() {
-        _ = node.loop.schedule(after: Limits.look) { [weak self] in
-            guard let self, !node.isStopping else { return }
-            look()
-            start()
-        }
+        node.every(Limits.look) { [self] in look() }
     }
 
     /// Who has which public URL, and who is there, as far as this node can tell.

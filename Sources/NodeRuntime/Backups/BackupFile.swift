@@ -1,6 +1,7 @@
 import Base
 import Crypto
 import Foundation
+import Raft
 import Replica
 import Routing
 import Storage

@@ -82,13 +82,12 @@ package final class Audiences {
     ) {
         guard !node.isRetired else { return completion(nil) }
         let store = node.stores.reports
-        let started = node.workers.reports.submit(on: node.loop) {
-            Result { () throws(StorageError) -> [AudienceMember]? in
-                // A file that is being rebuilt lacks customers, who would be skipped for good.
-                guard store.includes(index) else { return nil }
-                let page = try query.members(in: store, from: first, limit: limit)
-                return store.includes(index) ? page.filter(\.user.isOfTelegram) : nil
-            }
+        let started = node.workers.reports.attempt(on: node.loop) {
+            () throws(StorageError) -> [AudienceMember]? in
+            // A file that is being rebuilt lacks customers, who would be skipped for good.
+            guard store.includes(index) else { return nil }
+            let page = try query.members(in: store, from: first, limit: limit)
+            return store.includes(index) ? page.filter(\.user.isOfTelegram) : nil
         } completion: { [self] result in
             switch result {
             case .success(let page): completion(page)

@@ -35,13 +35,16 @@ final class BroadcastJob: Job {
         var readAt: Int64 = 0
     }
 
-    private unowned let node: Node
+    private unowned let node: any StoreContext
+    private let audiences: Audiences
     private var runs: [BroadcastID: Run] = [:]
     /// The scheduled and sending broadcasts; nil after a change.
     private var activeIDs: [BroadcastID]?
     private lazy var timer = node.loop.timer { [weak self] in self?.look() }
 
-    init(node: Node) { self.node = node }
+    init(node: any StoreContext, audiences: Audiences) {
+        (self.node, self.audiences) = (node, audiences)
+    }
 
     var subscriptions: Set<EventKind> { [.broadcast] }
 
@@ -86,7 +89,7 @@ final class BroadcastJob: Job {
             return submit(.begin(broadcast.id, recipients: recipients), run)
         }
         run.isBusy = true
-        node.audiences.estimate(filter, in: broadcast.project) { [weak self] estimate in
+        audiences.estimate(filter, in: broadcast.project) { [weak self] estimate in
             guard let self, runs[broadcast.id] === run else { return }
             guard let estimate else { return end(run, hasFailed: true) }
             submit(.begin(broadcast.id, recipients: estimate.recipients), run)
@@ -106,7 +109,7 @@ final class BroadcastJob: Job {
             return submit(.queue(id, from: next, Array(run.page.prefix(Limits.batch))), run)
         }
         run.isBusy = true
-        node.audiences.members(filter, in: broadcast.project, from: next, limit: Limits.page) {
+        audiences.members(filter, in: broadcast.project, from: next, limit: Limits.page) {
             [weak self] page in
             guard let self else { return }
             if let page {

@@ -18,7 +18,7 @@ struct ConversionSender: Destination {
         static let clickPause: Duration = .milliseconds(250)
     }
 
-    unowned let node: Node
+    unowned let node: any StoreContext
     let traits = DestinationTraits(
         label: DeliveryMetrics.conversions, failureMessage: "conversion delivery failed",
         events: [.conversion], concurrency: 4, timeout: .seconds(10))
@@ -58,11 +58,8 @@ struct ConversionSender: Destination {
     ) {
         let clicks = conversion(key, sequence)?.subject?.touch.map { [$0.key] } ?? []
         let reader = node.stores.reader
-        let started = node.workers.queries.submit(on: node.loop) {
-            () -> Result<Click?, StorageError> in
-            do throws(StorageError) { return .success(try reader.clicks(clicks).first) } catch {
-                return .failure(error)
-            }
+        let started = node.workers.queries.attempt(on: node.loop) { () throws(StorageError) in
+            try reader.clicks(clicks).first
         } completion: { stored in
             guard !node.isStopping else { return }
             do throws(RequestFailure) {
@@ -77,9 +74,7 @@ struct ConversionSender: Destination {
                 return completion(.failure(error))
             }
             node.stores.state.flush(through: node.appliedIndex) { _ in }
-            _ = node.loop.schedule(after: Limits.clickPause) {
-                if !node.isStopping { prepare(key, sequence, reads: reads - 1, completion) }
-            }
+            node.after(Limits.clickPause) { prepare(key, sequence, reads: reads - 1, completion) }
         }
         if !started { completion(.failure(RequestFailure("the leader's query queue is full"))) }
     }

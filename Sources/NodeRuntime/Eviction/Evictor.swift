@@ -18,19 +18,19 @@ final class Evictor: Job {
     /// After a step, the job rests this many times as long as the step took.
     private static let restParts: Int64 = 2
 
-    private unowned let node: Node
+    private unowned let node: any JobContext
     /// `limits.evictionSeconds` in milliseconds.
     private let fixedDelay: Int64?
 
-    init(node: Node) {
+    init(node: any JobContext) {
         self.node = node
         let seconds = node.configuration.limits.evictionSeconds
         fixedDelay = seconds > 0 ? Int64(seconds) * 1_000 : nil
     }
 
     func start() {
-        wait(.milliseconds(min(fixedDelay ?? .max, Self.maxInterval))) { evictor in
-            evictor.step(evictor.mayEvict ? evictor.node.state.projects.map(\.id)[...] : [])
+        node.after(.milliseconds(min(fixedDelay ?? .max, Self.maxInterval))) { [self] in
+            step(mayEvict ? node.state.projects.map(\.id)[...] : [])
         }
     }
 
@@ -52,21 +52,14 @@ final class Evictor: Job {
             erasedThrough: node.members.map { node.state.erasedThrough(at: $0.rawValue) }.min()
                 ?? 0,
             after: after)
-        let proceed: () -> Void = { [weak self] in
-            self?.wait(.nanoseconds((EventLoop.clock() - began) * Self.restParts)) {
-                $0.step(next == nil ? projects.dropFirst() : projects, after: next)
+        let proceed: () -> Void = { [self] in
+            node.after(.nanoseconds((EventLoop.clock() - began) * Self.restParts)) { [self] in
+                step(next == nil ? projects.dropFirst() : projects, after: next)
             }
         }
         guard !ids.isEmpty else { return proceed() }
         node.submit(.eviction(.evict(ids))) { [weak self] answer in
             if case .applied = answer { proceed() } else { self?.start() }
-        }
-    }
-
-    private func wait(_ pause: Duration, then body: @escaping (Evictor) -> Void) {
-        _ = node.loop.schedule(after: pause) { [weak self] in
-            guard let self, !node.isStopping else { return }
-            body(self)
         }
     }
 }

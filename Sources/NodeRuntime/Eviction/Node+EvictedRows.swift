@@ -27,13 +27,9 @@ extension Node {
             case .borrowing: (workers.queries, stores.reader, [], [])
             }
         let checksummed = Set(ids.filter(state.hasChecksum))
-        let started = pool.submit(on: loop) { () -> Result<EvictedRows, StorageError> in
-            do throws(StorageError) {
-                if !summed.isEmpty { try reader.verifySums(of: summed) }
-                return .success(try reader.evicted(ids, chains: chains, checksummed: checksummed))
-            } catch {
-                return .failure(error)
-            }
+        let started = pool.attempt(on: loop) { () throws(StorageError) -> EvictedRows in
+            if !summed.isEmpty { try reader.verifySums(of: summed) }
+            return try reader.evicted(ids, chains: chains, checksummed: checksummed)
         } completion: { [self] result in
             guard !isRetired else { return completion(nil) }
             switch result {

@@ -10,13 +10,15 @@ final class ParkedDelivery: Job {
     /// The pause between two passes through the parked updates.
     private static let pause: Duration = .seconds(1)
 
-    private unowned let node: Node
+    private unowned let node: any JobContext
+    private let delegate: any NodeDelegate
 
-    init(node: Node) { self.node = node }
+    init(node: any JobContext, delegate: any NodeDelegate) {
+        (self.node, self.delegate) = (node, delegate)
+    }
 
     func start() {
-        _ = node.loop.schedule(after: Self.pause) { [weak self] in
-            guard let self, !node.isStopping else { return }
+        node.after(Self.pause) { [self] in
             deliver(node.state.parkedUpdates.map { $0.id }[...], skipping: [])
         }
     }
@@ -33,7 +35,7 @@ final class ParkedDelivery: Job {
                 deliver(ids.dropFirst(), skipping: isDone ? blocked : blocked.union([update.chat]))
             }
         }
-        node.delegate.deliver(update) { [node] isSettled in
+        delegate.deliver(update) { [node] isSettled in
             guard isSettled else { return proceed(false) }
             node.submit(.parking(.remove(id))) { answer in
                 if case .applied = answer { proceed(true) } else { proceed(false) }

@@ -11,19 +11,18 @@ final class SessionRebuilder: Job {
     /// The pause between two sessions.
     private static let pause: Duration = .seconds(1)
 
-    private unowned let node: Node
+    private unowned let node: any StoreContext
     /// The sessions that cannot be rebuilt. Another rebuilt session may change that.
     private var failed: Set<SessionID> = []
 
     /// The last session whose history was checked; nil once all were.
     private var checked: SessionID? = SessionID(0)
 
-    init(node: Node) { self.node = node }
+    init(node: any StoreContext) { self.node = node }
 
     func start() {
         guard node.configuration.rebuildsDamagedSessions else { return }
-        _ = node.loop.schedule(after: Self.pause) { [weak self] in
-            guard let self, !node.isStopping else { return }
+        node.after(Self.pause) { [self] in
             // Newest first, because a session's successor names its customer.
             let ids = node.repair.damagedSessions.subtracting(failed).filter(node.state.isEvicted)
             guard node.repair.isImpossible else { return start() }
@@ -35,12 +34,9 @@ final class SessionRebuilder: Job {
     private func collectRemains(of id: SessionID) {
         guard let project = node.state.project(ofEvicted: id) else { return start() }
         let (reader, user) = (node.stores.reader, node.state.customer(withLatestEvicted: id))
-        let started = node.workers.snapshots.submit(on: node.loop) {
-            () -> Result<SessionRemains?, StorageError> in
-            Result { () throws(StorageError) -> SessionRemains? in
-                try reader.toleratingDamage { (reader) throws(StorageError) in
-                    try reader.remains(of: id, in: project, user: user)
-                }
+        let started = node.workers.snapshots.attempt(on: node.loop) { () throws(StorageError) in
+            try reader.toleratingDamage { (reader) throws(StorageError) in
+                try reader.remains(of: id, in: project, user: user)
             }
         } completion: { [weak self] result in
             guard let self, !node.isStopping else { return }
@@ -84,11 +80,8 @@ final class SessionRebuilder: Job {
     private func checkHistories() {
         guard let after = checked else { return start() }
         let reader = node.stores.reader
-        let started = node.workers.snapshots.submit(on: node.loop) {
-            () -> Result<HistoryCheck, StorageError> in
-            Result { () throws(StorageError) -> HistoryCheck in
-                try reader.checkHistories(after: after)
-            }
+        let started = node.workers.snapshots.attempt(on: node.loop) { () throws(StorageError) in
+            try reader.checkHistories(after: after)
         } completion: { [weak self] result in
             guard let self, !node.isStopping else { return }
             switch result {

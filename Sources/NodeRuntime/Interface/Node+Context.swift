@@ -6,8 +6,14 @@ import Routing
 import Storage
 import Transport
 
-/// The parts of `JobContext` and `BotContext` that the node does not have already.
-extension Node: BotContext {
+/// What the jobs' contexts need that the node does not have already.
+extension Node: BotContext, ClockContext, CompactionContext, DiskContext, ForgettingContext,
+    JoiningContext
+{
+    var clockReport: ClockReport { replica.clockReport }
+    var retentionTime: LogTime? { replica.retentionTime }
+    var isMember: Bool { replica.raft.configuration.contains(configuration.node) }
+    var isRehearsal: Bool { host.isRehearsal }
     var updateReceiver: any UpdateReceiver { delegate }
     var members: [NodeID] { replica.status.configuration.members }
 

@@ -5,6 +5,12 @@ import Routing
 import Storage
 import Transport
 
+protocol CompactionContext: StoreContext {
+    var lastIndex: LogIndex { get }
+    var snapshots: Snapshots! { get }
+    func logWasCut(through index: LogIndex, term: Term)
+}
+
 /// Cuts log.db from its beginning, as far as state.db holds durably what the entries did, nobody
 /// is being sent a snapshot that needs them, and a trail for slow followers stays. Loop's thread
 /// only.
@@ -15,7 +21,7 @@ final class Compaction: Job, @unchecked Sendable {  // other threads only carry 
     /// A cut of expired entries waits for the journal for at most so many looks.
     private static let journalLooks = 30
 
-    private unowned let node: Node
+    private unowned let node: any CompactionContext
     private let trail: LogTrail
     /// How long after an erasure the log is cut behind it, in milliseconds of log time.
     private let erasureMilliseconds: Int64
@@ -29,7 +35,7 @@ final class Compaction: Job, @unchecked Sendable {  // other threads only carry 
     /// Whether the cut under way removes entries that a sweep found.
     private var hasExpired = false
 
-    init(node: Node) {
+    init(node: any CompactionContext) {
         self.node = node
         let limits = node.configuration.limits
         erasureMilliseconds = limits.erasureMilliseconds
@@ -41,13 +47,7 @@ final class Compaction: Job, @unchecked Sendable {  // other threads only carry 
     var floor: LogIndex { max(node.logBase, cutting) }
 
     /// Begins to look.
-    func start() {
-        _ = node.loop.schedule(after: Compaction.interval) { [weak self] in
-            guard let self, !node.isStopping else { return }
-            look()
-            start()
-        }
-    }
+    func start() { node.every(Compaction.interval) { [self] in look() } }
 
     /// Compacts the log through an applied entry soon, whatever the trail.
     func expire(through index: LogIndex) { swept = max(swept, index) }

@@ -36,13 +36,17 @@ struct RoomJudge {
     mutating func foundNone() { room = .full }
 }
 
+protocol DiskContext: StoreContext {
+    func roomChanged(to room: Room)
+}
+
 /// Watches the disk of the data directory, from a thread where a look may take its time, and keeps
 /// the reserve: made while there is room, released when the disk is full. Loop's thread only.
 final class DiskWatch: Job, @unchecked Sendable {  // other threads only carry it to `loop.post`
     /// Between two looks.
     static let interval: Duration = .seconds(1)
 
-    private unowned let node: Node
+    private unowned let node: any DiskContext
     private let pool: WorkerPool
     private let reserve: DiskReserve
     private var judge: RoomJudge
@@ -55,7 +59,7 @@ final class DiskWatch: Job, @unchecked Sendable {  // other threads only carry i
     private(set) var held: UInt64 = 0
     private var saidNoReserve = false
 
-    init(node: Node, pool: WorkerPool) {
+    init(node: any DiskContext, pool: WorkerPool) {
         self.node = node
         self.pool = pool
         judge = RoomJudge(mark: node.configuration.limits.diskReserveBytes)
@@ -77,15 +81,7 @@ final class DiskWatch: Job, @unchecked Sendable {  // other threads only carry i
     /// Begins to look.
     func start() {
         look()
-        again()
-    }
-
-    private func again() {
-        _ = node.loop.schedule(after: DiskWatch.interval) { [weak self] in
-            guard let self, !node.isStopping else { return }
-            look()
-            again()
-        }
+        node.every(DiskWatch.interval) { [self] in look() }
     }
 
     /// A write found no room; it is tried again.
@@ -159,22 +155,17 @@ final class DiskWatch: Job, @unchecked Sendable {  // other threads only carry i
     private func make() {
         let reserve = reserve
         isLooking = true
-        let started = pool.submit(on: node.loop) { () -> StorageError? in
-            do throws(StorageError) {
-                try reserve.make()
-                return nil
-            } catch {
-                return error
-            }
-        } completion: { [weak self] error in
-            self?.made(error)
+        let started = pool.attempt(on: node.loop) { () throws(StorageError) in
+            try reserve.make()
+        } completion: { [weak self] result in
+            self?.made(result)
         }
         if !started { isLooking = false }
     }
 
-    private func made(_ error: StorageError?) {
+    private func made(_ result: Result<Void, StorageError>) {
         isLooking = false
-        guard let error else {
+        guard case .failure(let error) = result else {
             held = reserve.size
             return saidNoReserve = false
         }

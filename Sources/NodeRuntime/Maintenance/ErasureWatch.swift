@@ -14,7 +14,8 @@ final class ErasureWatch: Job, @unchecked Sendable {  // other threads only carr
     /// How often it looks.
     static let interval: Duration = .seconds(1)
 
-    private unowned let node: Node
+    private unowned let node: any StoreContext
+    private let snapshots: Snapshots
     /// state.db's WAL was emptied after the entry with this index.
     private var emptiedAfter: Int64 = 0
     /// What was deleted of log.db was overwritten after the log was cut behind this entry.
@@ -23,16 +24,12 @@ final class ErasureWatch: Job, @unchecked Sendable {  // other threads only carr
     private var reported: Int64 = 0
     private var isBusy = false
 
-    init(node: Node) { self.node = node }
+    init(node: any StoreContext, snapshots: Snapshots) {
+        (self.node, self.snapshots) = (node, snapshots)
+    }
 
     /// Begins to look.
-    func start() {
-        _ = node.loop.schedule(after: ErasureWatch.interval) { [weak self] in
-            guard let self, !node.isStopping else { return }
-            look()
-            start()
-        }
-    }
+    func start() { node.every(ErasureWatch.interval) { [self] in look() } }
 
     private var own: UInt64 { node.configuration.node.rawValue }
 
@@ -110,8 +107,8 @@ final class ErasureWatch: Job, @unchecked Sendable {  // other threads only carr
             return node.stores.keeper.applied(applied)
         }
         guard Int64(clamping: node.logBase.rawValue) >= index,
-            node.snapshots.discardCopy(before: LogIndex(UInt64(index))),
-            node.replica.status.leader != nil
+            snapshots.discardCopy(before: LogIndex(UInt64(index))),
+            node.role.leader != nil
         else { return }
         guard clearedAfter >= index else { return clear(index) }
         isBusy = true

@@ -6,6 +6,11 @@ import Storage
 import Transport
 import Wire
 
+protocol ForgettingContext: StoreContext {
+    var borrowed: BorrowedSessions! { get }
+    var retentionTime: LogTime? { get }
+}
+
 /// The leader's erasure and retention job. It finds the data of erased customers, expired sessions
 /// and expired clicks, and proposes the commands that remove it. The state machine checks each
 /// command again. Every step is idempotent, so the job starts over after a failure or an election.
@@ -42,14 +47,14 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
         static let minRest: Int64 = 10_000_000
     }
 
-    private unowned let node: Node
+    private unowned let node: any ForgettingContext
     private var office: UInt64?
     private var sweepAt: Int64 = 0
     /// How long after all clicks were looked through it begins again, in nanoseconds.
     private let sweepEvery: Int64
     private var expiry = ExpirySchedule()
 
-    init(node: Node) {
+    init(node: any ForgettingContext) {
         self.node = node
         sweepEvery = Int64(node.configuration.limits.clickSweepSeconds) * 1_000_000_000
     }
@@ -58,10 +63,7 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
     func start() { look(after: Limits.look) }
 
     private func look(after pause: Duration) {
-        _ = node.loop.schedule(after: pause) { [weak self] in
-            guard let self, !node.isStopping else { return }
-            look()
-        }
+        node.after(pause) { [self] in look() }
     }
 
     private func look() {
@@ -132,14 +134,8 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
         _ next: @escaping (Value) -> Void
     ) {
         let (reader, toleratesDamage) = (node.stores.reader, node.repair.isImpossible)
-        let started = node.workers.queries.submit(on: node.loop) {
-            () -> Result<Value, StorageError> in
-            do throws(StorageError) {
-                return .success(
-                    toleratesDamage ? try reader.toleratingDamage(body) : try body(reader))
-            } catch {
-                return .failure(error)
-            }
+        let started = node.workers.queries.attempt(on: node.loop) { () throws(StorageError) in
+            toleratesDamage ? try reader.toleratingDamage(body) : try body(reader)
         } completion: { [weak self] result in
             guard let self, !node.isStopping else { return }
             switch result {
@@ -245,7 +241,7 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
 
     /// Deletes the next expired sessions of a project.
     private func expire(_ pass: ExpirySchedule.Pass) {
-        guard let time = node.replica.retentionTime else { return look(after: Limits.look) }
+        guard let time = node.retentionTime else { return look(after: Limits.look) }
         let start = EventLoop.clock()
         SessionLoan(from: node.borrowed).borrow(skipsLost: true) { [node] in
             let state = node.borrowed.state
@@ -408,7 +404,7 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
 
     /// Looks through all clicks for those that are too old, some rows at a time.
     private func sweep(after: (major: Int64, minor: Int64)?) {
-        guard let now = node.replica.retentionTime else { return look(after: Limits.look) }
+        guard let now = node.retentionTime else { return look(after: Limits.look) }
         let since = node.state.projects.compactMap { $0.settings.clicksKeptSince(at: now) }.max()
         guard let since else { return swept() }
         read { reader throws(StorageError) in

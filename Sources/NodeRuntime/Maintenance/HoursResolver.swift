@@ -29,10 +29,8 @@ package final class HoursResolver: Job {
 
     /// Begins to look.
     package func start() {
-        _ = node.loop.schedule(after: HoursResolver.interval) { [weak self] in
-            guard let self, !node.isStopping else { return }
+        node.every(HoursResolver.interval) { [self] in
             if node.officeEpoch != nil || node.whyNotReady == nil { look() }
-            start()
         }
     }
 

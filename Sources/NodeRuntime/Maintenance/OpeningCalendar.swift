@@ -91,7 +91,7 @@ struct OpeningCalendar {
     }
 
     private static func monthAndDay(of day: Int64) -> Int64 {
-        let date = RFC3339.civil(days: day)
+        let date = Gregorian.date(days: day)
         return date.month * 100 + date.day
     }
 

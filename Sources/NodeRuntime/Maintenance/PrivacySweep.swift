@@ -27,22 +27,23 @@ final class PrivacySweep: Job, @unchecked Sendable {  // other threads only carr
         static let restParts: Int64 = 10
     }
 
-    private unowned let node: Node
+    private unowned let node: any StoreContext
+    private let compaction: Compaction
+    private let snapshots: Snapshots
     private var isFirst = true
     private var began: Int64 = 0
     /// Set while the log is being examined.
     private var expiry: LogExpiry?
 
-    init(node: Node) { self.node = node }
+    init(node: any StoreContext, compaction: Compaction, snapshots: Snapshots) {
+        (self.node, self.compaction, self.snapshots) = (node, compaction, snapshots)
+    }
 
     /// Schedules the first sweep.
     func start() { after(Limits.first) { $0.begin() } }
 
     private func after(_ nanoseconds: Int64, _ step: @escaping (PrivacySweep) -> Void) {
-        _ = node.loop.schedule(after: .nanoseconds(nanoseconds)) { [weak self] in
-            guard let self, !node.isStopping else { return }
-            step(self)
-        }
+        node.after(.nanoseconds(nanoseconds)) { [self] in step(self) }
     }
 
     private func begin() {
@@ -88,8 +89,8 @@ final class PrivacySweep: Job, @unchecked Sendable {  // other threads only carr
 
     private func finish() {
         guard let expiry = expiry.take() else { return }
-        node.compaction.expire(through: expiry.expired)
-        _ = node.snapshots.discardCopy(before: max(expiry.examined, node.logBase))
+        compaction.expire(through: expiry.expired)
+        _ = snapshots.discardCopy(before: max(expiry.examined, node.logBase))
         var pause = Int64(node.configuration.limits.privacySweepSeconds) * 1_000_000_000
         if isFirst { pause = min(pause, Limits.second) } else { wipeFiles() }
         isFirst = false

@@ -30,19 +30,19 @@ final class ProfilePurge: Job {
         var after: Int64 = 0
     }
 
-    private unowned let node: Node
+    private unowned let node: any StoreContext
     private var office: UInt64?
     /// The version of each schema for which a pass of this term has found nothing.
     private var purged: [ProjectID: UInt64] = [:]
     /// The projects that this round has not reached. One that fails does not delay the others.
     private var round: ArraySlice<ProjectID> = []
 
-    init(node: Node) { self.node = node }
+    init(node: any StoreContext) { self.node = node }
 
     func start() {
-        wait(Limits.look) { job in
-            job.round = job.node.state.projects.map(\.id)[...]
-            job.look()
+        node.after(Limits.look) { [self] in
+            round = node.state.projects.map(\.id)[...]
+            look()
         }
     }
 
@@ -95,20 +95,13 @@ final class ProfilePurge: Job {
         var rest = pass
         rest.after = last.user.rawValue
         let ids = found.map(\.session).filter { !node.repair.isLost($0) }
-        guard !ids.isEmpty else { return wait(Limits.retry) { [rest] in $0.find(rest) } }
+        guard !ids.isEmpty else { return node.after(Limits.retry) { [self, rest] in find(rest) } }
         node.submit(.profile(.purge(ids))) { [weak self, rest] answer in
             guard let self, !node.isStopping else { return }
             guard case .applied(_, .done) = answer else { return retry() }
-            wait(Limits.rest) { $0.find(rest) }
+            node.after(Limits.rest) { [self] in find(rest) }
         }
     }
 
-    private func retry() { wait(Limits.retry) { $0.look() } }
-
-    private func wait(_ pause: Duration, then body: @escaping (ProfilePurge) -> Void) {
-        _ = node.loop.schedule(after: pause) { [weak self] in
-            guard let self, !node.isStopping else { return }
-            body(self)
-        }
-    }
+    private func retry() { node.after(Limits.retry) { [self] in look() } }
 }

@@ -162,16 +162,11 @@ package final class Repair {
     func took(_ header: SnapshotHeader) {
         state = .checking
         let path = node.stores.directory.incomingPath
-        let started = node.workers.snapshots.submit(on: node.loop) { () -> StorageError? in
-            do throws(StorageError) {
-                try StateInstall.verify(path)
-                return nil
-            } catch {
-                return error
-            }
-        } completion: { [weak self] error in
+        let started = node.workers.snapshots.attempt(on: node.loop) { () throws(StorageError) in
+            try StateInstall.verify(path)
+        } completion: { [weak self] result in
             guard let self, !node.isStopping else { return }
-            if let error { return refused(error.description) }
+            if case .failure(let error) = result { return refused(error.description) }
             node.host.repairs += 1
             handOver { [weak self] in self?.node.host.install(header) }
         }

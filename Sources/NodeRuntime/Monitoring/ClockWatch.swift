@@ -6,6 +6,11 @@ import Replica
 import Routing
 import Transport
 
+protocol ClockContext: JobContext {
+    var clockReport: ClockReport { get }
+    func advanceTime()
+}
+
 /// Logs clock skew, and keeps the log time of an idle cluster current. Loop's thread only.
 final class ClockWatch: Job {
     private static let interval: Duration = .seconds(1)
@@ -15,28 +20,26 @@ final class ClockWatch: Job {
     /// newest entry and the clock is then the downtime, not the idle time before it.
     private static let checksPerEntry = 3600
 
-    private unowned let node: Node
+    private unowned let node: any ClockContext
     /// The subjects of the findings that were logged last.
     private var logged: [NodeID?] = []
     private var checksSinceLogged = 0
     private var lastApplied = LogIndex.zero
     private var idleChecks = 0
 
-    init(node: Node) { self.node = node }
+    init(node: any ClockContext) { self.node = node }
 
     /// Checks once a second until the node stops.
     func start() {
-        _ = node.loop.schedule(after: Self.interval) { [weak self] in
-            guard let self, !node.isStopping else { return }
+        node.every(Self.interval) { [self] in
             node.advanceTime()
             logSkew()
             recordTime()
-            start()
         }
     }
 
     private func logSkew() {
-        let findings = ClockFinding.all(in: node.replica.clockReport)
+        let findings = ClockFinding.all(in: node.clockReport)
         let subjects = findings.map(\.node)
         checksSinceLogged += 1
         guard subjects != logged || checksSinceLogged >= Self.checksPerReminder else { return }

@@ -26,10 +26,7 @@ final class ClusterWatch: Job {
     func start() {
         mergeElections()
         node.share(status: ownStatus.encoded)
-        _ = node.loop.schedule(after: Self.interval) { [weak self] in
-            guard let self, !node.isStopping else { return }
-            start()
-        }
+        node.after(Self.interval) { [self] in start() }
     }
 
     /// This node has learned who leads.

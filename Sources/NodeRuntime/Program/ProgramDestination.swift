@@ -26,12 +26,13 @@ final class ProgramDestination: ImmediateDestination {
     private static let maxOutdatedBackoffs = 1_000
 
     let traits: DestinationTraits
-    private unowned let node: Node
+    private unowned let node: any JobContext
+    private let delegate: any NodeDelegate
     private var backoffs: [DeliveryKey: Backoff] = [:]
     private var backoffsToKeep = ProgramDestination.maxOutdatedBackoffs
 
-    init(node: Node) {
-        self.node = node
+    init(node: any JobContext, delegate: any NodeDelegate) {
+        (self.node, self.delegate) = (node, delegate)
         var traits = DestinationTraits(
             label: "program", failureMessage: "bot program webhook delivery failed",
             events: [.program], concurrency: ProgramWebhook.connectionRange.upperBound,
@@ -98,7 +99,7 @@ final class ProgramDestination: ImmediateDestination {
         guard (200..<300).contains(response.status) else {
             return .failed(reason: Text("Wrong response from the webhook: \(response.status)"))
         }
-        node.delegate.runMethod(in: response, of: ProjectID(key.endpoint)) {
+        delegate.runMethod(in: response, of: ProjectID(key.endpoint)) {
             // As at Telegram, the next update does not wait for the method.
         }
         return .delivered

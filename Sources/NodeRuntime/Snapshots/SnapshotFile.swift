@@ -1,5 +1,6 @@
 import Crypto
 import Glibc
+import Raft
 import Storage
 
 /// A snapshot's file, read or written in parts. Any thread; calls don't wait for each other.

@@ -121,10 +121,8 @@ final class SnapshotGiver {
         }
         isReading = true
         let (file, offset) = (copy.file, position)
-        let started = pool.submit(on: loop) { () -> Result<[UInt8], StorageError> in
-            Result { () throws(StorageError) in
-                try file.read(at: offset, count: Limits.chunkBytes)
-            }
+        let started = pool.attempt(on: loop) { () throws(StorageError) in
+            try file.read(at: offset, count: Limits.chunkBytes)
         } completion: { [weak self] result in
             self?.isReading = false
             self?.send(result, at: offset)

@@ -193,16 +193,11 @@ final class SnapshotTaker {
         writing = UInt64(bytes.count)
         let (file, offset) = (partial.file, partial.written)
         let isSynced = partial.unsynced + UInt64(bytes.count) >= Limits.syncBytes
-        let started = pool.submit(on: loop) { () -> StorageError? in
-            do throws(StorageError) {
-                try file.write(bytes, at: offset)
-                if isSynced { try file.sync() }
-                return nil
-            } catch {
-                return error
-            }
-        } completion: { [weak self] error in
-            self?.wrote(bytes.count, isSynced, error)
+        let started = pool.attempt(on: loop) { () throws(StorageError) in
+            try file.write(bytes, at: offset)
+            if isSynced { try file.sync() }
+        } completion: { [weak self] result in
+            self?.wrote(bytes.count, isSynced, result)
         }
         if !started {
             (isWriting, writing) = (false, 0)
@@ -210,10 +205,10 @@ final class SnapshotTaker {
         }
     }
 
-    private func wrote(_ count: Int, _ isSynced: Bool, _ error: StorageError?) {
+    private func wrote(_ count: Int, _ isSynced: Bool, _ result: Result<Void, StorageError>) {
         (isWriting, writing) = (false, 0)
         guard var partial else { return }
-        if let error {
+        if case .failure(let error) = result {
             // What is in the file is unknown now.
             self.partial = nil
             return fail(error.description)
@@ -233,11 +228,9 @@ final class SnapshotTaker {
         isWriting = true
         tellNews()
         let file = partial.file
-        let started = pool.submit(on: loop) { () -> Result<[UInt8], StorageError> in
-            Result { () throws(StorageError) in
-                try file.sync()
-                return try file.hash()
-            }
+        let started = pool.attempt(on: loop) { () throws(StorageError) in
+            try file.sync()
+            return try file.hash()
         } completion: { [weak self] result in
             guard let self else { return }
             isWriting = false

@@ -203,8 +203,8 @@ final class Snapshots: @unchecked Sendable {  // other threads only carry it to 
             node.log.error("failed to copy state.db", ["reason": .text(error.description)])
             return made(nil)
         }
-        let begun = pool.submit(on: loop) { () -> Result<FinishedCopy, StorageError> in
-            Result { () throws(StorageError) in try FinishedCopy(at: path, holding: mark) }
+        let begun = pool.attempt(on: loop) { () throws(StorageError) in
+            try FinishedCopy(at: path, holding: mark)
         } completion: { [weak self] result in
             guard let self else { return }
             switch result {

@@ -35,8 +35,7 @@ final class FirstAdministrator: Job {
     /// Watches the state until the link has been printed or is not needed.
     func start() {
         guard node.state.needsWelcome, !hasAnnounced else { return }
-        _ = node.loop.schedule(after: Self.interval) { [weak self] in
-            guard let self, !node.isStopping else { return }
+        node.after(Self.interval) { [self] in
             guard node.isVoter, node.role.leader != nil else { return start() }
             guard node.state.agents.isEmpty else {
                 return canReplacePassword ? whenCurrent { self.announce() } : start()

@@ -43,6 +43,6 @@ package enum GoogleConversions {
     }
 
     private static func isPlain(_ id: Text) -> Bool {
-        !id.isEmpty && id.utf8.allSatisfy(API.isWordByte)
+        !id.isEmpty && id.utf8.allSatisfy(\.isURLSafe)
     }
 }

@@ -35,12 +35,8 @@ struct LogMark: Equatable {
 
     /// Reads what `encoded` wrote; nil when the checksum or form is wrong.
     init?(_ bytes: [UInt8]) {
-        guard bytes.count > 4 else { return nil }
-        let end = bytes.count - 4
+        guard var reader = ByteReader.unsealing(bytes) else { return nil }
         do {
-            var sum = ByteReader(bytes, range: end..<bytes.count)
-            guard try sum.u32() == CRC32C.checksum(bytes[0..<end]) else { return nil }
-            var reader = ByteReader(bytes, range: 0..<end)
             let isVersion1 = bytes.count == LogMark.bytesOfVersion1
             if !isVersion1 {
                 guard try reader.u8() == LogMark.version else { return nil }
@@ -62,16 +58,14 @@ struct LogMark: Equatable {
         encodeFields(into: &writer)
         writer.bool(state != nil)
         state?.encode(into: &writer)
-        writer.u32(CRC32C.checksum(writer.bytes))
-        return writer.bytes
+        return writer.sealed()
     }
 
     /// The row's bytes as the first release wrote them.
     var encodedAsVersion1: [UInt8] {
         var writer = ByteWriter(capacity: 64)
         encodeFields(into: &writer)
-        writer.u32(CRC32C.checksum(writer.bytes))
-        return writer.bytes
+        return writer.sealed()
     }
 
     private func encodeFields(into writer: inout ByteWriter) {

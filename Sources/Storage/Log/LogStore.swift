@@ -38,20 +38,13 @@ public final class LogStore: Sendable {
         decodeConfiguration: ([UInt8]) -> Configuration?
     ) throws(StorageError) -> (store: LogStore, stored: StoredLog) {
         try WALInspection.verifyAcknowledgedFrames(ofFile: path)
-        let database = try Database(path: path, role: .writer(options))
-        let stored: StoredLog
-        let file: LogFile
-        let reader: LogFileReader
-        do throws(StorageError) {
-            (file, stored) = try LogFile.open(
+        return try Database.opening(path, options) { (database) throws(StorageError) in
+            let (file, stored) = try LogFile.open(
                 database, identity: identity, tailBytes: tailBytes,
                 decodeConfiguration: decodeConfiguration)
-            reader = try LogFileReader(Database(path: path, role: .reader(options)))
-        } catch {
-            database.close()
-            throw error
+            let reader = try LogFileReader(Database(path: path, role: .reader(options)))
+            return (LogStore(path: path, file: file, reader: reader), stored)
         }
-        return (LogStore(path: path, file: file, reader: reader), stored)
     }
 
     private init(path: String, file: LogFile, reader: LogFileReader) {

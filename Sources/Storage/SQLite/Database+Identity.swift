@@ -43,8 +43,7 @@ extension Database {
         writer.text(Text(kind.rawValue))
         writer.text(identity.cluster)
         writer.u64(identity.node.rawValue)
-        writer.u32(CRC32C.checksum(writer.bytes))
-        return writer.bytes
+        return writer.sealed()
     }
 
     /// Gives a copy of another node's file to this node; it must be of the same cluster and kind.

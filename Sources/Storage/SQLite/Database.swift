@@ -1,6 +1,7 @@
 import CLinux
 import CSQLite
 import Glibc
+import HTTP
 import Synchronization
 
 /// One SQLite connection: not thread-safe, the owner sees to one call at a time.
@@ -100,7 +101,7 @@ final class Database: @unchecked Sendable {
 
     /// An ordinary read-only connection creates the WAL and its index, and rewrites the index.
     private static func inspectionURI(of path: String) -> String {
-        let escaped = path.utf8.map { ($0 < 16 ? "%0" : "%") + String($0, radix: 16) }.joined()
+        let escaped = URLEncoding.string(path)
         guard mayHaveFrames(wal: path + "-wal") else { return "file:\(escaped)?immutable=1" }
         // A WAL without an index can be read only by building the index.
         return access(path + "-shm", F_OK) == 0
@@ -149,6 +150,19 @@ final class Database: @unchecked Sendable {
     }
 
     deinit { close() }
+
+    /// Opens a writing connection for `body`, which keeps it. It is closed if `body` fails.
+    static func opening<Value>(
+        _ path: String, _ options: StoreOptions, _ body: (Database) throws(StorageError) -> Value
+    ) throws(StorageError) -> Value {
+        let database = try Database(path: path, role: .writer(options))
+        do throws(StorageError) {
+            return try body(database)
+        } catch {
+            database.close()
+            throw error
+        }
+    }
 
     /// Finalizes the statements and closes, without a checkpoint. Does nothing the second time.
     func close() {

@@ -97,12 +97,8 @@ public final class ClickSpool: Sendable {
     package static func open(
         path: String, identity: StoreIdentity, options: StoreOptions
     ) throws(StorageError) -> ClickSpool {
-        let database = try Database(path: path, role: .writer(options))
-        do throws(StorageError) {
-            return ClickSpool(path: path, file: try openTables(database, identity))
-        } catch {
-            database.close()
-            throw error
+        try Database.opening(path, options) { (database) throws(StorageError) in
+            ClickSpool(path: path, file: try openTables(database, identity))
         }
     }
 

@@ -81,20 +81,15 @@ struct RowSums: Hashable, Sendable {
             writer.u64(UInt64(bitPattern: known.rows))
             writer.u64(known.sum)
         }
-        writer.u32(CRC32C.checksum(writer.bytes))
-        return writer.bytes
+        return writer.sealed()
     }
 
     /// Reads what `encoded` wrote; nil when the checksum or form is wrong. Unknown sums when it
     /// belongs to another index: a release that keeps none has written since.
     init?(_ bytes: [UInt8], at index: LogIndex) {
-        guard bytes.count > 4 else { return nil }
-        let end = bytes.count - 4
+        guard var reader = ByteReader.unsealing(bytes) else { return nil }
         self.init(areKnown: false)
         do {
-            var sum = ByteReader(bytes, range: end..<bytes.count)
-            guard try sum.u32() == CRC32C.checksum(bytes[0..<end]) else { return nil }
-            var reader = ByteReader(bytes, range: 0..<end)
             guard try reader.u64() == index.rawValue else { return }
             while !reader.isAtEnd {
                 let table = Int(try reader.u8())

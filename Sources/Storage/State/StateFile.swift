@@ -257,18 +257,13 @@ extension AppliedMark {
         writer.u64(term.rawValue)
         writer.u64(digest)
         writer.blob(meta)
-        writer.u32(CRC32C.checksum(writer.bytes))
-        return writer.bytes
+        return writer.sealed()
     }
 
     /// Reads what `encoded` wrote; nil when the checksum or form is wrong.
     init?(_ bytes: [UInt8]) {
-        guard bytes.count > 4 else { return nil }
-        let end = bytes.count - 4
+        guard var reader = ByteReader.unsealing(bytes) else { return nil }
         do {
-            var sum = ByteReader(bytes, range: end..<bytes.count)
-            guard try sum.u32() == CRC32C.checksum(bytes[0..<end]) else { return nil }
-            var reader = ByteReader(bytes, range: 0..<end)
             self.init(
                 index: LogIndex(try reader.u64()), term: Term(try reader.u64()),
                 digest: try reader.u64(), meta: try reader.blob())

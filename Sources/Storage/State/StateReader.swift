@@ -1,3 +1,4 @@
+import Raft
 import Routing
 import Synchronization
 import Wire

@@ -3,27 +3,6 @@ import Raft
 import Routing
 import Synchronization
 
-/// Up to where the log was applied, kept in the same transaction as the rows.
-public struct AppliedMark: Hashable, Sendable {
-    /// The last applied index.
-    public var index: LogIndex
-    /// That entry's term.
-    public var term: Term
-    /// The rolling digest over all row changes so far.
-    public var digest: UInt64
-    /// What `Replica` wants to find again; opaque here.
-    public var meta: [UInt8]
-    /// A mark of these parts.
-    public init(
-        index: LogIndex = .zero, term: Term = .zero, digest: UInt64 = 0, meta: [UInt8] = []
-    ) {
-        self.index = index
-        self.term = term
-        self.digest = digest
-        self.meta = meta
-    }
-}
-
 /// The rows of what was applied: state.db. Knows tables and keys, no meaning.
 ///
 /// Each row carries a CRC32C over table, key and value, and beside the mark stands what the rows of
@@ -54,14 +33,10 @@ public final class StateStore: Sendable {
     package static func open(
         path: String, identity: StoreIdentity, options: StoreOptions
     ) throws(StorageError) -> StateStore {
-        let database = try Database(path: path, role: .writer(options))
-        do throws(StorageError) {
+        try Database.opening(path, options) { (database) throws(StorageError) in
             var file = try StateFile.open(database, identity: identity)
             try file.makeDurable()
             return StateStore(path: path, options: options, file: file)
-        } catch {
-            database.close()
-            throw error
         }
     }
 

@@ -14,28 +14,27 @@ struct MessageMethods {
     static let maxPhoto = 10 << 20
     static let maxDownload = 20 << 20
 
-    /// A chat that may be written to, or the reason why not.
-    enum Target {
-        case chat(Conversation)
-        case refused(Reply)
-    }
-
-    func target() -> Target {
-        let value = arguments["chat_id"]
-        if value.isEmpty { return .refused(.bad("chat_id is empty")) }
+    /// Runs `body` if the bot may write to the request's chat.
+    func inChat(_ body: (Conversation) -> Reply) -> Reply {
+        if arguments["chat_id"].isEmpty { return .bad("chat_id is empty") }
         guard let id = arguments.int("chat_id"), let conversation = bot.conversations[id],
             conversation.isStarted
-        else { return .refused(.bad("chat not found")) }
+        else { return .bad("chat not found") }
         if conversation.customer.isDeactivated {
-            return .refused(.error(403, "Forbidden: user is deactivated"))
+            return .error(403, "Forbidden: user is deactivated")
         }
-        if conversation.isBlocked {
-            return .refused(.error(403, "Forbidden: bot was blocked by the user"))
-        }
+        if conversation.isBlocked { return .error(403, "Forbidden: bot was blocked by the user") }
         if let topic, !conversation.topics.contains(topic) {
-            return .refused(.bad("message thread not found"))
+            return .bad("message thread not found")
         }
-        return .chat(conversation)
+        return body(conversation)
+    }
+
+    /// Like `inChat`, for a request with a text and buttons, which are checked first.
+    private func writingInChat(_ body: (Conversation) -> Reply) -> Reply {
+        if let problem = markupProblem() { return problem }
+        if !arguments["parse_mode"].isEmpty { return .bad("unsupported parse_mode") }
+        return TextChecks.problem(arguments) ?? inChat(body)
     }
 
     private var topic: Int64? { arguments.int("message_thread_id").flatMap { $0 > 0 ? $0 : nil } }
@@ -102,41 +101,35 @@ struct MessageMethods {
     private func send(
         text: Text, adjust: (inout ChatMessage) -> Void, _ content: () -> ChatMessage.Content
     ) -> Reply {
-        if let problem = markupProblem() { return problem }
-        if !arguments["parse_mode"].isEmpty { return .bad("unsupported parse_mode") }
-        if let problem = TextChecks.problem(arguments) { return problem }
-        let conversation: Conversation
-        switch target() {
-        case .chat(let found): conversation = found
-        case .refused(let reply): return reply
+        writingInChat { conversation in
+            var replyTo = arguments.int("reply_to_message_id")
+            var mayBeMissing = arguments.bool("allow_sending_without_reply")
+            if let parameters = arguments.json("reply_parameters") {
+                replyTo = parameters["message_id"]?.int
+                mayBeMissing = parameters["allow_sending_without_reply"]?.bool ?? false
+            }
+            if let id = replyTo, conversation.message(id) == nil {
+                if !mayBeMissing { return .bad("message to be replied not found") }
+                replyTo = nil
+            }
+            var group: Text?
+            switch albumStep {
+            case .check: return .ok(true)
+            case .send(let id, _): group = id
+            case nil: break
+            }
+            if albumStep?.isRateLimited != false, let seconds = bot.admitMessage(to: conversation) {
+                return .tooMany(seconds: seconds)
+            }
+            var message = ChatMessage(
+                id: bot.takeMessageID(), isFromBot: true, date: world.clock.unixTime,
+                content: content(), text: text, entities: entities(),
+                replyTo: replyTo, mediaGroup: group, replyMarkup: inlineKeyboard(), topic: topic)
+            adjust(&message)
+            conversation.show(ReplyMarkup(arguments), of: message.id)
+            conversation.append(message)
+            return .ok(message.json(in: conversation))
         }
-        var replyTo = arguments.int("reply_to_message_id")
-        var mayBeMissing = arguments.bool("allow_sending_without_reply")
-        if let parameters = arguments.json("reply_parameters") {
-            replyTo = parameters["message_id"]?.int
-            mayBeMissing = parameters["allow_sending_without_reply"]?.bool ?? false
-        }
-        if let id = replyTo, conversation.message(id) == nil {
-            if !mayBeMissing { return .bad("message to be replied not found") }
-            replyTo = nil
-        }
-        var group: Text?
-        switch albumStep {
-        case .check: return .ok(true)
-        case .send(let id, _): group = id
-        case nil: break
-        }
-        if albumStep?.isRateLimited != false, let seconds = bot.admitMessage(to: conversation) {
-            return .tooMany(seconds: seconds)
-        }
-        var message = ChatMessage(
-            id: bot.takeMessageID(), isFromBot: true, date: world.clock.unixTime,
-            content: content(), text: text, entities: entities(),
-            replyTo: replyTo, mediaGroup: group, replyMarkup: inlineKeyboard(), topic: topic)
-        adjust(&message)
-        conversation.show(ReplyMarkup(arguments), of: message.id)
-        conversation.append(message)
-        return .ok(message.json(in: conversation))
     }
 
     func editMessageText() -> Reply {
@@ -167,53 +160,44 @@ struct MessageMethods {
 
     /// Every edit also replaces the message's buttons.
     private func edit(_ edit: Edit) -> Reply {
-        if let problem = markupProblem() { return problem }
-        if !arguments["parse_mode"].isEmpty { return .bad("unsupported parse_mode") }
-        if let problem = TextChecks.problem(arguments) { return problem }
-        let conversation: Conversation
-        switch target() {
-        case .chat(let found): conversation = found
-        case .refused(let reply): return reply
+        writingInChat { conversation in
+            guard let id = arguments.int("message_id"), let old = conversation.message(id) else {
+                return .bad("message to edit not found")
+            }
+            guard old.isFromBot else { return .bad("message can't be edited") }
+            var (text, entities) = (old.text, old.entities)
+            switch (old.content, edit) {
+            case (_, .buttons): break
+            case (.text, .text(let new)), (.files, .caption(let new)):
+                (text, entities) = (new, self.entities())
+            case (.files, .text): return .bad("there is no text in the message to edit")
+            case (.text, .caption): return .bad("there is no caption in the message to edit")
+            case (.other, _): return .bad("message can't be edited")
+            }
+            let markup = inlineKeyboard()
+            if old.text == text, old.entities == entities, old.replyMarkup == markup {
+                return .bad(
+                    "message is not modified: specified new message content and reply markup are "
+                        + "exactly the same as a current content and reply markup of the message")
+            }
+            let date = world.clock.unixTime
+            let changed = conversation.change(id) {
+                $0.text = text
+                $0.entities = entities
+                $0.editDate = date
+                $0.replyMarkup = markup
+            }
+            return .ok(changed?.json(in: conversation) ?? true)
         }
-        guard let id = arguments.int("message_id"), let old = conversation.message(id) else {
-            return .bad("message to edit not found")
-        }
-        guard old.isFromBot else { return .bad("message can't be edited") }
-        var (text, entities) = (old.text, old.entities)
-        switch (old.content, edit) {
-        case (_, .buttons): break
-        case (.text, .text(let new)), (.files, .caption(let new)):
-            (text, entities) = (new, self.entities())
-        case (.files, .text): return .bad("there is no text in the message to edit")
-        case (.text, .caption): return .bad("there is no caption in the message to edit")
-        case (.other, _): return .bad("message can't be edited")
-        }
-        let markup = inlineKeyboard()
-        if old.text == text, old.entities == entities, old.replyMarkup == markup {
-            return .bad(
-                "message is not modified: specified new message content and reply markup are "
-                    + "exactly the same as a current content and reply markup of the message")
-        }
-        let date = world.clock.unixTime
-        let changed = conversation.change(id) {
-            $0.text = text
-            $0.entities = entities
-            $0.editDate = date
-            $0.replyMarkup = markup
-        }
-        return .ok(changed?.json(in: conversation) ?? true)
     }
 
     func deleteMessage() -> Reply {
-        let conversation: Conversation
-        switch target() {
-        case .chat(let found): conversation = found
-        case .refused(let reply): return reply
+        inChat { conversation in
+            guard let id = arguments.int("message_id"),
+                conversation.change(id, { $0.isDeleted = true }) != nil
+            else { return .bad("message to delete not found") }
+            return .ok(true)
         }
-        guard let id = arguments.int("message_id"),
-            conversation.change(id, { $0.isDeleted = true }) != nil
-        else { return .bad("message to delete not found") }
-        return .ok(true)
     }
 
     func sendChatAction() -> Reply {
@@ -224,11 +208,9 @@ struct MessageMethods {
         ]
         let action = arguments["action"]
         guard known.contains(action) else { return .bad("wrong parameter action in request") }
-        switch target() {
-        case .chat(let conversation):
+        return inChat { conversation in
             conversation.note(action: action, topic: topic)
             return .ok(true)
-        case .refused(let reply): return reply
         }
     }
 
@@ -249,8 +231,7 @@ struct MessageMethods {
     }
 
     func getChat() -> Reply {
-        switch target() {
-        case .chat(let conversation):
+        inChat { conversation in
             let more: [JSONValue.Member] = [
                 .init("accent_color_id", 0), .init("max_reaction_count", 11),
                 .init(
@@ -261,7 +242,6 @@ struct MessageMethods {
                     ]),
             ]
             return .ok(.object((conversation.chatJSON.members ?? []) + more))
-        case .refused(let reply): return reply
         }
     }
 

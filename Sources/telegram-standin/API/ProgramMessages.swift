@@ -51,11 +51,9 @@ extension MessageMethods {
         guard let ids = arguments.json("message_ids")?.elements else {
             return .bad("message identifiers are not specified")
         }
-        switch target() {
-        case .chat(let conversation):
+        return inChat { conversation in
             for id in ids.compactMap(\.int) { _ = conversation.change(id) { $0.isDeleted = true } }
             return .ok(true)
-        case .refused(let reply): return reply
         }
     }
 }

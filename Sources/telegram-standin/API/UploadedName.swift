@@ -1,3 +1,4 @@
+import HTTP
 import Wire
 
 /// The name that the real Bot API server gives an uploaded file. The server percent-decodes the
@@ -9,7 +10,7 @@ enum UploadedName {
 
     /// The name for a `filename` parameter whose quoting is already removed.
     static func of(_ parameter: Text) -> Text {
-        let decoded = percentDecoded(parameter.utf8)
+        let decoded = URLEncoding.decode(parameter.utf8)
         guard UTF8Form.isValid(decoded) else { return "file" }
         let leaf = decoded.suffix(
             from: decoded.lastIndex { $0 == 0x2f || $0 == 0x5c }.map { $0 + 1 } ?? 0)
@@ -20,21 +21,6 @@ enum UploadedName {
         ]
         let name = parts.filter { !$0.isEmpty }.joined(separator: ".")
         return name.isEmpty ? "file" : Text(name)
-    }
-
-    private static func percentDecoded(_ bytes: [UInt8]) -> [UInt8] {
-        var decoded: [UInt8] = []
-        var rest = bytes[...]
-        while let byte = rest.popFirst() {
-            let digits = rest.prefix(2).compactMap { Character(Unicode.Scalar($0)).hexDigitValue }
-            guard byte == UInt8(ascii: "%"), digits.count == 2 else {
-                decoded.append(byte)
-                continue
-            }
-            decoded.append(UInt8(digits[0] * 16 + digits[1]))
-            rest = rest.dropFirst(2)
-        }
-        return decoded
     }
 
     private static func cleaned(_ part: ArraySlice<UInt8>, limit: Int) -> String {

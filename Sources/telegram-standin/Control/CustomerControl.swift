@@ -143,7 +143,7 @@ struct CustomerControl {
         }
         var bytes = Array("the bytes of a \(kind)".utf8)
         if let encoded = body["bytes"]?.text {
-            guard let decoded = Base64.bytes(encoded) else {
+            guard let decoded = Base64.decode(encoded.utf8) else {
                 throw ControlError(400, "bytes is not valid Base64")
             }
             bytes = decoded

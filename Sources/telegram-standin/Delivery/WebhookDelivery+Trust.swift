@@ -21,34 +21,6 @@ extension WebhookDelivery {
     }
 }
 
-/// Base64 with padding, which the `Authorization` field wants.
-enum Base64 {
-    static func string(_ bytes: [UInt8]) -> String {
-        var text = Base64URL.encode(bytes).map { byte in
-            switch byte {
-            case UInt8(ascii: "-"): UInt8(ascii: "+")
-            case UInt8(ascii: "_"): UInt8(ascii: "/")
-            default: byte
-            }
-        }
-        while text.count % 4 != 0 { text.append(UInt8(ascii: "=")) }
-        return String(decoding: text, as: UTF8.self)
-    }
-
-    /// The bytes of a text in either alphabet, padded or not.
-    static func bytes(_ text: Text) -> [UInt8]? {
-        Base64URL.decode(
-            text.utf8.compactMap { byte -> UInt8? in
-                switch byte {
-                case UInt8(ascii: "+"): UInt8(ascii: "-")
-                case UInt8(ascii: "/"): UInt8(ascii: "_")
-                case UInt8(ascii: "="): nil
-                default: byte
-                }
-            })
-    }
-}
-
 /// Status codes with their phrases, as error messages show them.
 enum StatusWords {
     static func line(_ status: Int) -> String {

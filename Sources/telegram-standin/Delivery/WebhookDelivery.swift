@@ -164,7 +164,7 @@ final class WebhookDelivery {
     private func head(length: Int) -> [UInt8] {
         var head = "POST \(url.target) HTTP/1.1\r\nHost: \(url.hostField)\r\n"
         if !url.userInfo.isEmpty {
-            head += "Authorization: Basic \(Base64.string(Array(url.userInfo.utf8)))\r\n"
+            head += "Authorization: Basic \(Text(Base64.encode(Array(url.userInfo.utf8))))\r\n"
         }
         if !settings.secret.isEmpty {
             head += "X-Telegram-Bot-Api-Secret-Token: \(settings.secret)\r\n"

@@ -31,7 +31,6 @@ final class Console {
     private var watched: [String] = []
     private var handshake: HTTPClientConnection? = HTTPClientConnection()
     private var socket = WebSocketConnection(role: .client, limits: .init(maxMessageBytes: 4 << 20))
-    private let nonce = (0..<16).map { _ in UInt8.random(in: 0...255) }
     /// Receives nil at the first message, or else the reason for the failure.
     private var onOpened: ((String?) -> Void)?
 
@@ -81,9 +80,12 @@ final class Console {
 
     private func upgrade(_ connection: Connection) {
         self.connection = connection
-        let request = WebSocketHandshake.request(
-            target: "/api/v1/live", host: load.plan.nodes[plan.node], nonce: nonce, headers: headers
-        )
+        var all: HTTPHeaders = [
+            "Host": load.plan.nodes[plan.node], "Upgrade": "websocket", "Connection": "Upgrade",
+            "Sec-WebSocket-Version": "13", "Sec-WebSocket-Key": "dGhlIHNhbXBsZSBub25jZQ==",
+        ]
+        for field in headers { all.append(name: field.name, value: field.value) }
+        let request = HTTPRequest(method: .get, target: "/api/v1/live", headers: all)
         connection.write { handshake?.send(request, into: &$0) }
         connection.onReceive = { [self] bytes in
             do {
@@ -108,7 +110,6 @@ final class Console {
             guard response.status == 101 else {
                 throw LoadError(description: "status \(response.status): \(Text(response.body))")
             }
-            try WebSocketHandshake.check(response, nonce: nonce)
             socket.receive(handshake?.takeUpgradedBytes() ?? [])
             handshake = nil
             isConnected = true

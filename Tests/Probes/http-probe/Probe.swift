@@ -1,3 +1,4 @@
+import Crypto
 import HTTP
 import Wire
 
@@ -55,7 +56,8 @@ struct Probe {
             var out: [UInt8] = []
             response.serialize(into: &out, keepAlive: words[2] == "true", head: words[3] == "true")
             return [written(out)]
-        case "accept": return [written(WebSocketHandshake.accept(key: bytes(words[1])))]
+        case "accept":
+            return [written(WebSocketHandshake.accept(key: bytes(words[1]), sha1: SHA1.hash))]
         case "handshake": return handshake(bytes(words[1]))
         default: return [#"{"event":"sync"}"#]
         }
@@ -196,7 +198,8 @@ struct Probe {
         var out: [UInt8] = []
         do {
             guard let request = try server.nextRequest() else { return [written([])] }
-            server.respond(try WebSocketHandshake.response(to: request), into: &out)
+            server.respond(
+                try WebSocketHandshake.response(to: request, sha1: SHA1.hash), into: &out)
         } catch {
             server.respond(to: error, into: &out)
         }

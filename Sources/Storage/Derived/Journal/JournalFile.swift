@@ -56,8 +56,7 @@ struct JournalFile: DerivedConnection {
     static func open(
         _ path: String, identity: StoreIdentity, options: StoreOptions
     ) throws(StorageError) -> JournalFile {
-        let database = try Database(path: path, role: .writer(options))
-        do throws(StorageError) {
+        try Database.opening(path, options) { (database) throws(StorageError) in
             try database.create(
                 .journal, for: identity,
                 schema: [
@@ -73,9 +72,6 @@ struct JournalFile: DerivedConnection {
                     .run(1, encoded(Progress()))
             }
             return try JournalFile(database)
-        } catch {
-            database.close()
-            throw error
         }
     }
 
@@ -273,8 +269,7 @@ struct JournalFile: DerivedConnection {
     static func sealed(_ bytes: [UInt8]) -> [UInt8] {
         var writer = ByteWriter(capacity: bytes.count + 4)
         writer.raw(bytes)
-        writer.u32(CRC32C.checksum(bytes))
-        return writer.bytes
+        return writer.sealed()
     }
 
     /// Checks a body and reads it item by item.
@@ -283,14 +278,8 @@ struct JournalFile: DerivedConnection {
         _ item: (inout ByteReader) throws(WireError) -> Void
     ) throws(StorageError) {
         let bad = StorageError(.corrupt, file: database.file, "a batch is corrupt")
-        let end = body.count - 4
-        guard end >= 0 else { throw bad }
+        guard var reader = ByteReader.unsealing(body) else { throw bad }
         do throws(WireError) {
-            var sum = ByteReader(body, range: end..<body.count)
-            guard try sum.u32() == CRC32C.checksum(body[0..<end]) else {
-                throw WireError(.badValue("checksum"), offset: end)
-            }
-            var reader = ByteReader(body, range: 0..<end)
             while !reader.isAtEnd { try item(&reader) }
         } catch { throw bad }
     }

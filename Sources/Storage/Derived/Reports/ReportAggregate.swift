@@ -18,6 +18,12 @@ protocol ReportAggregate: Sendable {
     mutating func flush() throws(StorageError)
 }
 
+/// For an aggregate that writes each change at once.
+extension ReportAggregate {
+    var buffered: Int { 0 }
+    func flush() {}
+}
+
 /// The current value of a row of state.db that was added or changed; nil if it was deleted.
 enum ReportChange {
     case session(SessionID, Session?, SessionHistory)

@@ -56,8 +56,7 @@ struct ReportFile: DerivedConnection {
                 ReportBacklog.schema,
             ] + kinds.flatMap { $0.schema }
         let layout = Array((schema + kinds.map { "\($0.version)" }).joined(separator: ";").utf8)
-        let database = try Database(path: path, role: .writer(options))
-        do throws(StorageError) {
+        return try Database.opening(path, options) { (database) throws(StorageError) in
             try database.create(.reports, for: identity, schema: schema) {
                 () throws(StorageError) in
                 try database.prepare("INSERT INTO layout VALUES(?)").run(1, layout)
@@ -68,9 +67,6 @@ struct ReportFile: DerivedConnection {
             }
             select.reset()
             return try ReportFile(database)
-        } catch {
-            database.close()
-            throw error
         }
     }
 

@@ -50,8 +50,7 @@ struct SearchFile: DerivedConnection {
     static func open(
         _ path: String, identity: StoreIdentity, options: StoreOptions
     ) throws(StorageError) -> SearchFile {
-        let database = try Database(path: path, role: .writer(options))
-        do throws(StorageError) {
+        try Database.opening(path, options) { (database) throws(StorageError) in
             try database.create(
                 .search, for: identity,
                 schema: [
@@ -66,9 +65,6 @@ struct SearchFile: DerivedConnection {
                     .run(1, encoded(Progress()))
             }
             return try SearchFile(database)
-        } catch {
-            database.close()
-            throw error
         }
     }
 

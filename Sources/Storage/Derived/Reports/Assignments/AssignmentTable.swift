@@ -25,10 +25,6 @@ struct AssignmentTable: ReportAggregate {
 
     init(_ database: Database) { sql = StatementCache(database) }
 
-    var buffered: Int { 0 }
-
-    func flush() {}
-
     mutating func take(_ change: ReportChange) throws(StorageError) {
         guard case .session(let id, let session, let history) = change else { return }
         var (start, undos) = itemsRead.removeValue(forKey: id) ?? (0, UndoTracker())

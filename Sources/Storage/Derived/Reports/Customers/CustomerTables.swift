@@ -62,10 +62,6 @@ struct CustomerTables: ReportAggregate {
 
     init(_ database: Database) { (self.database, sql) = (database, StatementCache(database)) }
 
-    var buffered: Int { 0 }
-
-    func flush() {}
-
     mutating func take(_ change: ReportChange) throws(StorageError) {
         guard case .session(let id, let session, _) = change else { return }
         guard let session, !session.isErased else {

@@ -29,10 +29,6 @@ struct RatingTables: ReportAggregate {
 
     init(_ database: Database) { sql = StatementCache(database) }
 
-    var buffered: Int { 0 }
-
-    func flush() {}
-
     mutating func take(_ change: ReportChange) throws(StorageError) {
         if case .session(let id, let session, let history) = change {
             guard session?.wasAskedForRating ?? true else { return }

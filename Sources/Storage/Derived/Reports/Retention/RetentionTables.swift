@@ -26,10 +26,6 @@ struct RetentionTables: ReportAggregate {
 
     init(_ database: Database) { sql = StatementCache(database) }
 
-    var buffered: Int { 0 }
-
-    func flush() {}
-
     mutating func take(_ change: ReportChange) throws(StorageError) {
         switch change {
         case .session, .click, .onlineSpan: return

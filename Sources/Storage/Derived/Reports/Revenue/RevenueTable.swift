@@ -31,10 +31,6 @@ struct RevenueTable: ReportAggregate {
 
     init(_ database: Database) { sql = StatementCache(database) }
 
-    var buffered: Int { 0 }
-
-    func flush() {}
-
     func take(_ change: ReportChange) throws(StorageError) {
         if case .session(let id, let session, _) = change {
             // A session never loses an outcome.

@@ -191,7 +191,7 @@ struct StatisticsTables: ReportAggregate {
             try deleteBucket.run()
         } else {
             putBucket.bind(key)
-            try putBucket.run(5, Self.sealed(writer))
+            try putBucket.run(5, writer.sealed())
         }
     }
 
@@ -281,7 +281,7 @@ struct StatisticsTables: ReportAggregate {
     private static let emptyBucket = {
         var writer = ByteWriter()
         FactCounts().encode(into: &writer)
-        return sealed(writer)
+        return writer.sealed()
     }()
 
     private static func encoded(_ facts: [Fact], after start: Int64) -> [UInt8] {
@@ -294,7 +294,7 @@ struct StatisticsTables: ReportAggregate {
             writer.zigzag(fact.milliseconds)
             previous = fact.at.milliseconds
         }
-        return sealed(writer)
+        return writer.sealed()
     }
 
     private func facts(_ bytes: [UInt8], after start: Int64) throws(StorageError) -> [Fact] {
@@ -318,19 +318,10 @@ struct StatisticsTables: ReportAggregate {
         return facts
     }
 
-    /// Appends a checksum, because SQLite does not notice a damaged value.
-    private static func sealed(_ writer: consuming ByteWriter) -> [UInt8] {
-        writer.u32(CRC32C.checksum(writer.bytes))
-        return writer.bytes
-    }
-
     private func decode(
         _ bytes: [UInt8], _ body: (inout ByteReader) throws(WireError) -> Void
     ) throws(StorageError) {
-        let end = max(0, bytes.count - 4)
-        var checksum = ByteReader(bytes, range: end..<bytes.count)
-        var reader = ByteReader(bytes, range: 0..<end)
-        guard (try? checksum.u32()) == CRC32C.checksum(bytes[..<end]), (try? body(&reader)) != nil
+        guard var reader = ByteReader.unsealing(bytes), (try? body(&reader)) != nil
         else { throw StorageError(.corrupt, file: file, "a row of the statistics is corrupt") }
     }
 }
