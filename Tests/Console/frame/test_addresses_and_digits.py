@@ -22,16 +22,14 @@ def test_a_forwarded_session_address_opens(office):
     expect(page.get_by_role("heading", name="Marta Kowalska", level=1)).to_be_visible()
 
 
-def test_numbers_are_read_as_people_write_them(office):
-    read = """async ([name, texts]) => (await import('/assets/lib/typed.js').then(
-        (typed) => texts.map((text) => String(typed[name](text)))))"""
-    page = office.page(at="healthz")
-    for name, cases in {
-            "digits": {"۱۲": "12", "\u200f#４２.": "42", "(१२)": "12", "𝟡𝟘": "90", "1 000": "1000",
-                       "١٬٠٠٠": "1000", "1.5": "", "1,5": "", ".5": "", "-5": "", "5²": "", "": ""},
-            "decimal": {"1,5": "1.5", "۱٫۵": "1.5", "0,125": "0.125", "2.": "2", "0": "0",
-                        "1,500": "NaN", "1.2.3": "NaN", "": "NaN"}}.items():
-        assert page.evaluate(read, [name, list(cases)]) == list(cases.values())
+def test_decimals_are_read_as_people_write_them(office):
+    read = """async (texts) => {
+        const { decimal } = await import('/assets/lib/typed.js');
+        return texts.map((text) => String(decimal(text)));
+    }"""
+    cases = {"1,5": "1.5", "۱٫۵": "1.5", "0,125": "0.125", "2.": "2", "0": "0",
+             "1,500": "NaN", "1.2.3": "NaN", "": "NaN"}
+    assert office.page(at="healthz").evaluate(read, list(cases)) == list(cases.values())
 
 
 def test_a_number_field_takes_typed_and_pasted_digits(office):

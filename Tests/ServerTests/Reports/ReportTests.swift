@@ -193,16 +193,4 @@ import Wire
         let agent = UserAgent(Text(text))
         #expect((agent.family, agent.system, agent.device) == (family, system, device))
     }
-
-    @Test(
-        arguments: [
-            ("mail", "mail"), ("a,b", "\"a,b\""), ("say \"hi\"", "\"say \"\"hi\"\"\""),
-            ("=1+2", "'=1+2"), ("@x,", "\"'@x,\""), ("a\r\nb", "\"a\r\nb\""), ("", ""),
-            ("a;=1+1", "\"a;'=1+1\""), ("a\t@x", "\"a\t'@x\""), ("a\n-1", "\"a\n'-1\""),
-            ("a; \"+1", "\"a;' \"\"+1\""), (" =1", "' =1"), ("＝1", "'＝1"), ("a;b", "\"a;b\""),
-            ("a\"\u{200c},=1", "\"a\"\"\u{200c},=1\""),
-        ])
-    func `No cell of a table breaks it or begins a formula`(text: String, cell: String) {
-        #expect(CSV.cell(text) == cell)
-    }
 }

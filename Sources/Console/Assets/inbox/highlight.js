@@ -1,13 +1,21 @@
 // Finds a query's words in a text, ignoring case, accents and common letter variants.
 
 import { h } from '../lib/dom.js';
+import { asciiDigit } from '../lib/typed.js';
+
+const replacements = (from, to) => Object.fromEntries([...from].map((each, at) => [each, to[at]]));
 
 /** Letters without a decomposition, and the letters that people type instead. */
 const VARIANTS = {
-    ß: 'ss', æ: 'ae', œ: 'oe', ı: 'i', ł: 'l', đ: 'd', ø: 'o', ς: 'σ',
-    '\u0629': '\u0647', '\u0649': '\u064a', '\u06cc': '\u064a', '\u06a9': '\u0643',
+    ß: 'ss', æ: 'ae', œ: 'oe', þ: 'th',
+    ...replacements('ıłđðøħŧŋəɛɔɓɗƙςґʻʼ', "ilddohtneeobdkσг''"),
+    ...replacements('ᴀʙᴄᴅᴇꜰɢʜɪᴊᴋʟᴍɴᴏᴘʀꜱᴛᴜᴠᴡʏᴢ', 'abcdefghijklmnoprstuvwyz'),
+    // Hebrew, Arabic and Devanagari
+    ...replacements('\u05f3\u05da\u05dd\u05df\u05e3\u05e5', "'\u05db\u05de\u05e0\u05e4\u05e6"),
+    ...replacements('\u0671\u06a9\u0649\u06cc\u06d2', '\u0627\u0643\u064a\u064a\u064a'),
+    ...replacements('\u0629\u06be\u06c1\u06c3\u06d5\u0901', '\u0647\u0647\u0647\u0647\u0647\u0902'),
 };
-const OPTIONAL = /(?=\p{M})[\u0300-\u06ff]|\u0640|\p{Default_Ignorable_Code_Point}/gu;
+const OPTIONAL = /(?=\p{M})[\u0300-\u074f\u093c]|\u0640|\p{Default_Ignorable_Code_Point}/gu;
 const CHARACTERS = new Intl.Segmenter();
 /** The characters that an excerpt keeps before its first match, and in all. */
 const LEAD = 24;
@@ -15,7 +23,10 @@ const EXCERPT = 200;
 
 /** A text without case, accents and common letter variants. */
 export function folded(text) {
-    const bare = text.normalize('NFKD').toLowerCase().replace(OPTIONAL, '').normalize('NFC');
+    const bare = text.normalize('NFKD').toLowerCase().replace(OPTIONAL, '')
+        .replace(/\p{Nd}/gu, asciiDigit)
+        .replace(/[ァ-ヶ]/g, (katakana) => String.fromCodePoint(katakana.codePointAt(0) - 0x60))
+        .normalize('NFC');
     return Array.from(bare, (letter) => VARIANTS[letter] ?? letter).join('');
 }
 

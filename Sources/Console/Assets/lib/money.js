@@ -6,7 +6,7 @@ import { plain } from './typed.js';
 const WHOLE = new Intl.NumberFormat(locale);
 const CRYPTO = ['USDT', 'USDC', 'TON', 'TRX', 'BTC', 'ETH', 'BNB', 'SOL', 'LTC'];
 /** The currencies with three or more decimal places. */
-const FINE = [...CRYPTO, 'BHD', 'JOD', 'KWD', 'LYD', 'OMR', 'TND'];
+const FINE = [...CRYPTO, 'BHD', 'IQD', 'JOD', 'KWD', 'LYD', 'OMR', 'TND'];
 
 /** Currencies to suggest. The server knows all of ISO 4217. */
 export const CURRENCIES = ['USD', 'EUR', 'CNY', 'GBP', 'RUB', 'UAH', 'INR', 'BRL', 'XTR',

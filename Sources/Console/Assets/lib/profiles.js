@@ -3,6 +3,7 @@
 import { select } from './dialog.js';
 import { h } from './dom.js';
 import { loadTexts, locale, t } from './i18n.js';
+import { isWebURL } from './rules.js';
 import { decimal, digits, plain } from './typed.js';
 
 await loadTexts('profile');
@@ -17,8 +18,6 @@ const NUMBER = new Intl.NumberFormat('en', {
 
 /** A field's value in a profile, or null. A key can be a name such as "constructor". */
 export const storedValue = ({ fields }, key) => (Object.hasOwn(fields, key) ? fields[key] : null);
-
-export const isWebURL = (text) => /^https?:\/\/\S+$/i.test(text) && URL.canParse(text);
 
 /** A value as the content of its control. */
 export function controlText(value) {

@@ -1,6 +1,9 @@
-// Shortens text without splitting what a reader sees as one character.
+// Compares text, and shortens it without splitting what a reader sees as one character.
 
 const GRAPHEMES = new Intl.Segmenter('en', { granularity: 'grapheme' });
+
+/** The text in lower case and without accents. */
+export const folded = (text) => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 
 /** The first `count` grapheme clusters of a text. */
 export function firstCharacters(text, count) {

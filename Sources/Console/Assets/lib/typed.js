@@ -1,10 +1,10 @@
 // Links, codes and numbers as people type, paste and forward them. Not for passwords or messages.
 
 const DIGIT = /\p{Nd}/u;
-const WRAPPING = /^[\p{Ps}\p{Pi}\p{Pf}\s"'`<*]+|[\p{Pe}\p{Pi}\p{Pf}\p{Term}\s"'`>*…]+$/gu;
+const WRAPPING = /^[\p{Ps}\p{QMark}\s`<*]+|[\p{Pe}\p{QMark}\p{Term}\s`>*…]+$/gu;
 
 /** Unicode keeps each script's digits together, from 0 to 9. */
-function asciiDigit(digit) {
+export function asciiDigit(digit) {
     const point = digit.codePointAt(0);
     let first = point;
     while (DIGIT.test(String.fromCodePoint(first - 1))) first -= 1;
@@ -20,7 +20,7 @@ export const bare = (text) => plain(text).replace(WRAPPING, '');
 
 /** The digits of a whole number such as "#42" or "1,000"; empty if the text is anything else. */
 export function digits(text) {
-    const number = bare(text).replace(/^[#№+]\s?/, '');
+    const number = bare(text).replace(/^[#№+]\s*/, '');
     return /^(\d+|[1-9]\d{0,2}([\s,'’٬]\d{3})+)$/.test(number) ? number.replace(/\D/g, '') : '';
 }
 

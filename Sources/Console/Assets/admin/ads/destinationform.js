@@ -54,7 +54,7 @@ function eventList(stored, platform, types) {
     };
 }
 
-function templateError(url, hasContactDetails) {
+export function templateError(url, hasContactDetails) {
     if (!/^https?:\/\/\S+$/i.test(url)) return t('projects.error.url');
     if (isUnfinished(url)) return t('ads.error.unfinished');
     // A browser or a chat app may have encoded the braces, and the tracker would get the name.

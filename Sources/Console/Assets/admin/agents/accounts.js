@@ -2,6 +2,7 @@
 
 import { call, get, post, put } from '../../lib/api.js';
 import { loadTexts, t } from '../../lib/i18n.js';
+import { folded } from '../../lib/text.js';
 import { isOnPhone } from '../../lib/words.js';
 
 await loadTexts('agents');
@@ -31,9 +32,8 @@ export async function listAll(path, status) {
 
 /** The accounts whose name or login contains a text. */
 export function matching(agents, text) {
-    const fold = (words) => words.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
-    const wanted = fold(text.trim());
-    return agents.filter(({ name, login }) => fold(`${name}\n${login}`).includes(wanted));
+    const wanted = folded(text.trim());
+    return agents.filter(({ name, login }) => folded(`${name}\n${login}`).includes(wanted));
 }
 
 /** Creates an account. Without a password it gets a random one, which nobody learns. */

@@ -2,6 +2,7 @@
 
 import { h, icon, loadStyles, set, saveFile } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { csvCell } from '../../lib/rules.js';
 import { table } from '../page.js';
 import { shown } from './units.js';
 
@@ -49,10 +50,7 @@ export function figure({ name, title, hint, control, chart, columns, rows, href 
 }
 
 function csv(columns, rows) {
-    // Visitors choose UTM values, and a spreadsheet would run one that looks like a formula.
-    const quoted = (text) =>
-        `"${text.replace(/^\s*[=+\-@]|^[\t\r]/, "'$&").replaceAll('"', '""')}"`;
-    const cell = (value) => (typeof value === 'string' ? quoted(value) : value ?? '');
+    const cell = (value) => (typeof value === 'string' ? csvCell(value) : value ?? '');
     const head = columns.map(({ name, unit }) => unit?.column(name) ?? name);
     return [head, ...rows].map((row) => `${row.map(cell).join(',')}\r\n`).join('');
 }

@@ -6,6 +6,7 @@ import { h } from '../../lib/dom.js';
 import { labelled, languageName } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { controlText, readValue, valueControl } from '../../lib/profiles.js';
+import { isLanguage } from '../../lib/rules.js';
 import { digits } from '../../lib/typed.js';
 
 await loadTexts('customers');
@@ -109,7 +110,7 @@ export function languageCondition(code = '') {
         title, controls: [named(input, 'value', title), suggestions], part: () => 'language',
         read: () => {
             const value = input.value.trim().toLowerCase();
-            return value && (/^[a-z]{2,3}(-[a-z\d]{1,8})*$/.test(value)
+            return value && (isLanguage(value)
                 ? { value } : { error: t('customers.error.language') });
         },
     };

@@ -3,7 +3,8 @@
 import { face, h, set, setText } from '../../lib/dom.js';
 import { languageName } from '../../lib/format.js';
 import { loadTexts, locale, t } from '../../lib/i18n.js';
-import { isWebURL, storedValue, valueText } from '../../lib/profiles.js';
+import { storedValue, valueText } from '../../lib/profiles.js';
+import { isWebURL } from '../../lib/rules.js';
 import { pill } from '../page.js';
 import { pagedTable } from '../paged.js';
 import { zone } from '../zone.js';

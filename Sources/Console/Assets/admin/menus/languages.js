@@ -3,9 +3,9 @@
 import { ask, field, formDialog } from '../../lib/dialog.js';
 import { h, icon } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { isLanguage } from '../../lib/rules.js';
 import { plain } from '../../lib/typed.js';
 import { iconButton, line } from '../projects/controls.js';
-import { LANGUAGE } from '../projects/localized.js';
 import { validate } from '../projects/validation.js';
 import { DEFAULT, LIMITS, languagesOf } from './model.js';
 import { languageName } from './words.js';
@@ -26,7 +26,7 @@ export function languageBar(editor) {
 
     function add() {
         const codeIn = (text) => plain(text).toLowerCase().replace('_', '-');
-        const code = line('', (text) => !LANGUAGE.test(codeIn(text)) && t('menu.language.bad'),
+        const code = line('', (text) => !isLanguage(codeIn(text)) && t('menu.language.bad'),
             { list: 'menu-languages', autocapitalize: 'none' });
         const dialog = formDialog(t('menu.language.add'), [
             field(t('menu.language.code'), code.node, t('menu.language.hint')),

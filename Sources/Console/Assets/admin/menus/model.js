@@ -19,8 +19,10 @@ export function plain(text) {
 }
 
 /** The version of a text that a customer with this language gets. */
-export const textIn = (text, language) => [language, language.split('-')[0], DEFAULT]
-    .map((key) => text[key]).find((words) => words?.trim()) ?? '';
+export function textIn(text, language) {
+    if (text[language]?.trim()) return text[language];
+    return language === DEFAULT ? '' : textIn(text, language.replace(/-?[^-]*$/, '') || DEFAULT);
+}
 
 export const newButton = ({ label, url = null } = {}) =>
     ({ label: versions(label), url, step: null });

@@ -4,13 +4,13 @@ import { get, put } from '../../lib/api.js';
 import { field, formDialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
+import { isKey } from '../../lib/rules.js';
 import { plain } from '../../lib/typed.js';
 import { line } from '../projects/controls.js';
 import { reject, textError, validate } from '../projects/validation.js';
 
 await loadTexts('menu');
 
-const KEY = /^[A-Za-z]\w{0,31}$/;
 const LABEL_BYTES = 64;
 
 const suggestedKey = (label) => (label.toLowerCase().match(/[a-z][a-z\d]*/g) ?? []).join('_')
@@ -18,7 +18,7 @@ const suggestedKey = (label) => (label.toLowerCase().match(/[a-z][a-z\d]*/g) ?? 
 
 export function newField(editor, step) {
     const path = `/projects/${editor.project}/customer-schema`;
-    const key = line('', (text) => !KEY.test(plain(text)) && t('menu.field.badKey'),
+    const key = line('', (text) => !isKey(plain(text)) && t('menu.field.badKey'),
         { autocapitalize: 'none', oninput: () => { isKeyTyped = true; } });
     const label = line('', (text) => textError(text, LABEL_BYTES), {
         oninput: () => {

@@ -18,7 +18,7 @@ export const withPlaceholders = (text) => text.split(PLACEHOLDER)
 /** Returns { node, draw(), show(step) }. Without a step, `show` starts a new conversation. */
 export function preview(editor) {
     const { menu } = editor;
-    const walk = new Walk(menu);
+    const walk = new Walk(menu, editor.settings.botUsername);
     const chat = h('div.mn-chat',
         { role: 'log', tabindex: '0', 'aria-label': t('menu.preview.chat') });
     const input = h('input', {

@@ -3,6 +3,7 @@
 import { field } from '../../lib/dialog.js';
 import { h, icon } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { isStepID } from '../../lib/rules.js';
 import { plain } from '../../lib/typed.js';
 import { checked, validate } from '../projects/validation.js';
 import {
@@ -14,7 +15,6 @@ import { pictureControl } from './picture.js';
 import { PLACEHOLDERS, builtIn } from './words.js';
 
 const ANSWERS = ['text', 'number', 'email', 'phone'];
-const STEP_ID = /^[\w-]{1,32}$/;
 
 function typeChoice(editor, step) {
     return h('fieldset.mn-group', h('legend', t('menu.step.type')),
@@ -99,7 +99,7 @@ function handoverFields(editor, step) {
 
 /** The step keeps its last valid ID, because the saved targets depend on it. */
 function idField(editor, step) {
-    const error = (id) => (!STEP_ID.test(id) && t('menu.step.badID'))
+    const error = (id) => (!isStepID(id) && t('menu.step.badID'))
         || (editor.menu.steps.some((each) => each !== step && each.id === id)
             && t('menu.step.takenID'));
     const input = checked(h('input', {

@@ -1,19 +1,14 @@
 // A trial conversation with the working copy of a menu, by the rules that the server applies.
 // Nothing leaves the browser.
 
+import { isAnswer } from '../../lib/rules.js';
 import { pathTo } from './model.js';
 
-/** Replaces the full-width forms that Chinese and Japanese keyboards type. */
-const narrowed = (text) => text.replace(/[\uff01-\uff5e]/g, (wide) => wide.normalize('NFKC'))
-    .replaceAll('\u3002', '.').trim();
-
-const IS_VALID = {
-    text: () => true,
-    number: (text) => /^[-+]?\d+(\.\d+)?$/.test(narrowed(text)),
-    email: (text) => /^[^\s@]+@[^\s@.]+(\.[^\s@.]+)+$/.test(narrowed(text)),
-    // Only the contact button answers.
-    phone: () => false,
-};
+/** The name of the command that a message begins with; null if it has none for this bot. */
+export function commandIn(text, bot) {
+    const [, name = null, addressee] = /^\/(\w*)(?:@(\w*))?/.exec(text.toLowerCase()) ?? [];
+    return addressee === undefined || addressee === bot.toLowerCase() ? name : null;
+}
 
 /** The step to which Back leads from the end of a path. */
 export const backFrom = (path) => path.slice(0, -1)
@@ -29,8 +24,9 @@ export class Walk {
     isClosed = false;
     #owed = null;
 
-    constructor(menu) {
+    constructor(menu, botUsername) {
         this.menu = menu;
+        this.botUsername = botUsername;
     }
 
     /** The message that waits for the customer. */
@@ -80,18 +76,18 @@ export class Walk {
 
     say(text) {
         const { prompt } = this;
-        const name = /^\/(\w+)/.exec(text)?.[1].toLowerCase();
+        const name = commandIn(text, this.botUsername);
         const command = this.menu.commands.find((each) => each.command === name);
         const isCommand = name === 'start' || (command && !/\s/.test(text));
-        const isAnswer = !command && name !== 'start' && prompt?.step.type === 'question'
-            && IS_VALID[prompt.step.answer](text);
+        const answers = name === null && prompt?.step.type === 'question'
+            && isAnswer(prompt.step.answer, text);
         if (!prompt) this.#owed = null;
-        if (!isCommand && !isAnswer) this.#owed ??= {};
+        if (!isCommand && !answers) this.#owed ??= {};
         this.entries.push({ said: text });
         if (command) this.#enter(command.step, []);
         else if (!prompt || name === 'start') this.#start();
         else if (prompt.step.type === 'buttons') this.entries.push({ note: 'freeText' });
-        else if (isAnswer) this.#enter(prompt.step.next, prompt.path);
+        else if (answers) this.#enter(prompt.step.next, prompt.path);
         else this.entries.push(prompt.isRetry ? { note: 'invalid' } : { ...prompt, isRetry: true });
     }
 

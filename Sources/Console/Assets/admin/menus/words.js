@@ -18,7 +18,12 @@ export const PLACEHOLDERS = {
 const BUILT_IN = {
     back: { [DEFAULT]: '‹ Back', zh: '‹ 返回' },
     contact: { [DEFAULT]: 'Share my phone number', zh: '分享我的手机号' },
-    unsubscribe: { [DEFAULT]: 'Unsubscribe', zh: '退订' },
+    unsubscribe: {
+        [DEFAULT]: 'Unsubscribe', zh: '退订', 'zh-hant': '退訂', de: 'Abbestellen',
+        es: 'Darse de baja', fr: 'Se désabonner', id: 'Berhenti berlangganan', it: 'Disiscriviti',
+        pt: 'Cancelar inscrição', ru: 'Отписаться', tr: 'Abonelikten çık', uk: 'Відписатися',
+        vi: 'Hủy đăng ký', ar: 'إلغاء الاشتراك', fa: 'لغو اشتراک',
+    },
 };
 
 export const builtIn = (name, language) => textIn(BUILT_IN[name], language);

@@ -4,6 +4,7 @@ import { select } from '../../lib/dialog.js';
 import { h, icon, set } from '../../lib/dom.js';
 import { duration } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
+import { isWebURL } from '../../lib/rules.js';
 import { decimal, digits } from '../../lib/typed.js';
 import { reorderable } from './reorder.js';
 import { checked, textError } from './validation.js';
@@ -148,10 +149,10 @@ export function tagsIn(text) {
 
 /** The error for the first member tag that the server would refuse. */
 export function tagsError(tags) {
-    const tag = tags.find((each) => /\s/.test(each) || textError(each, 64));
+    const tag = tags.find((each) => /[\s\p{Cc}]/u.test(each) || textError(each, 64));
     return tag && t('projects.error.tag', { tag });
 }
 
 /** The error for a text that is not an HTTP or HTTPS URL. */
 export const urlError = (text) => textError(text, 1024)
-    || !(/^https?:\/\/\S+$/i.test(text) && URL.canParse(text)) && t('projects.error.url');
+    || !isWebURL(text) && t('projects.error.url');

@@ -3,8 +3,9 @@
 import { field } from '../../lib/dialog.js';
 import { h, setText } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
+import { isKey } from '../../lib/rules.js';
 import { choice, line, rowList } from './controls.js';
-import { KEY, keyLine } from './keys.js';
+import { keyLine } from './keys.js';
 import { placeholderOf } from './placeholders.js';
 import { checked, textError } from './validation.js';
 
@@ -37,7 +38,7 @@ function fieldRow(stored, keys) {
     const warning = h('p.schema-warning', t('schema.dropsValues'));
 
     function update() {
-        setText(keyField.lastChild, KEY.test(key.value()) ? placeholderOf(key.value()) : '');
+        setText(keyField.lastChild, isKey(key.value()) ? placeholderOf(key.value()) : '');
         choicesField.hidden = type.value() !== 'choice';
         warning.hidden = !stored.key
             || (key.value() === stored.key && type.value() === stored.type);

@@ -2,10 +2,10 @@
 
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { isLanguage } from '../../lib/rules.js';
 import { line, paragraph, rowList } from './controls.js';
 
 const MAX_VERSIONS = 20;
-export const LANGUAGE = /^[a-z]{2,3}(-[a-z0-9]{1,8}){0,3}$/;
 
 /** The API's form of a text, a string or { default, zh, ... }, as [default text, versions]. */
 export function splitText(text) {
@@ -45,7 +45,7 @@ export function localizedText(text, limit, isRequired = false, attributes = {}) 
 
     function languageError(typed) {
         const code = typed.toLowerCase();
-        if (!LANGUAGE.test(code) && !Object.hasOwn(known, code)) {
+        if (!isLanguage(code) && !Object.hasOwn(known, code)) {
             return t('projects.localized.badLanguage');
         }
         return versions.value().filter(([each]) => each === code).length > 1

@@ -5,6 +5,7 @@ import { ask, copy } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { full, sizeText } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
+import { isCommand } from '../../lib/rules.js';
 import { pill } from '../page.js';
 import { refreshing, updateChildren } from '../refresh.js';
 import { DAY, choice, iconButton, line, period, toggle } from './controls.js';
@@ -14,7 +15,6 @@ import { options, projectForm, saveSettings } from './projectform.js';
 await loadTexts('program');
 
 const MAX_COMMANDS = 20;
-const COMMAND = /^\/\w{1,32}$/;
 const BUTTON_DATA = 'roundhouse:agent';
 
 function statusPill({ connected, unreachable, lastSeenAt, backlog }) {
@@ -79,7 +79,7 @@ const commandsIn = (text) => [...new Set(text.split(/[\s,，]+/).filter(Boolean)
 
 function commandsError(text) {
     const commands = commandsIn(text);
-    const command = commands.find((each) => !COMMAND.test(each));
+    const command = commands.find((each) => !isCommand(each));
     if (command) return t('program.error.command', { command });
     return commands.length > MAX_COMMANDS && t('program.error.commands', { max: MAX_COMMANDS });
 }

@@ -3,6 +3,7 @@
 import { empty, pill } from '../page.js';
 import { face, h, icon, set, setText } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { isLanguage } from '../../lib/rules.js';
 import { announceEdit, iconButton, line, tagsError, tagsIn } from './controls.js';
 import { facts } from './form.js';
 import { reorderable, step } from './reorder.js';
@@ -13,15 +14,16 @@ const MAX_TAGS = 64;
 
 /** A member's tags as two fields. `countError` checks the number of tags in the whole project. */
 function tagFields(name, tags, countError) {
-    const isLanguage = (tag) => tag.startsWith(LANGUAGE);
+    const namesLanguage = (tag) => tag.startsWith(LANGUAGE);
     const named = (label) => t('projects.team.fieldOf', { name, label });
     const languages = line(
-        tags.filter(isLanguage).map((tag) => tag.slice(LANGUAGE.length)).join(', '), (text) => {
-            const tag = tagsIn(text).find((each) => !/^[a-z]{2,3}(-[a-z\d]{1,8})*$/.test(each)
+        tags.filter(namesLanguage).map((tag) => tag.slice(LANGUAGE.length)).join(', '),
+        (text) => {
+            const tag = tagsIn(text).find((each) => !isLanguage(each)
                 && !tags.includes(LANGUAGE + each));
             return tag ? t('projects.error.language', { tag }) : isEdited() && countError();
         }, { 'aria-label': named(t('projects.team.languages')), autocapitalize: 'none' });
-    const skills = line(tags.filter((tag) => !isLanguage(tag)).join(', '),
+    const skills = line(tags.filter((tag) => !namesLanguage(tag)).join(', '),
         (text) => tagsError(tagsIn(text)) || isEdited() && countError(),
         { 'aria-label': named(t('projects.team.skills')), autocapitalize: 'none' });
     const typed = () => [...new Set([

@@ -4,12 +4,11 @@ import { get } from '../../lib/api.js';
 import { h, set, setText } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { inlineLines } from '../../lib/lines.js';
+import { folded } from '../../lib/text.js';
 
 /** A slash that starts a word. Chinese input methods type `、` or `／` for the slash key. */
 const TRIGGER = /(^|\s)[/／、]$/;
 const TYPED = ['insertText', 'insertCompositionText', 'insertFromComposition'];
-
-const folded = (text) => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 
 /** A reply's text and the names of its files. */
 const sample = ({ text, files = [] }) => [text, ...files.map(({ name }) => `📎 ${name}`)]

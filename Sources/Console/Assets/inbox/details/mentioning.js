@@ -4,6 +4,7 @@
 import { get } from '../../lib/api.js';
 import { h, set, setText } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { folded } from '../../lib/text.js';
 import { project, state } from '../../state/store.js';
 
 /** An @ that is not part of an email address. Chinese input methods may type the wide form. */
@@ -16,8 +17,6 @@ const CONTINUES_WORD = /^(?![\p{sc=Han}\p{sc=Hira}\p{sc=Kana}])[\p{L}\p{N}]/u;
 
 /** The ID last chosen for each name, which tells colleagues with the same name apart. */
 const chosen = new Map();
-
-const folded = (text) => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 
 /** Those who may see a session, then the project's other members: [{ id, name, canSee }]. */
 async function colleaguesOf(session) {

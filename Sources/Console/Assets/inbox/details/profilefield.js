@@ -4,7 +4,8 @@
 import { h, icon, set } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { alertOf, explain, warn } from '../../lib/notice.js';
-import { controlText, isWebURL, readValue, valueControl, valueText } from '../../lib/profiles.js';
+import { controlText, readValue, valueControl, valueText } from '../../lib/profiles.js';
+import { isWebURL } from '../../lib/rules.js';
 import { changed, state } from '../../state/store.js';
 
 await loadTexts('profile');

@@ -1,0 +1,49 @@
+"""The console's copies of the server's rules pass the cases that `SharedRuleTests.swift` runs."""
+
+import json
+
+from asset_files import FOLDER
+
+CASES = FOLDER.parents[2] / "Tests/Fixtures/rules.json"
+APPLY = """async (inputs) => {
+    const [rules, typed, money, walk, words, controls, ads, addresses, entities, highlight] =
+        await Promise.all([
+            'lib/rules', 'lib/typed', 'lib/money', 'admin/menus/walk', 'admin/menus/words',
+            'admin/projects/controls', 'admin/ads/destinationform', 'inbox/conversation/addresses',
+            'inbox/conversation/entities', 'inbox/highlight',
+        ].map((name) => import(`/assets/${name}.js`)));
+    const functions = {
+        csvCell: rules.csvCell,
+        numberAnswer: (text) => rules.isAnswer('number', text),
+        emailAnswer: (text) => rules.isAnswer('email', text),
+        commandForShopBot: (text) => walk.commandIn(text, 'shop_bot'),
+        hasThreePlaces: (code) => money.readAmount('1.500', code) === '1.500',
+        plain: typed.plain,
+        bare: typed.bare,
+        wholeNumber: (text) => typed.digits(text) || null,
+        key: rules.isKey,
+        stepID: rules.isStepID,
+        programCommand: rules.isCommand,
+        language: rules.isLanguage,
+        memberTag: (tag) => !controls.tagsError([tag]),
+        linkValue: rules.isWebURL,
+        messageLink: (url) => addresses.webAddress(url) !== null,
+        entityType: (type) => entities.conforming(
+            { text: 'a', entities: [{ type, offset: 0, length: 1 }] }).entities.length === 1,
+        postbackPlaceholder: (name) => {
+            const url = `https://example.com/?a={${name}}`;
+            if (ads.templateError(url, true)) return null;
+            return ads.templateError(url, false) ? 'contact' : 'any';
+        },
+        unsubscribeLabel: (language) => words.builtIn('unsubscribe', language),
+        searchFolding: highlight.folded,
+    };
+    return Object.fromEntries(Object.entries(inputs).map(([rule, texts]) =>
+        [rule, Object.fromEntries(texts.map((text) => [text, functions[rule](text)]))]));
+}"""
+
+
+def test_the_console_passes_the_shared_cases(office):
+    cases = json.loads(CASES.read_text())
+    inputs = {rule: list(results) for rule, results in cases.items()}
+    assert office.page(at="healthz").evaluate(APPLY, inputs) == cases
