@@ -76,7 +76,7 @@ private let day: Int64 = 86_400_000
             id: id, incarnation: old.incarnation + 100, configuration: old.raft.configuration,
             stored: StoredLog(
                 hardState: writes.compactMap(\.hardState).last!,
-                last: (old.raft.lastIndex, old.raft.lastPosition.term),
+                last: (old.raft.lastIndex, old.raft.term(at: old.raft.lastIndex)!),
                 tail: writes.flatMap(\.entries)),
             state: old.state, mark: old.mark, limits: desk.limits, seed: node, now: desk.now,
             wall: desk.wall.adding(milliseconds: skew))

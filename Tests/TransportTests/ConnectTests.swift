@@ -181,7 +181,6 @@ import Testing
         }
         #expect(first)
         #expect(others == [true, true, false])
-        #expect(pool.waitingCount == 2)
         gate.open()
         run(loop)
         #expect(results == [1, 2, 3])

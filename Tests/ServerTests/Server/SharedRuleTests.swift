@@ -5,6 +5,7 @@ import Testing
 @testable import APIModels
 @testable import Bots
 @testable import Routing
+@testable import RoutingModel
 @testable import Storage
 @testable import Wire
 
