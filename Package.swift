@@ -140,7 +140,7 @@ let package = Package(
             path: "Tests/Probes/webhook-load", swiftSettings: strict),
         // Plays customers, the Bot API and agents for `make bench-desk`.
         .executableTarget(
-            name: "desk-load", dependencies: ["Crypto", "HTTP", "Transport", "Wire"],
+            name: "desk-load", dependencies: ["HTTP", "Transport", "Wire"],
             path: "Tests/Probes/desk-load", swiftSettings: strict),
         // Measures what one decision of the router costs.
         .executableTarget(
@@ -157,13 +157,15 @@ let package = Package(
         tests("ReplicaTests", ["Replica", "Raft", "Routing", "Wire", "Simulation"]),
         tests("CryptoTests", ["Crypto"]),
         tests("TransportTests", ["Transport"]),
-        tests("StorageTests", ["Storage", "StorageFaults", "Raft", "Routing", "Wire"]),
+        tests(
+            "StorageTests",
+            ["Storage", "StorageFaults", "Raft", "Routing", "RoutingModel", "Wire"]),
         tests(
             "ServerTests",
             [
                 "APIModels", "AdminCLI", "Base", "Bots", "Crypto", "HTTP", "HTTPService", "Jobs",
-                "NodeRuntime", "Peers", "Raft", "Replica", "Reports", "Routing", "Server",
-                "Storage", "Transport", "Wire",
+                "NodeRuntime", "Peers", "Raft", "Replica", "Reports", "Routing", "RoutingModel",
+                "Server", "Storage", "Transport", "Wire",
             ]),
         tests(
             "DeliveriesTests",
