@@ -4,6 +4,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 @testable import Storage
 
 /// search.db: what it finds, and that losing it costs nothing but making it anew.

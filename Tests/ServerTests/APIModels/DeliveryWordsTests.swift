@@ -4,6 +4,7 @@ import Wire
 
 @testable import APIModels
 @testable import Routing
+@testable import RoutingModel
 
 /// What a failed delivery is called in the API, and what it says to do.
 @Suite struct DeliveryWordsTests {

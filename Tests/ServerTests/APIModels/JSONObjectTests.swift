@@ -4,6 +4,7 @@ import Wire
 @testable import APIModels
 @testable import Base
 @testable import Routing
+@testable import RoutingModel
 
 /// Compares the models that write their own JSON with their declarations.
 @Suite struct JSONObjectTests {

@@ -3,6 +3,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 @testable import APIModels
 @testable import Jobs
 @testable import Server

@@ -6,6 +6,7 @@ import Wire
 @testable import APIModels
 @testable import AdminCLI
 @testable import Routing
+@testable import RoutingModel
 
 /// Walks the declarations of all project settings, so a new setting needs no test of its own here.
 @Suite struct ProjectSettingsTests {

@@ -4,6 +4,7 @@ import Wire
 
 @testable import Replica
 @testable import Routing
+@testable import RoutingModel
 @testable import NodeRuntime
 
 /// How far a node cuts its log for the sake of people: behind who was erased, and behind clicks

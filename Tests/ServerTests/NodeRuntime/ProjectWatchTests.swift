@@ -3,6 +3,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 @testable import NodeRuntime
 
 /// What pages are told of projects, and whose pages read everything anew.

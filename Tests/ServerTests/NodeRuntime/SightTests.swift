@@ -3,6 +3,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 @testable import NodeRuntime
 
 /// Who is told that a session is gone, whatever connection or node showed it to them.

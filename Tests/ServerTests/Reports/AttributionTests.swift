@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 @testable import Storage
 
 /// Whom a link led here first, and whom last.

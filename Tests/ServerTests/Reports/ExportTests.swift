@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 @testable import APIModels
 @testable import Reports
 

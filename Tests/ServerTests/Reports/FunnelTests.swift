@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 @testable import Storage
 
 /// How far those get who come by a link: what counts as a start, and as a first reply.

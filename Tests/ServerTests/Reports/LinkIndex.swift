@@ -3,6 +3,7 @@ import Raft
 import Wire
 
 @testable import Routing
+@testable import RoutingModel
 @testable import Storage
 
 /// A state.db with the rows that a test writes, and the reports.db that follows it.

@@ -4,6 +4,7 @@ import Wire
 
 @testable import Reports
 @testable import Routing
+@testable import RoutingModel
 @testable import Storage
 
 /// Link reports from reports.db agree with a full scan, whatever happened to the rows.

@@ -5,6 +5,7 @@ import Wire
 
 @testable import Replica
 @testable import Routing
+@testable import RoutingModel
 @testable import Reports
 @testable import Storage
 
