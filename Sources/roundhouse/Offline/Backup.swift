@@ -16,7 +16,7 @@ public enum Backup {
     /// `verify` accepts the copy.
     public static func make(
         _ configuration: NodeConfiguration, to file: String, asJSON: Bool
-    ) throws(Roundhouse.StartFailure) -> Int32 {
+    ) throws -> Int32 {
         try reporting {
             umask(0o077)
             guard !file.isEmpty, !file.hasSuffix("/") else {
@@ -64,7 +64,7 @@ public enum Backup {
     /// With a configuration, also checks the cluster name and key. Gives the exit code.
     static func verify(
         _ file: String, _ configuration: NodeConfiguration?, asJSON: Bool
-    ) throws(Roundhouse.StartFailure) -> Int32 {
+    ) throws -> Int32 {
         try reporting {
             guard access(file, R_OK) == 0 else {
                 throw Roundhouse.StartFailure(
@@ -139,7 +139,7 @@ public enum Backup {
     public static func restore(
         _ file: String, _ configuration: NodeConfiguration, isForced: Bool,
         adoptsKey: Bool = false, isRehearsal: Bool = false
-    ) throws(Roundhouse.StartFailure) -> Int32 {
+    ) throws -> Int32 {
         try reporting {
             let isHashed = try showingProgress { try BackupFile.compareChecksum(of: file, $0) }
             let mark = try StateBackup.examine(file)
@@ -284,20 +284,12 @@ public enum Backup {
             """)
     }
 
-    private static func reporting(
-        _ body: () throws -> Int32
-    ) throws(Roundhouse.StartFailure) -> Int32 {
+    private static func reporting(_ body: () throws -> Int32) throws -> Int32 {
         do {
             return try body()
-        } catch let failure as Roundhouse.StartFailure {
-            throw failure
-        } catch let error as ConfigurationError {
-            throw Roundhouse.StartFailure(description: error.description, code: 78)
         } catch let error as StorageError {
             throw Roundhouse.StartFailure(
                 description: error.description, code: error.kind == .full ? 73 : 74)
-        } catch {
-            throw Roundhouse.StartFailure(description: "\(error)", code: 70)
         }
     }
 }

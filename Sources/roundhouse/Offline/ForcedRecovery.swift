@@ -13,19 +13,11 @@ import Storage
 public enum ForcedRecovery {
     /// Tells what is there and what may be lost; with `isForced` it does it. Gives the exit code: 0
     /// done, 75 when it was only told. Throws when the files can't be trusted or a node runs.
-    public static func run(
-        _ configuration: NodeConfiguration, isForced: Bool
-    ) throws(Roundhouse.StartFailure) -> Int32 {
+    public static func run(_ configuration: NodeConfiguration, isForced: Bool) throws -> Int32 {
         do {
             return try recover(configuration, isForced: isForced)
         } catch let error as StorageError {
             throw Roundhouse.StartFailure(description: error.description, code: 74)
-        } catch let error as ConfigurationError {
-            throw Roundhouse.StartFailure(description: error.description, code: 78)
-        } catch let error as Roundhouse.StartFailure {
-            throw error
-        } catch {
-            throw Roundhouse.StartFailure(description: "\(error)", code: 70)
         }
     }
 
