@@ -188,17 +188,11 @@ final class AdminClient {
         return response
     }
 
-    /// What the answer's closures and the loop share.
-    private final class Outcome {
-        var result: Result<HTTPResponse, AdminFailure>
-        init(_ failure: AdminFailure) { result = .failure(failure) }
-    }
-
     private func answer(
         to request: HTTPRequest, within limit: Duration
     ) throws -> HTTPResponse {
         let (base, loop) = (base, loop)
-        let outcome = Outcome(
+        var outcome: Result<HTTPResponse, AdminFailure> = .failure(
             AdminFailure(
                 "\(base): no response within \(limit); the request may still take effect",
                 code: EX_TEMPFAIL))
@@ -209,7 +203,7 @@ final class AdminClient {
         ) { result in
             switch result {
             case .failure(let error):
-                outcome.result = .failure(
+                outcome = .failure(
                     AdminFailure("\(base) is unreachable: \(error)", code: EX_UNAVAILABLE))
                 loop.stop()
             case .success(let connection):
@@ -219,9 +213,9 @@ final class AdminClient {
                 let advance = {
                     do {
                         guard let response = try machine.nextResponse() else { return }
-                        outcome.result = .success(response)
+                        outcome = .success(response)
                     } catch {
-                        outcome.result = .failure(
+                        outcome = .failure(
                             AdminFailure(
                                 "invalid response from \(base): \(error)", code: EX_PROTOCOL))
                     }
@@ -236,8 +230,8 @@ final class AdminClient {
                     advance()
                 }
                 connection.onClosed = { reason in
-                    if case .failure = outcome.result {
-                        outcome.result = .failure(
+                    if case .failure = outcome {
+                        outcome = .failure(
                             AdminFailure(
                                 "\(base) closed the connection before responding: \(reason)",
                                 code: EX_TEMPFAIL))
@@ -252,6 +246,6 @@ final class AdminClient {
         timer.cancel()
         open?.onClosed = nil
         open?.close(afterFlush: false)
-        return try outcome.result.get()
+        return try outcome.get()
     }
 }

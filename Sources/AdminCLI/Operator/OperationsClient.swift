@@ -26,13 +26,6 @@ struct OperationsClient {
         var wasSent: Bool
     }
 
-    /// What the answer's closure and the loop share.
-    private final class Outcome {
-        var result: Result<HTTPResponse, Failure>
-
-        init(_ failure: Failure) { result = .failure(failure) }
-    }
-
     /// Sends a request to the first of the host's addresses that connects, and waits for its
     /// answer.
     func exchange(_ request: HTTPRequest) throws -> HTTPResponse {
@@ -44,13 +37,13 @@ struct OperationsClient {
         }
         let loop = try EventLoop()
         defer { loop.shutDown() }
-        let outcome = Outcome(
+        var outcome: Result<HTTPResponse, Failure> = .failure(
             Failure(description: "\(target): no response within \(patience)", wasSent: true))
         let timer = loop.timer { loop.stop() }
         loop.connect(toFirstOf: addresses, peer: "\(target)", timeout: patience / 2) { result in
             switch result {
             case .failure(let error):
-                outcome.result = .failure(Failure(description: "\(error)", wasSent: false))
+                outcome = .failure(Failure(description: "\(error)", wasSent: false))
                 loop.stop()
             case .success(let connection):
                 timer.reschedule(after: patience)
@@ -58,12 +51,12 @@ struct OperationsClient {
                 connection.onReceive = { bytes in
                     machine.receive(bytes)
                     guard let response = try? machine.nextResponse() else { return }
-                    outcome.result = .success(response)
+                    outcome = .success(response)
                     loop.stop()
                 }
                 connection.onClosed = { reason in
-                    if case .failure = outcome.result {
-                        outcome.result = .failure(
+                    if case .failure = outcome {
+                        outcome = .failure(
                             Failure(description: "\(target): \(reason)", wasSent: true))
                     }
                     loop.stop()
@@ -73,6 +66,6 @@ struct OperationsClient {
         }
         loop.run()
         timer.cancel()
-        return try outcome.result.get()
+        return try outcome.get()
     }
 }
