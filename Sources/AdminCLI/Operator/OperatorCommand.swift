@@ -54,10 +54,10 @@ public struct OperatorCommand {
             if answer.status == 401, keys.count > 1 { answer = try post(path, body, key: keys[1]) }
             return report(request, answer, keys)
         } catch let failure as OperationsClient.Failure {
-            complain("\(failure)")
+            Terminal.complain("\(failure)")
             return failure.wasSent ? EX_TEMPFAIL : EX_UNAVAILABLE
         } catch {
-            complain("\(error)")
+            Terminal.complain("\(error)")
             return EX_SOFTWARE
         }
     }
@@ -74,7 +74,7 @@ public struct OperatorCommand {
             }
             usleep(OperatorCommand.look)
         }
-        complain("node \(node) is a member but not yet a voter; check its log")
+        Terminal.complain("node \(node) is a member but not yet a voter; check its log")
         return EX_TEMPFAIL
     }
 
@@ -106,7 +106,7 @@ public struct OperatorCommand {
                     contentsOf: Data("next unused node ID: \(next)\n".utf8))
             }
             for member in view.membership where member.isRejoining == true {
-                complain(
+                Terminal.complain(
                     "node \(member.node) has a new or outdated data directory; it votes again "
                         + "once it has caught up with a quorum of the others")
             }
@@ -115,7 +115,7 @@ public struct OperatorCommand {
             }
             return 0
         } catch {
-            complain("\(error)")
+            Terminal.complain("\(error)")
             return EX_UNAVAILABLE
         }
     }
@@ -132,7 +132,7 @@ public struct OperatorCommand {
             }
             return 0
         } catch {
-            complain("\(error)")
+            Terminal.complain("\(error)")
             return EX_UNAVAILABLE
         }
     }
@@ -200,59 +200,47 @@ public struct OperatorCommand {
         }
     }
 
-    private func report(_ request: Request, _ answer: HTTPResponse, _ keys: [Secrets]) -> Int32 {
+    /// Prints what was done. Throws, before it prints, if the body is not the request's answer.
+    private func printSuccess(of request: Request, _ body: Data, _ keys: [Secrets]) throws {
         let decoder = JSONDecoder()
-        if answer.status == 200, case .rotateKey = request,
-            let done = try? decoder.decode(KeyRotationAnswer.self, from: Data(answer.body))
-        {
+        func node() throws -> UInt64 { try decoder.decode(OperatorAnswer.self, from: body).node }
+        switch request {
+        case .add: print("node \(try node()) added; it becomes a voter when it has caught up")
+        case .update(_, let peer): print("node \(try node()) now has the address \(peer)")
+        case .remove: print("node \(try node()) removed; its ID cannot be reused")
+        case .transfer: print("node \(try node()) is the leader")
+        case .raiseLevel:
+            let done = try decoder.decode(LevelAnswer.self, from: body)
+            print("the cluster is at feature level \(done.level)")
+        case .syncClock:
+            let done = try decoder.decode(ClockAnswer.self, from: body)
+            print("log time is now \(done.logTime)")
+        case .rotateKey:
+            let done = try decoder.decode(KeyRotationAnswer.self, from: body)
             let already = done.wasActive ? "already" : "now"
             print("every node \(already) uses the key with fingerprint \(done.fingerprint)")
             if keys.count > 1 {
                 let old = Hex.string(keys[0].fingerprint) == done.fingerprint ? "second" : "first"
                 print("remove the \(old) key from every node's key file, and reload the nodes")
             }
-            return 0
-        }
-        if answer.status == 200, case .raiseLevel = request,
-            let done = try? decoder.decode(LevelAnswer.self, from: Data(answer.body))
-        {
-            print("the cluster is at feature level \(done.level)")
-            return 0
-        }
-        if answer.status == 200, case .syncClock = request,
-            let done = try? decoder.decode(ClockAnswer.self, from: Data(answer.body))
-        {
-            print("log time is now \(done.logTime)")
-            return 0
-        }
-        if answer.status == 200, case .resetPassword = request,
-            let done = try? decoder.decode(PasswordAnswer.self, from: Data(answer.body))
-        {
+        case .resetPassword:
+            let done = try decoder.decode(PasswordAnswer.self, from: body)
             let kind = done.isAdmin ? "administrator" : "agent"
             print("password of \(kind) \(done.login) changed; the account is signed out")
             if done.hasTwoFactor == true {
                 print("signing in still needs a two-factor code; --reset-two-factor turns that off")
             }
-            return 0
         }
-        if answer.status == 200,
-            let done = try? decoder.decode(OperatorAnswer.self, from: Data(answer.body))
-        {
-            switch request {
-            case .add: print("node \(done.node) added; it becomes a voter when it has caught up")
-            case .update(_, let peer): print("node \(done.node) now has the address \(peer)")
-            case .remove: print("node \(done.node) removed; its ID cannot be reused")
-            case .transfer: print("node \(done.node) is the leader")
-            case .raiseLevel, .syncClock, .rotateKey, .resetPassword:
-                preconditionFailure("its answer has no node")
-            }
-            return 0
-        }
-        guard let problem = try? decoder.decode(ProblemText.self, from: Data(answer.body)) else {
-            complain("\(host) responded with HTTP status \(answer.status)")
+    }
+
+    private func report(_ request: Request, _ answer: HTTPResponse, _ keys: [Secrets]) -> Int32 {
+        let body = Data(answer.body)
+        if answer.status == 200, (try? printSuccess(of: request, body, keys)) != nil { return 0 }
+        guard let problem = try? JSONDecoder().decode(ProblemText.self, from: body) else {
+            Terminal.complain("\(host) responded with HTTP status \(answer.status)")
             return EX_SOFTWARE
         }
-        complain("\(problem.title): \(problem.detail) \(problem.hint)")
+        Terminal.complain("\(problem.title): \(problem.detail) \(problem.hint)")
         switch answer.status {
         case 401: return EX_NOPERM
         case 404 where problem.code == "unknown_login": return EX_NOINPUT
@@ -267,9 +255,5 @@ public struct OperatorCommand {
         var title: String
         var detail: String
         var hint: String
-    }
-
-    private func complain(_ text: String) {
-        Terminal.complain(text)
     }
 }
