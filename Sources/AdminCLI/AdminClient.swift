@@ -145,6 +145,24 @@ final class AdminClient {
         return items
     }
 
+    /// Like `get`, but nil if the node is of an earlier release that lacks the resource.
+    func getIfSupported(_ path: String) throws -> JSONValue? {
+        do {
+            return try get(path)
+        } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
+            return .none
+        }
+    }
+
+    /// Like `items`, but empty if the node is of an earlier release that lacks the list.
+    func itemsIfSupported(_ path: String) throws -> [JSONValue] {
+        do {
+            return try items(path)
+        } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
+            return []
+        }
+    }
+
     private func document(_ response: HTTPResponse) throws -> JSONValue {
         if response.body.isEmpty { return .null }
         do {

@@ -107,10 +107,8 @@ struct ConfigurationExport {
         let moderation = try client.get("/api/v1/projects/\(id)/moderation")
         let wallets = moderation["wallets"] == nil ? [] : [moderation.member("wallets")]
         members.append(.init("moderation", .object([moderation.member("rules")] + wallets)))
-        do {
-            members.append(.init("customerSchema", try exportedCustomerSchema(of: id, client)))
-        } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
-            // A node of an earlier release has no customer schemas.
+        if let schema = try client.getIfSupported("/api/v1/projects/\(id)/customer-schema") {
+            members.append(.init("customerSchema", exportedCustomerSchema(schema)))
         }
         let outcomeTypes = try exportedOutcomeTypes(of: id, client)
         if let outcomeTypes { members.append(.init("outcomeTypes", outcomeTypes)) }
@@ -131,10 +129,7 @@ struct ConfigurationExport {
         return .object(members)
     }
 
-    private func exportedCustomerSchema(of project: String, _ client: AdminClient) throws
-        -> JSONValue
-    {
-        let schema = try client.get("/api/v1/projects/\(project)/customer-schema")
+    private func exportedCustomerSchema(_ schema: JSONValue) -> JSONValue {
         let tags = (schema["tags"]?.elements ?? []).map { tag in
             JSONValue.object([
                 tag.member("name"), .init("pool", .text(Text(poolName(tag["pool"])))),
@@ -148,26 +143,18 @@ struct ConfigurationExport {
     private func exportedOutcomeTypes(of project: String, _ client: AdminClient) throws
         -> JSONValue?
     {
-        do {
-            let found = try client.get("/api/v1/projects/\(project)/outcome-types")
-            let hasDefaultWindow = found["attributionDays"]?.int == OutcomeTypes().attributionDays
-            if found["types"] == [], hasDefaultWindow { return nil }
-            return .object(Self.outcomeFields.map { .init(Text($0), found[$0] ?? .null) })
-        } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
-            return nil  // A node of an earlier release has no outcomes.
-        }
+        let path = "/api/v1/projects/\(project)/outcome-types"
+        guard let found = try client.getIfSupported(path) else { return nil }
+        let hasDefaultWindow = found["attributionDays"]?.int == OutcomeTypes().attributionDays
+        if found["types"] == [], hasDefaultWindow { return nil }
+        return .object(Self.outcomeFields.map { .init(Text($0), found[$0] ?? .null) })
     }
 
     /// Segments with the codes of their links. One that no longer fits its project is marked.
     private mutating func exportedSegments(
         of project: String, _ bot: String, _ client: AdminClient
     ) throws -> [JSONValue] {
-        let segments: [JSONValue]
-        do {
-            segments = try client.items("/api/v1/projects/\(project)/segments")
-        } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
-            return []  // A node of an earlier release has no segments.
-        }
+        let segments = try client.itemsIfSupported("/api/v1/projects/\(project)/segments")
         return segments.map { segment in
             segmentIDs[bot, default: [:]][segment["name"]?.text ?? ""] = segment["id"]?.string
             let filter = (segment["filter"]?.members ?? []).map { part in

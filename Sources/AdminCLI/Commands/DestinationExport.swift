@@ -12,17 +12,13 @@ struct DestinationExport {
     private var views: [JSONValue] = []
 
     init(of project: String, outcomeTypes: JSONValue?, _ client: AdminClient) throws {
-        do {
-            let path = "/api/v1/projects/\(project)/conversion-destinations"
-            views = try client.items(path).map { view in
-                let events = (view["events"]?.elements ?? []).filter {
-                    !Self.lacksType(of: $0, outcomeTypes)
-                }
-                let others = (view.members ?? []).filter { $0.name != "events" }
-                return .object(others + [.init("events", .array(events))])
+        let path = "/api/v1/projects/\(project)/conversion-destinations"
+        views = try client.itemsIfSupported(path).map { view in
+            let events = (view["events"]?.elements ?? []).filter {
+                !Self.lacksType(of: $0, outcomeTypes)
             }
-        } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
-            // A node of an earlier release has no conversion destinations.
+            let others = (view.members ?? []).filter { $0.name != "events" }
+            return .object(others + [.init("events", .array(events))])
         }
     }
 

@@ -15,13 +15,8 @@ struct MenuExport {
 
     /// Reads a project's menus from a node.
     init(of project: String, _ client: AdminClient) throws {
-        let state: JSONValue
-        do {
-            state = try client.get("/api/v1/projects/\(project)/menu")
-        } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
-            // A node of an earlier release has no menus.
-            return
-        }
+        let path = "/api/v1/projects/\(project)/menu"
+        guard let state = try client.getIfSupported(path) else { return }
         if state["enabled"] == true { published = state["published"] }
         if state["draft"] != .null, state["draft"] != published { draft = state["draft"] }
         files = try client.items("/api/v1/projects/\(project)/files")

@@ -17,12 +17,9 @@ enum TranslationExport {
 
     /// Nil for the default settings.
     static func document(of project: String, _ client: AdminClient) throws -> JSONValue? {
-        do {
-            let view = try client.get("/api/v1/projects/\(project)/translation")
-            return view.says(standard) ? nil : .object(fields.map { view.member($0) })
-        } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
-            return nil  // A node of an earlier release has no translation.
-        }
+        let path = "/api/v1/projects/\(project)/translation"
+        guard let view = try client.getIfSupported(path), !view.says(standard) else { return nil }
+        return .object(fields.map { view.member($0) })
     }
 }
 
