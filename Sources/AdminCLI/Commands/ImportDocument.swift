@@ -54,8 +54,11 @@ struct ImportDocument {
         let logins = Self.spellings(current.agents, root.list("agents"), "login") { $0.unpadded }
         let bots = Self.spellings(
             current.projects, root.list("projects"), "botUsername", BotName.extract)
-        root.value = Self.respelled(file.value, in: "", logins: logins, bots: bots)
-        root.value = Self.recomposed(root.value, in: "", as: Self.profileNames(in: current))
+        let names = Self.profileNames(in: current)
+        root.value = Self.mapLeaves(of: file.value, in: "") { value, field in
+            let respelled = Self.respelled(value, in: field, logins: logins, bots: bots)
+            return Self.recomposed(respelled, in: field, as: names)
+        }
         try checkFields(of: root, among: (current.document.members ?? []).map(\.name.string))
         try checkList("agents", of: root, namedBy: "login")
         try checkList("projects", of: root, namedBy: "botUsername")
@@ -240,17 +243,24 @@ struct ImportDocument {
         return Dictionary(grouping: names.compactMap(\.text), by: \.string)
     }
 
+    /// Transforms each value that is no object or array. `field` names its nearest enclosing field.
+    private static func mapLeaves(
+        of value: JSONValue, in field: String, _ transform: (JSONValue, String) -> JSONValue
+    ) -> JSONValue {
+        if let members = value.members {
+            return .object(
+                members.map {
+                    .init($0.name, mapLeaves(of: $0.value, in: $0.name.string, transform))
+                })
+        }
+        guard let elements = value.elements else { return transform(value, field) }
+        return .array(elements.map { mapLeaves(of: $0, in: field, transform) })
+    }
+
     /// Some programs save accents decomposed, which would replace a tag or choice with a new one.
     private static func recomposed(
         _ value: JSONValue, in field: String, as names: [String: [Text]]
     ) -> JSONValue {
-        if let members = value.members {
-            return .object(
-                members.map { .init($0.name, recomposed($0.value, in: $0.name.string, as: names)) })
-        }
-        if let elements = value.elements {
-            return .array(elements.map { recomposed($0, in: field, as: names) })
-        }
         guard ["name", "previousName", "choices", "tags", "withoutTags", "value"].contains(field),
             let text = value.text, let known = names[text.string], !known.contains(text)
         else { return value }
@@ -260,17 +270,6 @@ struct ImportDocument {
     private static func respelled(
         _ value: JSONValue, in field: String, logins: [Text: [String]], bots: [Text: [String]]
     ) -> JSONValue {
-        if let members = value.members {
-            return .object(
-                members.map {
-                    .init(
-                        $0.name, respelled($0.value, in: $0.name.string, logins: logins, bots: bots)
-                    )
-                })
-        }
-        if let elements = value.elements {
-            return .array(elements.map { respelled($0, in: field, logins: logins, bots: bots) })
-        }
         guard let text = value.string else { return value }
         func match(_ typed: String, _ names: [Text: [String]]) -> JSONValue {
             let found = Login.matches(typed, among: names[Login.key(typed)] ?? []) { $0 }
