@@ -36,12 +36,12 @@ extension AdminCommand {
         for session in answers.flatMap({ $0["sessions"]?.elements ?? [] }) {
             if let last = sessions.last, last["id"] == session["id"] {
                 let items = (last["items"]?.elements ?? []) + (session["items"]?.elements ?? [])
-                sessions[sessions.count - 1] = last.replacing("items", by: .array(items))
+                sessions[sessions.count - 1] = last.setting("items", to: .array(items))
             } else {
                 sessions.append(session)
             }
         }
-        return (answers.last ?? .null).replacing("sessions", by: .array(sessions))
+        return (answers.last ?? .null).setting("sessions", to: .array(sessions))
     }
 
     /// Where a customer of a project is.
@@ -51,12 +51,5 @@ extension AdminCommand {
                 description: "\(words[2]) is not a Telegram user ID; use digits only")
         }
         return "/api/v1/projects/\(try projectID(words[1]))/customers/\(user)"
-    }
-}
-
-extension JSONValue {
-    /// The object with another value of a member.
-    fileprivate func replacing(_ name: Text, by value: JSONValue) -> JSONValue {
-        .object((members ?? []).map { $0.name == name ? Member(name, value) : $0 })
     }
 }

@@ -285,9 +285,7 @@ final class ConfigurationImport {
     private func withoutLostReplies(
         _ desk: JSONValue, _ found: JSONValue?, _ bot: String
     ) -> JSONValue {
-        guard let members = desk.members, let replies = desk["cannedReplies"]?.elements else {
-            return desk
-        }
+        guard let replies = desk["cannedReplies"]?.elements else { return desk }
         let known = (found?["cannedReplies"]?.elements ?? []).map { $0["name"] }
         var kept: [JSONValue] = []
         for reply in replies {
@@ -298,8 +296,7 @@ final class ConfigurationImport {
                 kept.append(reply)
             }
         }
-        return .object(
-            members.map { $0.name == "cannedReplies" ? .init($0.name, .array(kept)) : $0 })
+        return desk.setting("cannedReplies", to: .array(kept))
     }
 
     private func applyHook(_ wanted: Item, of bot: String) throws {
