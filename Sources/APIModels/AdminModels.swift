@@ -351,12 +351,7 @@ extension API {
         return login
     }
     package static func checkedPassword(_ text: String?) throws(Problem) -> [UInt8] {
-        guard let text, (8...Agreed.maxPasswordBytes).contains(text.utf8.count) else {
-            throw .invalidField(
-                "password", text == nil ? .required : .length,
-                "must be 8 to \(Agreed.maxPasswordBytes) bytes long.")
-        }
-        return Array(text.utf8)
+        try checked(text, "password", 8...Agreed.maxPasswordBytes).utf8
     }
     package static func checkedLimit(
         _ number: Int?, _ field: String, through most: UInt32 = 1_000_000

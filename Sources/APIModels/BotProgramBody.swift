@@ -59,9 +59,9 @@ extension API {
     }
 
     /// A number, if it is in a range.
-    static func checked(
-        _ value: Int, _ field: String, in range: ClosedRange<Int>
-    ) throws(Problem) -> Int {
+    static func checked<Number: BinaryInteger>(
+        _ value: Number, _ field: String, in range: ClosedRange<Number>
+    ) throws(Problem) -> Number {
         guard range.contains(value) else {
             throw .invalidField(
                 field, .range, "must be from \(range.lowerBound) to \(range.upperBound).")

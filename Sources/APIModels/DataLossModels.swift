@@ -25,20 +25,14 @@ extension API {
             let days = Int64(ProjectSettings.longestClickRetentionDays)
             var new = old
             if let seconds = sessionRetentionSeconds {
-                try Self.check(seconds, "sessionRetentionSeconds", most: days * 86_400)
+                _ = try API.checked(seconds, "sessionRetentionSeconds", in: 0...(days * 86_400))
                 new.sessionRetentionMilliseconds = seconds == 0 ? nil : seconds * 1000
             }
             if let clickRetentionDays {
-                try Self.check(clickRetentionDays, "clickRetentionDays", most: days)
+                _ = try API.checked(clickRetentionDays, "clickRetentionDays", in: 0...days)
                 new.clickRetentionDays = UInt32(clickRetentionDays)
             }
             return new
-        }
-
-        private static func check(_ value: Int64, _ field: String, most: Int64) throws(Problem) {
-            guard (0...most).contains(value) else {
-                throw .invalidField(field, .range, "must be from 0 to \(most).")
-            }
         }
     }
 

@@ -192,10 +192,8 @@ extension API {
                 }
             }
             func message(_ typed: String?, _ field: String) throws(Problem) -> Text? {
-                guard typed != nil else { return nil }
-                let text = try checked(typed, field, 0...DeskBook.Limits.text)
-                try TelegramText.checkVisible(text, field: field)
-                return text
+                guard let typed else { return nil }
+                return try LocalizedText.text(typed, field, maxBytes: DeskBook.Limits.text)
             }
             book.welcome = try message(welcome, "welcome") ?? book.welcome
             book.privacyNotice = try message(privacyNotice, "privacyNotice") ?? book.privacyNotice

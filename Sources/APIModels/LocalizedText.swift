@@ -64,9 +64,8 @@ extension API {
             return versions
         }
 
-        private static func text(_ typed: String, _ field: String, maxBytes: Int) throws(Problem)
-            -> Text
-        {
+        /// Checks the length and visibility of one text.
+        static func text(_ typed: String, _ field: String, maxBytes: Int) throws(Problem) -> Text {
             let text = try checked(typed, field, 0...maxBytes)
             try TelegramText.checkVisible(text, field: field)
             return text

@@ -146,11 +146,8 @@ extension API.Reply {
 
     /// The text, once its size is right; and how it is to look.
     package func checked() throws(Problem) -> (text: Text, entities: [TextEntity]) {
-        guard (1...API.Reply.maxTextBytes).contains(text.utf8.count) else {
-            throw .invalidField(
-                "text", .length, "must be 1 to \(API.Reply.maxTextBytes) bytes long.")
-        }
-        return (Text(text), try API.checkedEntities(entities ?? [], in: Text(text)))
+        let text = try API.checked(self.text, "text", 1...API.Reply.maxTextBytes)
+        return (text, try API.checkedEntities(entities ?? [], in: text))
     }
 }
 

@@ -65,13 +65,9 @@ extension API {
                 }
                 try checkUnique(new.types.map(\.key)) { "types[\($0)].key" }
             }
-            new.attributionDays = attributionDays ?? old.attributionDays
-            let days = OutcomeLimits.attributionDays
-            guard days.contains(new.attributionDays) else {
-                throw .invalidField(
-                    "attributionDays", .range,
-                    "must be from \(days.lowerBound) to \(days.upperBound).")
-            }
+            new.attributionDays = try API.checked(
+                attributionDays ?? old.attributionDays, "attributionDays",
+                in: OutcomeLimits.attributionDays)
             new.payment = try Self.key(payment, or: old.payment, "payment", of: .sale, in: new)
             new.refund = try Self.key(refund, or: old.refund, "refund", of: .refund, in: new)
             return new

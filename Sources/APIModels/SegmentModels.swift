@@ -125,11 +125,7 @@ extension API.FilterBody {
         guard CustomerField.isKey(Text(body.key)) else {
             throw .invalidField("key", .format, "must be the key of a customer field.")
         }
-        let all = CustomerFilter.Comparison.allCases
-        guard let comparison = all.first(where: { $0.word == body.op }) else {
-            let words = all.map(\.word).joined(separator: ", ")
-            throw .invalidField("op", .choice, "must be one of \(words).")
-        }
+        let comparison = try API.choice(body.op, "op", CustomerFilter.Comparison.allCases, \.word)
         guard comparison.takesValue else { return .init(Text(body.key), comparison) }
         let written: String? =
             switch body.value {

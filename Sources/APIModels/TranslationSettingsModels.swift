@@ -57,10 +57,8 @@ extension API.TranslationSettingsBody {
             settings.model = try API.checked(model.unquoted, "model", 0...Limits.model)
         }
         if let dailyCharacters {
-            let range =
-                Int(Limits.dailyCharacters.lowerBound)...Int(Limits.dailyCharacters.upperBound)
-            settings.dailyCharacters = Int64(
-                try API.checked(dailyCharacters, "dailyCharacters", in: range))
+            settings.dailyCharacters = try API.checked(
+                Int64(dailyCharacters), "dailyCharacters", in: Limits.dailyCharacters)
         }
         var key: Text?
         if let text = apiKey?.unquoted {
