@@ -259,7 +259,7 @@ extension API {
             utm = LinkTermsBody.UTM(link.terms.utm)
             rules = link.terms.rules.map(LinkTermsBody.Rule.init)
             addresses = link.terms.addresses.word
-            programStart = link.terms.programStart.isEmpty ? nil : link.terms.programStart.string
+            programStart = link.terms.programStart.unlessEmpty
             etag = state.etag(of: Setting(.link, of: link.id))
         }
     }

@@ -47,8 +47,8 @@ extension API {
             changes = line.changes.map { change in
                 Change(
                     field: change.field.string,
-                    before: change.before.isEmpty ? nil : change.before.string,
-                    after: change.after.isEmpty ? nil : change.after.string,
+                    before: change.before.unlessEmpty,
+                    after: change.after.unlessEmpty,
                     secret: change.isSecret)
             }
             more = Int(line.more)

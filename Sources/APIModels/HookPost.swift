@@ -165,10 +165,6 @@ extension HookPost.Data.Tags {
     }
 }
 
-extension Text {
-    fileprivate var unlessEmpty: String? { isEmpty ? nil : string }
-}
-
 extension ConversationEvent.Speaker {
     /// The same word as in a history item's `from`.
     fileprivate var word: String {

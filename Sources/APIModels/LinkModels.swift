@@ -48,7 +48,7 @@ extension API {
                 value = rule.value.string
                 project = "\(rule.project)"
                 pool = rule.pool.map { "\($0)" }
-                language = rule.language.isEmpty ? nil : rule.language.string
+                language = rule.language.unlessEmpty
             }
         }
 

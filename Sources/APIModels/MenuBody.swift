@@ -47,15 +47,15 @@ extension API {
         var steps: [Step]
 
         init(_ menu: Menu) {
-            start = menu.start.ifSet
+            start = menu.start.unlessEmpty
             timeoutSeconds = menu.timeoutSeconds
             back = LocalizedText(menu.back)
             commands = menu.commands.map {
                 Command(
                     command: $0.command.string, description: LocalizedText($0.description),
-                    step: $0.step.ifSet)
+                    step: $0.step.unlessEmpty)
             }
-            links = menu.links.map { Link(linkId: "\($0.link)", step: $0.step.ifSet) }
+            links = menu.links.map { Link(linkId: "\($0.link)", step: $0.step.unlessEmpty) }
             steps = menu.steps.map(Step.init)
         }
 
@@ -109,14 +109,14 @@ extension API.MenuBody.Step: Codable {
         case .buttons(let list):
             buttons = list.map(API.MenuBody.Button.init)
         case .question(let question):
-            (answer, field) = (question.answer.word, question.field.ifSet)
-            (next, retry) = (question.next.ifSet, question.retry.ifSet)
-            contactLabel = question.contactLabel.ifSet
+            (answer, field) = (question.answer.word, question.field.unlessEmpty)
+            (next, retry) = (question.next.unlessEmpty, question.retry.unlessEmpty)
+            contactLabel = question.contactLabel.unlessEmpty
         case .handover(let to):
             (poolId, tags) = (
                 to.pool.map { "\($0)" }, to.tags.isEmpty ? nil : to.tags.map(\.string)
             )
-            (language, whenClosed) = (to.language.ifSet, to.whenClosed.ifSet)
+            (language, whenClosed) = (to.language.unlessEmpty, to.whenClosed.unlessEmpty)
         case .end: break
         }
     }
@@ -200,7 +200,8 @@ extension API.MenuBody.Step: Codable {
 extension API.MenuBody.Button {
     init(_ button: Menu.Button) {
         self.init(
-            label: API.LocalizedText(button.label), step: button.step.ifSet, url: button.url.ifSet)
+            label: API.LocalizedText(button.label), step: button.step.unlessEmpty,
+            url: button.url.unlessEmpty)
     }
 
     func checked(_ path: String) throws(Problem) -> Menu.Button {
@@ -237,12 +238,8 @@ extension API.LocalizedText? {
     }
 }
 
-extension Text {
-    fileprivate var ifSet: String? { isEmpty ? nil : string }
-}
-
 extension Localized {
-    fileprivate var ifSet: API.LocalizedText? { self == "" ? nil : API.LocalizedText(self) }
+    fileprivate var unlessEmpty: API.LocalizedText? { self == "" ? nil : API.LocalizedText(self) }
 }
 
 extension Menu.Violation.Kind {

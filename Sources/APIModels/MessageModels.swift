@@ -39,8 +39,8 @@ extension API {
             latitude = Double(place.latitude) / Double(Routing.Location.perDegree)
             longitude = Double(place.longitude) / Double(Routing.Location.perDegree)
             live = place.isLive ? true : nil
-            title = place.title.isEmpty ? nil : place.title.string
-            address = place.address.isEmpty ? nil : place.address.string
+            title = place.title.unlessEmpty
+            address = place.address.unlessEmpty
         }
     }
 
@@ -53,7 +53,7 @@ extension API {
         init(_ person: ContactCard) {
             phoneNumber = person.phoneNumber.string
             firstName = person.firstName.string
-            lastName = person.lastName.isEmpty ? nil : person.lastName.string
+            lastName = person.lastName.unlessEmpty
         }
     }
 }
@@ -70,8 +70,8 @@ extension API {
         init(_ origin: Routing.Origin) {
             type = origin.type.string
             name = origin.name.string
-            username = origin.username.isEmpty ? nil : origin.username.string
-            signature = origin.signature.isEmpty ? nil : origin.signature.string
+            username = origin.username.unlessEmpty
+            signature = origin.signature.unlessEmpty
             sentAt = origin.sentAt?.text
         }
     }
@@ -174,8 +174,8 @@ extension API.File {
 
     private init(_ facts: Attachment, hasThumbnail: Bool) {
         self.hasThumbnail = hasThumbnail
-        name = facts.name.isEmpty ? nil : facts.name.string
-        mimeType = facts.mimeType.isEmpty ? nil : facts.mimeType.string
+        name = facts.name.unlessEmpty
+        mimeType = facts.mimeType.unlessEmpty
         size = facts.size > 0 ? facts.size : nil
     }
 }

@@ -378,8 +378,8 @@ package enum API {
 
         init(_ visit: MenuVisit) {
             (step, type, via) = (visit.step.string, visit.kind.word, visit.via.word)
-            text = visit.text.isEmpty ? nil : visit.text.string
-            field = visit.field.isEmpty ? nil : visit.field.string
+            text = visit.text.unlessEmpty
+            field = visit.field.unlessEmpty
         }
     }
     /// Something that happened in a session.

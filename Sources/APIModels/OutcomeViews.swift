@@ -32,7 +32,7 @@ extension API {
             voided = outcome.isVoided
             amount = outcome.amount?.decimal
             currency = outcome.amount?.currency.code.string
-            transactionId = outcome.transactionID.isEmpty ? nil : outcome.transactionID.string
+            transactionId = outcome.transactionID.unlessEmpty
             agentId = outcome.recordedBy.map { "\($0)" }
             agent = outcome.recordedBy.map { state.named($0) }
         }

@@ -62,7 +62,7 @@ extension API {
                 }
             score = item.score.map(Int.init)
             poor = item.score == nil ? nil : item.isPoor
-            self.comment = comment.isEmpty ? nil : comment.string
+            self.comment = comment.unlessEmpty
         }
     }
 }

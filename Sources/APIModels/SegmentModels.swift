@@ -71,7 +71,7 @@ extension API.FilterBody {
         }
         fields = conditions.isEmpty ? nil : conditions
         outcomes = filter.outcomes.isEmpty ? nil : filter.outcomes.map(\.string)
-        language = filter.language.isEmpty ? nil : filter.language.string
+        language = filter.language.unlessEmpty
         link = filter.link.map { "\($0)" }
         activeWithinDays = filter.activeWithinDays.map { Int($0) }
         inactiveForDays = filter.inactiveForDays.map { Int($0) }

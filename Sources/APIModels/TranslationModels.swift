@@ -13,8 +13,8 @@ extension API {
 
         package init(_ item: TranslationItem) {
             (of, language) = ("\(item.of)", item.language.string)
-            sourceLanguage = item.sourceLanguage.isEmpty ? nil : item.sourceLanguage.string
-            text = item.text.isEmpty ? nil : item.text.string
+            sourceLanguage = item.sourceLanguage.unlessEmpty
+            text = item.text.unlessEmpty
             changed = item.changed.map(\.string)
         }
     }

@@ -54,7 +54,6 @@ extension API {
         var etag: String?
 
         package init(_ destination: ConversionDestination, in state: RoutingState) {
-            func optional(_ text: Text) -> String? { text.isEmpty ? nil : text.string }
             let settings = destination.settings
             (id, project) = ("\(destination.id)", "\(destination.project)")
             (name, type, enabled) = (settings.name.string, settings.kind.word, settings.isEnabled)
@@ -71,9 +70,9 @@ extension API {
             skipped = Int64(clamping: destination.skipped)
             givenUp = Int64(clamping: destination.givenUp)
             dropped = Int64(clamping: destination.dropped)
-            host = optional(settings.host)
-            pixelId = optional(settings.pixelID)
-            testEventCode = optional(settings.testEventCode)
+            host = settings.host.unlessEmpty
+            pixelId = settings.pixelID.unlessEmpty
+            testEventCode = settings.testEventCode.unlessEmpty
             let attempts = state.history(ofDestination: destination.id).attempts
                 .filter { !$0.isSkipped }
             lastDelivered = attempts.last { $0.result == .delivered }?.at.text

@@ -112,6 +112,11 @@ extension DeliveryState {
     }
 }
 
+extension Text {
+    /// The string, or nil for an empty text, which responses omit or write as null.
+    var unlessEmpty: String? { isEmpty ? nil : string }
+}
+
 extension LogTime {
     /// RFC 3339 in UTC.
     package var text: String { RFC3339.text(milliseconds: milliseconds) }

@@ -14,8 +14,8 @@ extension API {
                 buttons.map { row in
                     row.map {
                         Button(
-                            text: $0.text.string, data: $0.data.isEmpty ? nil : $0.data.string,
-                            url: $0.url.isEmpty ? nil : $0.url.string)
+                            text: $0.text.string, data: $0.data.unlessEmpty,
+                            url: $0.url.unlessEmpty)
                     }
                 }
             }

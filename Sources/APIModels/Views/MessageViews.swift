@@ -37,7 +37,7 @@ extension RoutingState {
 
     func show(_ extras: MessageExtras, in view: inout API.Item) {
         view.entities = Array(shown: extras.entities)
-        view.album = extras.album.isEmpty ? nil : extras.album.string
+        view.album = extras.album.unlessEmpty
         view.replyToNumber = number(extras.replyTo)
         if let context = extras.context { show(context, in: &view) }
         switch extras.enclosure {
@@ -54,9 +54,9 @@ extension RoutingState {
         view.externalReply = context.repliedOrigin.map {
             API.ExternalReply(
                 origin: API.Origin($0),
-                summary: context.repliedSummary.isEmpty ? nil : context.repliedSummary.string)
+                summary: context.repliedSummary.unlessEmpty)
         }
-        view.quote = context.quote.isEmpty ? nil : context.quote.string
+        view.quote = context.quote.unlessEmpty
     }
 
     func show(_ edited: HistoryItem.Edited, in view: inout API.Item) {

@@ -197,7 +197,7 @@ extension RoutingState {
             view.kind = "transferred"
             view.agent = named(by)
             view.to = named(to)
-            view.remark = remark.isEmpty ? nil : remark.string
+            view.remark = remark.unlessEmpty
         case .claimed(let agent, let isOverride):
             (view.kind, view.agent) = ("claimed", named(agent))
             if isOverride { view.override = true }
@@ -239,13 +239,13 @@ extension RoutingState {
             (view.kind, view.agent) = ("handover", handover.by.map { named($0) })
             view.handover = API.HandoverDetails(cause: handover.cause.word)
             view.to = item.decision?.chosen.map { named($0) }
-            view.text = handover.note.isEmpty ? nil : handover.note.string
+            view.text = handover.note.unlessEmpty
             view.added = handover.tags.isEmpty ? nil : handover.tags.map(\.string)
         case .menu(let visit):
             view.kind = "menu"
             view.menu = API.MenuDetails(visit)
         case .broadcast(let item):
-            (view.kind, view.text) = ("broadcast", item.text.isEmpty ? nil : item.text.string)
+            (view.kind, view.text) = ("broadcast", item.text.unlessEmpty)
             view.broadcast = details(of: item.broadcast, event: item.event.word)
         case .returnedToBot(let agent): (view.kind, view.agent) = ("returnedToBot", named(agent))
         case .botEnded(let agent): (view.kind, view.agent) = ("botEnded", agent.map { named($0) })
