@@ -31,21 +31,19 @@ package struct Secrets: Sendable {
     /// Secrets under this cluster key.
     package init(clusterKey: [UInt8]) {
         precondition(clusterKey.count == Secrets.keyBytes)
+        func derive(_ purpose: String, length: Int = 32) -> [UInt8] {
+            HKDF.derive(key: clusterKey, info: Array(purpose.utf8), length: length)
+        }
         self.clusterKey = clusterKey
-        sealKey = HKDF.derive(key: clusterKey, info: Array("roundhouse seal".utf8), length: 32)
-        tokenKey = HKDF.derive(key: clusterKey, info: Array("roundhouse token".utf8), length: 32)
-        visitorKey = HKDF.derive(
-            key: clusterKey, info: Array("roundhouse visitor".utf8), length: 32)
-        moveKey = HKDF.derive(key: clusterKey, info: Array("roundhouse move".utf8), length: 32)
-        passwordLinkKey = HKDF.derive(
-            key: clusterKey, info: Array("roundhouse password link".utf8), length: 32)
-        requestKey = HKDF.derive(
-            key: clusterKey, info: Array("roundhouse request".utf8), length: 32)
-        operatorKey = HKDF.derive(
-            key: clusterKey, info: Array("roundhouse operator".utf8), length: 32)
-        peerKey = HKDF.derive(key: clusterKey, info: Array("roundhouse peer".utf8), length: 32)
-        fingerprint = HKDF.derive(
-            key: clusterKey, info: Array("roundhouse fingerprint".utf8), length: 16)
+        sealKey = derive("roundhouse seal")
+        tokenKey = derive("roundhouse token")
+        visitorKey = derive("roundhouse visitor")
+        moveKey = derive("roundhouse move")
+        passwordLinkKey = derive("roundhouse password link")
+        requestKey = derive("roundhouse request")
+        operatorKey = derive("roundhouse operator")
+        peerKey = derive("roundhouse peer")
+        fingerprint = derive("roundhouse fingerprint", length: 16)
     }
 
     /// What a sealed secret is for; a secret sealed for one purpose does not open for another.
