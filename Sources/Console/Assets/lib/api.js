@@ -143,6 +143,19 @@ export const remove = (path) => call('DELETE', path);
 /** The list in an answer, which may be bare or under `items`. */
 export const itemsIn = (data) => (Array.isArray(data) ? data : data?.items ?? []);
 
+/** The items on all pages of a list. */
+export async function allItems(path, parameters = {}) {
+    const items = [];
+    let cursor = null;
+    do {
+        const query = String(new URLSearchParams({ ...parameters, ...(cursor && { cursor }) }));
+        const { data } = await get(query ? `${path}?${query}` : path);
+        items.push(...data.items);
+        cursor = data.next;
+    } while (cursor);
+    return items;
+}
+
 /** Whether the node has a leader and is caught up: 'ready', 'readOnly' or 'unreachable'. */
 export async function probe() {
     const url = nodeURL('/readyz');

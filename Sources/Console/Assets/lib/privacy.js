@@ -1,6 +1,6 @@
 // Blocking, exporting and erasing a customer, for the customer panel and the project's Privacy tab.
 
-import { call, get, newKey, post } from './api.js';
+import { allItems, call, get, newKey, post } from './api.js';
 import { formDialog } from './dialog.js';
 import { h, icon, loadStyles, saveFile } from './dom.js';
 import { t } from './i18n.js';
@@ -114,15 +114,7 @@ export function erasureProgress({ done, finishedAt, nodes }) {
 }
 
 async function readErasures(project) {
-    const erasures = [];
-    let cursor = null;
-    do {
-        const { data } = await get(
-            `/projects/${project}/erasures${cursor ? `?cursor=${cursor}` : ''}`);
-        erasures.push(...data.items);
-        cursor = data.next;
-    } while (cursor);
-    return erasures.reverse();
+    return (await allItems(`/projects/${project}/erasures`)).reverse();
 }
 
 /**

@@ -1,6 +1,6 @@
 // API calls on accounts and memberships that the Agents page and the setup share.
 
-import { call, get, post, put } from '../../lib/api.js';
+import { allItems, call, post, put } from '../../lib/api.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { folded } from '../../lib/text.js';
 import { isOnPhone } from '../../lib/words.js';
@@ -18,16 +18,8 @@ const LOCAL_HOST = /^(localhost|127\.[\d.]+|0\.0\.0\.0|\[::1?\])$/;
 export const isLocal = (url) => LOCAL_HOST.test(new URL(url).hostname);
 
 /** Every item of a paged list, such as `/agents`, optionally those with a `status`. */
-export async function listAll(path, status) {
-    const items = [];
-    let cursor = null;
-    do {
-        const query = { limit: 1000, ...(cursor && { cursor }), ...(status && { status }) };
-        const { data } = await get(`${path}?${new URLSearchParams(query)}`);
-        items.push(...data.items);
-        cursor = data.next;
-    } while (cursor);
-    return items;
+export function listAll(path, status) {
+    return allItems(path, { limit: 1000, ...(status && { status }) });
 }
 
 /** The accounts whose name or login contains a text. */

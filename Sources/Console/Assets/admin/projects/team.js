@@ -1,6 +1,6 @@
 // The Team tab: the roster, and the scope, seats and limits that apply to it.
 
-import { get, put } from '../../lib/api.js';
+import { allItems, put } from '../../lib/api.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { state } from '../../state/store.js';
@@ -8,17 +8,6 @@ import { choice, count } from './controls.js';
 import { section } from './form.js';
 import { SCOPES, projectForm, saveSettings } from './projectform.js';
 import { roster } from './roster.js';
-
-async function allAccounts() {
-    const accounts = new Map();
-    let cursor = null;
-    do {
-        const { data } = await get(`/agents${cursor ? `?cursor=${cursor}` : ''}`);
-        for (const each of data.items) accounts.set(each.id, each);
-        cursor = data.next;
-    } while (cursor);
-    return accounts;
-}
 
 /** The choice of a successor, offered while the edits take sessions away from a member. */
 function successorRow(fields, project, accounts) {
@@ -44,7 +33,7 @@ function successorRow(fields, project, accounts) {
 }
 
 export async function teamTab(view) {
-    const accounts = await allAccounts();
+    const accounts = new Map((await allItems('/agents')).map((each) => [each.id, each]));
     return projectForm(view, (fields, project) => {
         for (const { agent } of project.members) {
             if (!accounts.has(agent.id)) accounts.set(agent.id, { ...agent, isActive: true });
