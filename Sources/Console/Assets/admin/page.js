@@ -11,6 +11,18 @@ import { isInUse, manages, state } from '../state/store.js';
 /** Reloads a page after a change, and warns if the data shown stays out of date. */
 export const again = (open) => open().catch((problem) => alertOf(problem, t('page.notReloaded')));
 
+const POLL_MILLISECONDS = 3_000;
+
+/** Calls `load` after each pause, until `node` leaves the page. A hidden tab skips the call. */
+export function pollWhileShown(node, load) {
+    setTimeout(async () => {
+        if (!node.isConnected) return;
+        // The connection banner already reports an unreachable node.
+        if (!document.hidden) await load().catch(() => {});
+        pollWhileShown(node, load);
+    }, POLL_MILLISECONDS);
+}
+
 /** The head of a page: its title, a sentence, and its main actions. */
 export function pageHead(title, text, ...actions) {
     return h('header.pagehead', h('div', h('h1', title), text && h('p', text)),

@@ -1,6 +1,6 @@
 // The dialog with the latest delivery attempts of an outgoing webhook or a conversion destination.
 
-import { empty, pill } from '../page.js';
+import { empty, pill, pollWhileShown } from '../page.js';
 import { get } from '../../lib/api.js';
 import { dialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
@@ -9,8 +9,6 @@ import { has, loadTexts, t } from '../../lib/i18n.js';
 import { drawEach } from '../../lib/placeholder.js';
 
 await loadTexts('deliveries');
-
-const REFRESH = 3000;
 
 function outcomePill({ outcome, nextTry }) {
     if (outcome === 'skipped') return pill(t('deliveries.skipped'));
@@ -64,17 +62,10 @@ export async function showHistory({ path, text, gone, ...wording }, onClose) {
             : empty(t('deliveries.none'), t('deliveries.noneText')));
     }
 
-    async function poll() {
-        if (!body.isConnected) return;
-        // The connection banner already reports an unreachable node.
-        if (!document.hidden) await load().catch(() => {});
-        setTimeout(poll, REFRESH);
-    }
-
     await load();
     if (document.querySelector('.ps-attempts')) return;
     const node = dialog(t('deliveries.title'), h('p', text), body);
     node.classList.add('ps-attempts');
     node.addEventListener('close', onClose);
-    setTimeout(poll, REFRESH);
+    pollWhileShown(body, load);
 }

@@ -1,13 +1,11 @@
 // A list of cards that keeps itself current, for outgoing webhooks and conversion destinations.
 
-import { again, pill } from '../page.js';
+import { again, pill, pollWhileShown } from '../page.js';
 import { h } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { alertOf } from '../../lib/notice.js';
 
 await loadTexts('projects');
-
-const REFRESH = 3000;
 
 /**
  * Returns { list, refresh() } once the list is loaded. `read()` gives the items, and
@@ -29,15 +27,8 @@ export async function liveList(read, draw) {
         if (key) list.querySelector(`[data-key="${key}"]`)?.focus({ preventScroll: true });
     }
 
-    async function poll() {
-        if (!list.isConnected) return;
-        // The connection banner already reports an unreachable node.
-        if (!document.hidden) await load().catch(() => {});
-        setTimeout(poll, REFRESH);
-    }
-
     await load();
-    setTimeout(poll, REFRESH);
+    pollWhileShown(list, load);
     return { list, refresh };
 }
 
