@@ -1,15 +1,14 @@
 // The Conversions tab: the ad platforms and trackers that learn which clicks converted.
 
 import { empty, pill } from '../page.js';
-import { call, get, post, put } from '../../lib/api.js';
-import { formDialog } from '../../lib/dialog.js';
+import { get, post, put } from '../../lib/api.js';
 import { h, icon, loadStyles } from '../../lib/dom.js';
 import { full } from '../../lib/format.js';
 import { has, loadTexts, t } from '../../lib/i18n.js';
-import { alertOf, tell } from '../../lib/notice.js';
+import { alertOf } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
 import { line } from '../projects/controls.js';
-import { facts, section } from '../projects/form.js';
+import { deleteDialog, facts, section } from '../projects/form.js';
 import { showHistory } from '../projects/hookhistory.js';
 import { cardButtons, liveList, statusPill } from '../projects/livelist.js';
 import { projectForm, saveSettings } from '../projects/projectform.js';
@@ -41,17 +40,10 @@ function destinationFacts(destination, types) {
 }
 
 function deleteDestination({ name, waiting, etag }, path, refresh) {
-    formDialog(t('ads.deleteTitle'), [
+    deleteDialog(t('ads.deleteTitle'), [
         h('p', t('ads.deleteText', { name })),
         waiting > 0 && h('p', t('projects.hooks.deleteLoses', { count: waiting })),
-    ], {
-        verb: t('common.delete'), isDanger: true, reload: refresh,
-        submit: async () => {
-            await call('DELETE', path, {}, { etag });
-            tell(t('ads.deleted'));
-            refresh();
-        },
-    });
+    ], { path, etag, message: t('ads.deleted'), refresh });
 }
 
 function destinationCard(destination, context) {

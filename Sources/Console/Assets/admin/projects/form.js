@@ -1,5 +1,6 @@
 // Settings forms: their rows, the save bar, and the protection of unsaved edits.
 
+import { call } from '../../lib/api.js';
 import { notSaved } from '../../lib/conflict.js';
 import { formDialog } from '../../lib/dialog.js';
 import { h, set } from '../../lib/dom.js';
@@ -164,6 +165,18 @@ export function settingsDialog(title, build, options) {
     });
     node.querySelector('input').focus();
     guardEdits(node, () => fields.isEdited);
+}
+
+/** Asks before deleting what is at `path`. `message` is the notice that follows the deletion. */
+export function deleteDialog(title, content, { path, etag, message, refresh }) {
+    formDialog(title, content, {
+        verb: t('common.delete'), isDanger: true, reload: refresh,
+        submit: async () => {
+            await call('DELETE', path, {}, { etag });
+            tell(message);
+            refresh();
+        },
+    });
 }
 
 /** A list of [name, value] pairs, without those that have no value. */

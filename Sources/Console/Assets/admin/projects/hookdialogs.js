@@ -1,13 +1,13 @@
 // The dialogs that create, edit and delete an outgoing webhook, and replace its secret.
 
-import { call, post, put } from '../../lib/api.js';
+import { post, put } from '../../lib/api.js';
 import { formDialog, secretDialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { tell } from '../../lib/notice.js';
 import { project as ownProject } from '../../state/store.js';
 import { line, toggle, urlError } from './controls.js';
-import { settingsDialog } from './form.js';
+import { deleteDialog, settingsDialog } from './form.js';
 import { checked, reject } from './validation.js';
 
 const EVENTS = [
@@ -80,15 +80,10 @@ export function renewSecret(hook, refresh) {
 }
 
 export function deleteHook(hook, refresh) {
-    formDialog(t('projects.hooks.deleteTitle'), [
+    deleteDialog(t('projects.hooks.deleteTitle'), [
         h('p', t('projects.hooks.deleteText', hook)),
         hook.waiting > 0 && h('p', t('projects.hooks.deleteLoses', { count: hook.waiting })),
     ], {
-        verb: t('common.delete'), isDanger: true, reload: refresh,
-        submit: async () => {
-            await call('DELETE', `/hooks/${hook.id}`, {}, { etag: hook.etag });
-            tell(t('projects.hooks.deleted'));
-            refresh();
-        },
+        path: `/hooks/${hook.id}`, etag: hook.etag, message: t('projects.hooks.deleted'), refresh,
     });
 }

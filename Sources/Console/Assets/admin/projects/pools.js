@@ -1,15 +1,14 @@
 // The Pools tab: named groups of members to which magic links can restrict sessions.
 
 import { again, pill, table } from '../page.js';
-import { call, get, post, put } from '../../lib/api.js';
-import { formDialog } from '../../lib/dialog.js';
+import { get, post, put } from '../../lib/api.js';
 import { h, icon } from '../../lib/dom.js';
 import { duration } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { tell } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
 import { DAY, iconButton, line, period, tagsError, tagsIn } from './controls.js';
-import { section, settingsDialog } from './form.js';
+import { deleteDialog, section, settingsDialog } from './form.js';
 import { reject, textError } from './validation.js';
 
 const MAX_POOLS = 48;
@@ -59,13 +58,8 @@ function edit(project, pool, refresh) {
 }
 
 function remove(pool, refresh) {
-    formDialog(t('projects.pools.deleteTitle', pool), h('p', t('projects.pools.deleteText')), {
-        verb: t('common.delete'), isDanger: true, reload: refresh,
-        submit: async () => {
-            await call('DELETE', `/pools/${pool.id}`, {}, { etag: pool.etag });
-            tell(t('projects.pools.deleted'));
-            refresh();
-        },
+    deleteDialog(t('projects.pools.deleteTitle', pool), h('p', t('projects.pools.deleteText')), {
+        path: `/pools/${pool.id}`, etag: pool.etag, message: t('projects.pools.deleted'), refresh,
     });
 }
 
