@@ -1,12 +1,12 @@
 // The names of steps, of the ways to them, and of languages.
 
-import { loadTexts, locale, t } from '../../lib/i18n.js';
+import { languageName as tagName } from '../../lib/format.js';
+import { loadTexts, t } from '../../lib/i18n.js';
 import { shortened } from '../../lib/text.js';
 import { DEFAULT, textIn } from './model.js';
 
 await loadTexts('menu');
 
-const LANGUAGES = new Intl.DisplayNames([locale], { type: 'language', fallback: 'code' });
 const EXCERPT_LENGTH = 60;
 
 /** The server's placeholders, which the catalogues would take for their own. */
@@ -29,13 +29,7 @@ const BUILT_IN = {
 export const builtIn = (name, language) => textIn(BUILT_IN[name], language);
 
 export function languageName(code) {
-    if (code === DEFAULT) return t('menu.language.default');
-    try {
-        return LANGUAGES.of(code);
-    } catch {
-        // The server accepts codes that the browser finds malformed.
-        return code;
-    }
+    return code === DEFAULT ? t('menu.language.default') : tagName(code);
 }
 
 /** The beginning of a step's message, or its type if it has none. */
