@@ -4,14 +4,12 @@ import Foundation
 
 /// The commands of administrators, and those that work on a node's files.
 extension Program {
-    static func administer(_ command: String, _ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, of: command)
-        return try AdminCommand.run(
+    static func administer(_ command: String, _ arguments: Arguments) throws -> Int32 {
+        try AdminCommand.run(
             command, arguments, environment: ProcessInfo.processInfo.environment)
     }
 
-    static func backup(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, of: "backup")
+    static func backup(_ arguments: Arguments) throws -> Int32 {
         if arguments.words.count == 2, arguments.words[0] == "verify", arguments.all["to"] == nil {
             return try Backup.verify(
                 arguments.words[1],
@@ -26,8 +24,7 @@ extension Program {
             asJSON: arguments.flags.contains("json"))
     }
 
-    static func restore(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, of: "restore")
+    static func restore(_ arguments: Arguments) throws -> Int32 {
         guard arguments.words.count == 1 else { throw arguments.misuse }
         return try Backup.restore(
             arguments.words[0], try configuration(arguments),

@@ -8,8 +8,7 @@ extension Program {
     /// How long `members add --wait` waits for the new member's vote.
     private static let waitSeconds = 600
 
-    static func members(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, of: "members")
+    static func members(_ arguments: Arguments) throws -> Int32 {
         guard CommandSpec.path(in: ["members"] + arguments.words).count == 2 else {
             throw arguments.misuse
         }
@@ -30,8 +29,7 @@ extension Program {
         }
     }
 
-    static func transfer(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, of: "transfer")
+    static func transfer(_ arguments: Arguments) throws -> Int32 {
         guard arguments.words.isEmpty else {
             throw Arguments.Problem(description: "transfer takes no positional arguments")
         }
@@ -39,8 +37,7 @@ extension Program {
         return try command(arguments).run(.transfer(to: target))
     }
 
-    static func level(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, of: "level")
+    static func level(_ arguments: Arguments) throws -> Int32 {
         let target = try arguments.options["to"].map(number)
         switch arguments.words {
         case [] where target == nil: return try command(arguments).showLevel()
@@ -51,22 +48,19 @@ extension Program {
         }
     }
 
-    static func clock(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, of: "clock")
+    static func clock(_ arguments: Arguments) throws -> Int32 {
         guard arguments.words == ["sync"] else { throw arguments.misuse }
         return try command(arguments).run(.syncClock)
     }
 
-    static func resetPassword(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, of: "reset-password")
+    static func resetPassword(_ arguments: Arguments) throws -> Int32 {
         guard arguments.words.count == 1 else { throw arguments.misuse }
         return try PasswordReset.run(
             arguments.words[0], passwordFile: arguments.options["new-password-file"],
             resetTwoFactor: arguments.flags.contains("reset-two-factor"), try command(arguments))
     }
 
-    static func join(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, of: "join")
+    static func join(_ arguments: Arguments) throws -> Int32 {
         Allocator.tune()
         var source = source(file: arguments.options["config"], options: arguments.options)
         let usage = arguments.misuse
@@ -79,8 +73,7 @@ extension Program {
         return try Roundhouse.serve(configuration, source: source, makeDelegate: APIServer.init)
     }
 
-    static func recover(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, of: "recover")
+    static func recover(_ arguments: Arguments) throws -> Int32 {
         guard arguments.words.isEmpty else { throw arguments.misuse }
         return try ForcedRecovery.run(
             try configuration(arguments),

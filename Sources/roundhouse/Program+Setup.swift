@@ -3,8 +3,7 @@ import Base
 
 /// The commands that write a cluster's configurations and certificates.
 extension Program {
-    static func initialize(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, of: "init")
+    static func initialize(_ arguments: Arguments) throws -> Int32 {
         let options = arguments.options
         let added = try options["add"].map(nodeID)
         guard added == nil ? !arguments.words.isEmpty : arguments.words.count == 1 else {
@@ -32,8 +31,7 @@ extension Program {
         return 0
     }
 
-    static func certificate(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, of: "certificate")
+    static func certificate(_ arguments: Arguments) throws -> Int32 {
         let (options, rest) = (arguments.options, arguments.words.dropFirst())
         func takes(_ names: String...) -> Bool {
             arguments.flags.union(options.keys).isSubset(of: names)

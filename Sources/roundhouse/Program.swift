@@ -18,28 +18,29 @@ enum Program {
                 return 0
             }
             let rest = words.dropFirst()
+            func arguments() throws -> Arguments { try Arguments(rest, of: command) }
             switch command {
-            case "serve": return try serve(rest)
-            case "init": return try initialize(rest)
-            case "certificate": return try certificate(rest)
-            case "status": return try status(rest)
-            case "members": return try members(rest)
-            case "transfer": return try transfer(rest)
-            case "level": return try level(rest)
-            case "clock": return try clock(rest)
-            case "reset-password": return try resetPassword(rest)
-            case "join": return try join(rest)
-            case "recover": return try recover(rest)
-            case "backup": return try backup(rest)
-            case "restore": return try restore(rest)
-            case _ where AdminCommand.handles(command): return try administer(command, rest)
-            case "config": return try config(rest)
-            case "key": return try key(rest)
+            case "serve": return try serve(arguments())
+            case "init": return try initialize(arguments())
+            case "certificate": return try certificate(arguments())
+            case "status": return try status(arguments())
+            case "members": return try members(arguments())
+            case "transfer": return try transfer(arguments())
+            case "level": return try level(arguments())
+            case "clock": return try clock(arguments())
+            case "reset-password": return try resetPassword(arguments())
+            case "join": return try join(arguments())
+            case "recover": return try recover(arguments())
+            case "backup": return try backup(arguments())
+            case "restore": return try restore(arguments())
+            case _ where AdminCommand.handles(command): return try administer(command, arguments())
+            case "config": return try config(arguments())
+            case "key": return try key(arguments())
             case "version", "--version":
                 print("roundhouse \(Roundhouse.version)")
             case "help", "--help", "-h": print(HelpText.text(for: Array(rest)), terminator: "")
             case "man": print(ManPage.text, terminator: "")
-            case "completion": try completion(rest)
+            case "completion": try completion(arguments())
             default:
                 let suggestion = Spelling.suggestion(
                     for: command, among: CommandSpec.subcommands(of: []))
@@ -66,8 +67,7 @@ enum Program {
         }
     }
 
-    private static func serve(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, of: "serve")
+    private static func serve(_ arguments: Arguments) throws -> Int32 {
         guard arguments.words.isEmpty else {
             throw Arguments.Problem(description: "serve takes no positional arguments")
         }
@@ -78,8 +78,7 @@ enum Program {
         return try Roundhouse.serve(configuration, source: source, makeDelegate: APIServer.init)
     }
 
-    private static func status(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, of: "status")
+    private static func status(_ arguments: Arguments) throws -> Int32 {
         guard arguments.words.isEmpty else {
             throw Arguments.Problem(description: "status takes no positional arguments")
         }
@@ -100,8 +99,7 @@ enum Program {
         return try StatusReport.run(addresses: addresses, asJSON: arguments.flags.contains("json"))
     }
 
-    private static func config(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, of: "config")
+    private static func config(_ arguments: Arguments) throws -> Int32 {
         let source = source(
             file: arguments.words.dropFirst().first ?? arguments.options["config"],
             options: arguments.options)
@@ -118,8 +116,7 @@ enum Program {
         return 0
     }
 
-    private static func key(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, of: "key")
+    private static func key(_ arguments: Arguments) throws -> Int32 {
         if arguments.words == ["rotate"] { return try command(arguments).run(.rotateKey) }
         if arguments.words == ["adopt"] {
             return try KeyAdoption.run(
@@ -132,8 +129,7 @@ enum Program {
         return 0
     }
 
-    private static func completion(_ words: ArraySlice<String>) throws {
-        let arguments = try Arguments(words, of: "completion")
+    private static func completion(_ arguments: Arguments) throws {
         if arguments.words.first == "words" {
             for word in Completion.candidates(for: Array(arguments.words.dropFirst())) {
                 print(word)
