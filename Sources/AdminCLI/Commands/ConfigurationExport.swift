@@ -66,6 +66,11 @@ struct ConfigurationExport {
         ]
     }
 
+    /// The exported project with this bot username.
+    func project(bot: String) -> JSONValue? {
+        projects.first { $0["botUsername"]?.string == bot }
+    }
+
     static let agentFields = [
         "login", "name", "isAdmin", "isActive", "openLimit", "newPerMinute",
     ]

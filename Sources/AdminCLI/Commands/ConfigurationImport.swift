@@ -88,7 +88,7 @@ final class ConfigurationImport {
         }
         for project in document.root.list("projects") {
             let bot = project.text("botUsername")
-            let found = current.projects.first { $0["botUsername"]?.string == bot }
+            let found = current.project(bot: bot)
             try applyArchived(project, found, "project", bot) { try projectID(bot, project) }
         }
     }
@@ -145,8 +145,7 @@ final class ConfigurationImport {
         let fields = (item.value.members ?? []).filter {
             !ImportDocument.parts.contains($0.name.string)
         }
-        guard let found = current.projects.first(where: { $0["botUsername"]?.string == bot })
-        else {
+        guard let found = current.project(bot: bot) else {
             try step("project", bot, "created without a bot token; set the token", item) {
                 let secret = Base64URL.string(SecureRandom.bytes(32))
                 let body = fields + [.init("webhookSecret", .text(Text(secret)))]
@@ -167,7 +166,7 @@ final class ConfigurationImport {
     /// Members, pools, texts and hooks of a project.
     private func applyParts(_ wanted: Item) throws {
         let bot = wanted.text("botUsername")
-        let found = current.projects.first { $0["botUsername"]?.string == bot }
+        let found = current.project(bot: bot)
         func path(_ part: String) throws -> String {
             "/api/v1/projects/\(try projectID(bot, wanted))/\(part)"
         }
@@ -239,7 +238,7 @@ final class ConfigurationImport {
     /// Its tags name pools, so it follows the project's other parts.
     private func applyCustomerSchema(of project: Item) throws {
         let bot = project.text("botUsername")
-        let found = current.projects.first { $0["botUsername"]?.string == bot }?["customerSchema"]
+        let found = current.project(bot: bot)?["customerSchema"]
         guard let schema = project["customerSchema"],
             !(found ?? ["fields": [], "tags": []]).says(schema.value)
         else { return }
@@ -301,7 +300,7 @@ final class ConfigurationImport {
 
     private func applyHook(_ wanted: Item, of bot: String) throws {
         let url = wanted.text("url")
-        let hooks = current.projects.first { $0["botUsername"]?.string == bot }?["hooks"]
+        let hooks = current.project(bot: bot)?["hooks"]
         let found = hooks?.elements?.first { $0["url"]?.string == url }
         if found?.says(wanted.value) == true { return }
         let made = "created with a random secret; renew it with `roundhouse hook secret`"
@@ -324,7 +323,7 @@ final class ConfigurationImport {
             return note(
                 kind, name, "skipped: it uses a tag, field, outcome or link that was removed")
         }
-        let known = current.projects.first { $0["botUsername"]?.string == bot }
+        let known = current.project(bot: bot)
         let found = known?["segments"]?.elements?.first { $0["name"]?.text == Text(name) }
         // A filter is replaced as a whole, so a part that the document lacks is a difference too.
         if let found, found.says(wanted.value), wanted.value.says(found) { return }

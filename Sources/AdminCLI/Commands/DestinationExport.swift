@@ -50,7 +50,7 @@ extension ConfigurationImport {
         let (bot, name) = (project.text("botUsername"), wanted.text("name"))
         let found = current.destinations[bot]?.view(named: name)
         // A dry run stores no outcome types, so the node cannot check the events against them.
-        let known = current.projects.first { $0["botUsername"]?.string == bot }
+        let known = current.project(bot: bot)
         let outcomeTypes = project["outcomeTypes"].flatMap { $0["types"] == nil ? nil : $0.value }
         for event in wanted.list("events")
         where DestinationExport.lacksType(of: event.value, outcomeTypes ?? known?["outcomeTypes"]) {

@@ -35,10 +35,6 @@ struct ImportLosses {
             code: EX_DATAERR)
     }
 
-    private func existing(_ bot: String) -> JSONValue? {
-        current.projects.first { $0["botUsername"]?.string == bot }
-    }
-
     private mutating func add(_ item: Item, _ text: String) {
         lines.append(document.failure(at: item.path, text).description)
     }
@@ -64,7 +60,8 @@ struct ImportLosses {
 
     private mutating func findValues(of project: Item) throws {
         let bot = project.text("botUsername")
-        guard let schema = project["customerSchema"], let old = existing(bot)?["customerSchema"],
+        guard let schema = project["customerSchema"],
+            let old = current.project(bot: bot)?["customerSchema"],
             old["fields"] != [] || old["tags"] != [], !old.says(schema.value)
         else { return }
         // Routing deletes nothing, and may name pools and agents that do not exist yet.
@@ -118,7 +115,7 @@ struct ImportLosses {
 
     private mutating func findExpired(of project: Item) throws {
         let bot = project.text("botUsername")
-        guard let old = existing(bot) else { return }
+        guard let old = current.project(bot: bot) else { return }
         let periods = [("sessionRetentionSeconds", "session"), ("clickRetentionDays", "click")]
         for (setting, noun) in periods {
             guard let period = project[setting], Self.isShorter(period.value, than: old[setting])

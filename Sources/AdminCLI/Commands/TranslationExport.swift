@@ -28,7 +28,7 @@ extension ConfigurationImport {
     func applyTranslation(of project: Item) throws {
         guard let wanted = project[TranslationExport.part] else { return }
         let bot = project.text("botUsername")
-        let known = current.projects.first { $0["botUsername"]?.string == bot }
+        let known = current.project(bot: bot)
         let found = known?[TranslationExport.part] ?? TranslationExport.standard
         var fields = (wanted.value.members ?? []).filter { $0.name != "hasApiKey" }
         let keepsKey =
