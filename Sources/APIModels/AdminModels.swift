@@ -294,7 +294,8 @@ extension API {
                 terms.programStart = Text(programStart)
             }
             guard let addresses else { return }
-            guard let kept = LinkTerms.Addresses(word: addresses) else {
+            let choices = LinkTerms.Addresses.allCases
+            guard let kept = choices.first(where: { $0.word == addresses }) else {
                 throw .invalidField("addresses", .choice, "must be whole, truncated or dropped.")
             }
             terms.addresses = kept

@@ -89,8 +89,4 @@ extension LinkTerms.Addresses {
         case .dropped: "dropped"
         }
     }
-    init?(word: String) {
-        guard let found = Self.allCases.first(where: { $0.word == word }) else { return nil }
-        self = found
-    }
 }

@@ -7,7 +7,7 @@ import Wire
 /// because JavaScript's numbers are too short for them; times are RFC 3339 in UTC.
 package enum API {
     /// A person or thing by id and name.
-    package struct Named: JSONObject, Decodable, Hashable {
+    package struct Named: JSONObject, Hashable {
         package var id: String
         package var name: String
         /// `archived` or `deleted`; absent for anything in use.
