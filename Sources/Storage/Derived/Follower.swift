@@ -88,22 +88,16 @@ final class Follower: Sendable {
     }
 
     /// Ends a deferral: the thread works at its usual pace until it has caught up.
-    func resume() { news.withLock { ($0.isWanted = true, notify: false) } }
+    func resume() { news.update { $0.isWanted = true } }
 
     /// Takes the next step without finishing the pause.
     func hurry() {
-        news.withLock { news in
-            (news.isNews, news.isUrgent, news.isWanted) = (true, true, true)
-            return ((), notify: true)
-        }
+        news.updateAndNotify { ($0.isNews, $0.isUrgent, $0.isWanted) = (true, true, true) }
     }
 
     /// Ends the thread; blocks until then.
     func close() {
-        news.withLock { news in
-            news.isClosing = true
-            return ((), notify: true)
-        }
+        news.updateAndNotify { $0.isClosing = true }
         thread.join()
     }
 
@@ -120,7 +114,7 @@ final class Follower: Sendable {
             if isWanted || work.isAwaited { deferral.cancel() }
             if deferral.defers(isShort: shortage.isContended, now: start) {
                 pause = deferralPause
-                news.withLock { ($0.isNews = true, notify: false) }
+                news.update { $0.isNews = true }
                 continue
             }
             do throws(StorageError) {
@@ -130,23 +124,21 @@ final class Follower: Sendable {
                 if let taken {
                     pause = pace.rest
                     // What was applied may not be where it is read from yet.
-                    news.withLock { news in
-                        (news.isNews = news.isNews || taken < news.applied, notify: false)
-                    }
+                    news.update { $0.isNews = $0.isNews || taken < $0.applied }
                 } else {
                     pause = spent * pace.restParts
-                    news.withLock { ($0.isNews = true, notify: false) }
+                    news.update { $0.isNews = true }
                 }
                 if isShort { pause = max(pause, min(spent * pace.yieldParts, maxYield)) }
                 if work.isAwaited {
                     pause = .zero
-                    news.withLock { ($0.isNews = true, notify: false) }
+                    news.update { $0.isNews = true }
                 }
             } catch {
                 if error.kind == .closed { break }
                 onFailure(error)
                 pause = pace.failurePause
-                news.withLock { ($0.isNews = true, notify: false) }
+                news.update { $0.isNews = true }
             }
         }
         work.close()
@@ -157,8 +149,7 @@ final class Follower: Sendable {
     private static func wait(for news: Monitor<News>, after pause: Duration) -> (
         applied: UInt64, isWanted: Bool
     )? {
-        let (seconds, attoseconds) = pause.components
-        let due = monotonicNanoseconds() + seconds * 1_000_000_000 + attoseconds / 1_000_000_000
+        let due = monotonicNanoseconds() + nanoseconds(pause)
         return news.wait { news, now in
             if news.isClosing { return .ready(nil) }
             if now < due, !news.isUrgent { return .waitUntil(due) }

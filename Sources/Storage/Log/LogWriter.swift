@@ -110,11 +110,10 @@ public final class LogWriter: Sendable {
         through limit: LogIndex, keeping trail: LogTrail,
         onSlice: @escaping @Sendable ((index: LogIndex, term: Term)?) -> Void
     ) {
-        queue.withLock { queue in
-            guard !queue.isDead, !queue.isClosing else { return ((), notify: false) }
+        queue.updateAndNotify { queue in
+            guard !queue.isDead, !queue.isClosing else { return }
             let due = queue.cut?.due ?? 0
             queue.cut = Cut(limit: limit, trail: trail, due: due, onSlice: onSlice)
-            return ((), notify: true)
         }
     }
 
@@ -122,10 +121,9 @@ public final class LogWriter: Sendable {
     /// completion runs on the thread; false: the disk is full. A second request joins the one
     /// under way, and its completion, if any, takes the place of the first.
     public func clearFreePages(completion: (@Sendable (Bool) -> Void)? = nil) {
-        queue.withLock { queue in
-            guard !queue.isDead, !queue.isClosing else { return ((), notify: false) }
+        queue.updateAndNotify { queue in
+            guard !queue.isDead, !queue.isClosing else { return }
             queue.clearing = Clearing(due: 0, completion: completion ?? queue.clearing?.completion)
-            return ((), notify: true)
         }
     }
 
@@ -140,10 +138,9 @@ public final class LogWriter: Sendable {
     ) {
         let request = ReadRequest(
             from: from, through: through, maxBytes: maxBytes, completion: completion)
-        reads.withLock { reads in
+        reads.updateAndNotify { reads in
             precondition(!reads.isClosing, "a read after close")
             reads.waiting.append(request)
-            return ((), notify: true)
         }
     }
 
@@ -155,14 +152,8 @@ public final class LogWriter: Sendable {
 
     /// Writes what is queued, ends the threads and closes the store. Blocks until then; once.
     public func close() {
-        queue.withLock { queue in
-            queue.isClosing = true
-            return ((), notify: true)
-        }
-        reads.withLock { reads in
-            reads.isClosing = true
-            return ((), notify: true)
-        }
+        queue.updateAndNotify { $0.isClosing = true }
+        reads.updateAndNotify { $0.isClosing = true }
         for thread in threads { thread.join() }
         store.close()
     }
@@ -188,10 +179,9 @@ public final class LogWriter: Sendable {
                 }
             }
         } catch {
-            queue.withLock { queue in
+            queue.update { queue in
                 queue.isDead = true
                 (queue.cut, queue.clearing) = (nil, nil)
-                return ((), notify: false)
             }
             callbacks.onFailure(error)
         }
@@ -218,17 +208,9 @@ public final class LogWriter: Sendable {
                 {
                 }
             }
-            let end = monotonicNanoseconds() + fullPauseNanoseconds
-            let isClosing = queue.wait { queue, now in
-                if queue.isClosing { return .ready(true) }
-                return now >= end ? .ready(false) : .waitUntil(end)
-            }
-            if isClosing { return false }
+            guard queue.sleep(fullPauseNanoseconds, unless: { $0.isClosing }) else { return false }
         }
-        queue.withLock { queue in
-            queue.writingSince = nil
-            return ((), notify: false)
-        }
+        queue.update { $0.writingSince = nil }
         if wasFull { callbacks.onFull(nil) }
         if let last = persists.last { callbacks.onDurable(last.id) }
         return true
@@ -245,11 +227,10 @@ public final class LogWriter: Sendable {
             base = nil
         }
         let isEnded = base == nil
-        queue.withLock { queue in
+        queue.update { queue in
             // Unless another one has taken its place meanwhile.
             if isEnded, queue.cut?.limit == cut.limit { queue.cut = nil }
             queue.cut?.due = monotonicNanoseconds() + cutPauseNanoseconds
-            return ((), notify: false)
         }
         cut.onSlice(base)
     }
@@ -267,11 +248,9 @@ public final class LogWriter: Sendable {
         }
         // The last step is a checkpoint, which a reader can block for a long time.
         let due = max(monotonicNanoseconds() + cutPauseNanoseconds, store.checkpointNotBefore)
-        let ended: Clearing? = queue.withLock { queue in
+        let ended: Clearing? = queue.update { queue in
             queue.clearing?.due = due
-            guard isOver else { return (nil, notify: false) }
-            defer { queue.clearing = nil }
-            return (queue.clearing, notify: false)
+            return isOver ? queue.clearing.take() : nil
         }
         ended?.completion?(isCleared)
     }

@@ -45,11 +45,30 @@ final class Monitor<State: Sendable>: @unchecked Sendable {
         return value
     }
 
+    /// Changes the state without waking a thread.
+    func update<Value>(_ body: (inout State) -> Value) -> Value {
+        withLock { (body(&$0), notify: false) }
+    }
+
+    /// Changes the state and wakes the waiting threads.
+    func updateAndNotify(_ body: (inout State) -> Void) {
+        withLock { (body(&$0), notify: true) }
+    }
+
     /// Looks at the state.
     func read<Value>(_ body: (borrowing State) -> Value) -> Value {
         pthread_mutex_lock(mutex)
         defer { pthread_mutex_unlock(mutex) }
         return body(state)
+    }
+
+    /// Blocks for some nanoseconds; false if the state calls the sleep off.
+    func sleep(_ nanoseconds: Int64, unless isCancelled: (State) -> Bool) -> Bool {
+        let end = monotonicNanoseconds() + nanoseconds
+        return wait { state, now in
+            if isCancelled(state) { return .ready(false) }
+            return now >= end ? .ready(true) : .waitUntil(end)
+        }
     }
 
     /// Blocks until `body` is ready.

@@ -68,7 +68,7 @@ public final class SpaceReclaimer: Sendable {
         thread = Thread(name: "reclaimer") {
             var reclaims = files.map { _ in SpaceReclaim() }
             var pause = Self.pause
-            while Self.rest(pause, shared) {
+            while shared.sleep(pause, unless: { $0.isClosing }) {
                 pause = Self.interval
                 for (place, (name, file)) in files.enumerated() {
                     do throws(StorageError) {
@@ -84,7 +84,7 @@ public final class SpaceReclaimer: Sendable {
                     }
                 }
                 let usage = zip(files, reclaims).map { (file: $0.name, usage: $1.usage) }
-                shared.withLock { ($0.usage = usage, notify: false) }
+                shared.update { $0.usage = usage }
             }
         }
     }
@@ -94,15 +94,7 @@ public final class SpaceReclaimer: Sendable {
 
     /// Ends the thread; blocks until then. Call it before closing the files.
     public func close() {
-        shared.withLock { ($0.isClosing = true, notify: true) }
+        shared.updateAndNotify { $0.isClosing = true }
         thread.join()
-    }
-
-    /// False when the thread is to end.
-    private static func rest(_ nanoseconds: Int64, _ shared: Monitor<Shared>) -> Bool {
-        let end = monotonicNanoseconds() + nanoseconds
-        return shared.wait { shared, now in
-            shared.isClosing ? .ready(false) : now >= end ? .ready(true) : .waitUntil(end)
-        }
     }
 }

@@ -100,10 +100,7 @@ public final class SpoolWriter: Sendable {
 
     /// Keeps what is queued, ends the thread and closes the spool. Blocks until then; once.
     public func close() {
-        queue.withLock { queue in
-            queue.isClosing = true
-            return ((), notify: true)
-        }
+        queue.updateAndNotify { $0.isClosing = true }
         thread.join()
         spool.close()
     }
@@ -121,8 +118,7 @@ public final class SpoolWriter: Sendable {
         _ onFailure: @escaping (StorageError) -> Void
     ) {
         var service = Service(spool: spool, counter: counter, onFailure: onFailure)
-        let interval = limits.syncInterval.components
-        let nanoseconds = interval.seconds * 1_000_000_000 + interval.attoseconds / 1_000_000_000
+        let interval = nanoseconds(limits.syncInterval)
         var syncBy: Int64?
         while true {
             let (pages, notBefore) = (spool.walPages, spool.checkpointNotBefore)
@@ -130,7 +126,7 @@ public final class SpoolWriter: Sendable {
             let work: Work = queue.wait { queue, now in
                 if pages >= limits.checkpointPages, now >= notBefore { return .ready(.checkpoint) }
                 if pages > 0 {
-                    let moment = syncBy ?? now + nanoseconds
+                    let moment = syncBy ?? now + interval
                     syncBy = moment
                     if now >= moment { return .ready(.checkpoint) }
                 }

@@ -184,20 +184,18 @@ public final class StateWriter: Sendable {
 
     /// Makes what is written durable and tells up to where that is now; runs on the thread.
     public func makeDurable(completion: @escaping @Sendable (LogIndex) -> Void) {
-        queue.withLock { queue in
-            guard !queue.isDead, !queue.isClosing else { return ((), notify: false) }
+        queue.updateAndNotify { queue in
+            guard !queue.isDead, !queue.isClosing else { return }
             queue.askedDurable.append(completion)
-            return ((), notify: true)
         }
     }
 
     /// Writes what is queued and empties the WAL, so that nothing is left in it of what rows were
     /// before; runs on the thread. False: a reader was in the way, or the disk is full.
     public func emptyWAL(completion: @escaping @Sendable (Bool) -> Void) {
-        queue.withLock { queue in
-            guard !queue.isDead, !queue.isClosing else { return ((), notify: false) }
+        queue.updateAndNotify { queue in
+            guard !queue.isDead, !queue.isClosing else { return }
             queue.askedEmpty.append(completion)
-            return ((), notify: true)
         }
     }
 
@@ -242,10 +240,9 @@ public final class StateWriter: Sendable {
         _ rows: @escaping @Sendable () throws(StorageError) -> [RowChange],
         completion: @escaping @Sendable (Result<[RowChange], StorageError>) -> Void
     ) {
-        queue.withLock { queue in
-            guard !queue.isDead, !queue.isClosing else { return ((), notify: false) }
+        queue.updateAndNotify { queue in
+            guard !queue.isDead, !queue.isClosing else { return }
             queue.amendments.append(Amendment(rows: rows, completion: completion))
-            return ((), notify: true)
         }
     }
 
@@ -261,10 +258,7 @@ public final class StateWriter: Sendable {
 
     /// Writes what is queued, ends the thread and closes the store. Blocks until then; once.
     public func close() {
-        queue.withLock { queue in
-            queue.isClosing = true
-            return ((), notify: true)
-        }
+        queue.updateAndNotify { $0.isClosing = true }
         thread.join()
         store.close()
     }
@@ -276,12 +270,8 @@ public final class StateWriter: Sendable {
         var failure: StorageError?
         var scrub = ScrubSchedule(
             store, limits,
-            report: { progress in
-                queue.withLock { queue in
-                    queue.scrub = progress
-                    return ((), notify: false)
-                }
-            }, onBadRows: callbacks.onBadRows)
+            report: { progress in queue.update { $0.scrub = progress } },
+            onBadRows: callbacks.onBadRows)
         do throws(StorageError) {
             var isOver = false
             while !isOver {
@@ -313,13 +303,13 @@ public final class StateWriter: Sendable {
             failure = error
         }
         let isDead = failure != nil
-        let (waiters, copy): ([Waiter], Copy?) = queue.withLock { queue in
+        let (waiters, copy): ([Waiter], Copy?) = queue.update { queue in
             if isDead { queue.isDead = true }
             defer {
                 (queue.waiters, queue.copy) = ([], nil)
                 (queue.askedDurable, queue.askedEmpty, queue.amendments) = ([], [], [])
             }
-            return ((queue.waiters, queue.copy), notify: false)
+            return (queue.waiters, queue.copy)
         }
         for waiter in waiters { waiter.completion(false) }
         if let copy {
@@ -357,12 +347,8 @@ public final class StateWriter: Sendable {
                 }
                 wasFull = true
             }
-            let end = monotonicNanoseconds() + nanoseconds(limits.fullPause)
-            let isClosing = queue.wait { queue, now in
-                if queue.isClosing { return .ready(true) }
-                return now >= end ? .ready(false) : .waitUntil(end)
-            }
-            if isClosing { return false }
+            let pause = nanoseconds(limits.fullPause)
+            guard queue.sleep(pause, unless: { $0.isClosing }) else { return false }
         }
         if wasFull { callbacks.onFull(nil) }
         callbacks.reports?.written(packs, through: applied.index.rawValue)
@@ -401,11 +387,10 @@ public final class StateWriter: Sendable {
             result = .failure(error)
         }
         let isOver = result != nil
-        queue.withLock { queue in
+        queue.update { queue in
             queue.copy?.isBegun = true
             queue.copy?.due = monotonicNanoseconds() + nanoseconds(limits.copyPause)
             if isOver { queue.copy = nil }
-            return ((), notify: false)
         }
         if let result { copy.completion(result) }
     }
@@ -414,10 +399,9 @@ public final class StateWriter: Sendable {
         let isFinal = queue.read { $0.wipe.isFinal }
         // The scrub and the checkpoints report a failing disk.
         let hasMore = try? store.wipeStored(page..<page + Wipe.pages, isFinal: isFinal)
-        queue.withLock { queue in
+        queue.update { queue in
             if let hasMore { queue.wipe.page = hasMore ? page + Wipe.pages : nil }
             queue.wipe.due = hasMore == true ? monotonicNanoseconds() + Wipe.pause : .max
-            return ((), notify: false)
         }
     }
 
@@ -470,21 +454,21 @@ public final class StateWriter: Sendable {
 
     /// Notes that there is no room and takes out who waited: readers must do with what there is.
     private static func becomeFull(_ queue: Monitor<Queue>) -> [Waiter] {
-        queue.withLock { queue in
+        queue.update { queue in
             queue.isFull = true
             defer { queue.waiters = [] }
-            return (queue.waiters, notify: false)
+            return queue.waiters
         }
     }
 
     /// Notes what is written now and takes out who waited for it.
     private static func settle(_ queue: Monitor<Queue>, _ index: LogIndex) -> [Waiter] {
-        queue.withLock { queue in
+        queue.update { queue in
             queue.written = index
             queue.isFull = false
             let ready = queue.waiters.filter { $0.index <= index }
             queue.waiters.removeAll { $0.index <= index }
-            return (ready, notify: false)
+            return ready
         }
     }
 }
