@@ -168,11 +168,7 @@ public final class LogWriter: Sendable {
                 case .write(let persists):
                     guard try write(persists, store, queue, callbacks) else { return }
                 case .checkpoint:
-                    do throws(StorageError) {
-                        try store.checkpoint()
-                    } catch  where error.kind == .full {
-                        // The WAL grows meanwhile, while there is room for it.
-                    }
+                    try skippingWhenFull { () throws(StorageError) in try store.checkpoint() }
                 case .cut(let cut): try slice(cut, store, queue)
                 case .clear: try clear(store, queue)
                 case .stop: return
@@ -204,9 +200,7 @@ public final class LogWriter: Sendable {
                 wasFull = true
                 // What is in the WAL may fit into free pages of the file; then the WAL is used
                 // again from its beginning. If it does not fit either, nothing has changed.
-                do throws(StorageError) { try store.checkpoint() } catch  where error.kind == .full
-                {
-                }
+                try skippingWhenFull { () throws(StorageError) in try store.checkpoint() }
             }
             guard queue.sleep(fullPauseNanoseconds, unless: { $0.isClosing }) else { return false }
         }

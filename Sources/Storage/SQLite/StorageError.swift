@@ -40,3 +40,8 @@ public struct StorageError: Error, Hashable, Sendable, CustomStringConvertible {
     /// File and detail.
     public var description: String { "\(file): \(detail)" }
 }
+
+/// A full disk puts a checkpoint off: the WAL grows meanwhile, while there is room for it.
+func skippingWhenFull(_ body: () throws(StorageError) -> Void) throws(StorageError) {
+    do throws(StorageError) { try body() } catch  where error.kind == .full {}
+}

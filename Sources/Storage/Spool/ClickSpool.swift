@@ -115,9 +115,9 @@ public final class ClickSpool: Sendable {
         ]
         try database.create(.spool, for: identity, schema: schema) {}
         // A crash can leave forwarded clicks in the WAL, and no further click may come.
-        do throws(StorageError) {
-            try database.checkpoint(SQLITE_CHECKPOINT_TRUNCATE)
-        } catch  where error.kind == .full {}
+        try skippingWhenFull { () throws(StorageError) in
+            _ = try database.checkpoint(SQLITE_CHECKPOINT_TRUNCATE)
+        }
         let range = try database.prepare("SELECT max(position), \(sumOfClicks) FROM clicks")
         _ = try range.step()
         defer { range.reset() }

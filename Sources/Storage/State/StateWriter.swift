@@ -320,13 +320,6 @@ public final class StateWriter: Sendable {
         if let failure { callbacks.onFailure(failure) }
     }
 
-    /// A full disk puts a checkpoint off: the WAL grows meanwhile, while there is room for it.
-    private static func skippingWhenFull(
-        _ body: () throws(StorageError) -> Void
-    ) throws(StorageError) {
-        do throws(StorageError) { try body() } catch  where error.kind == .full {}
-    }
-
     /// Writes a batch, as often as it takes while the disk is full; false when it is to end
     /// instead: the log replays what is missing.
     private static func write(
