@@ -1,3 +1,4 @@
+import CSQLite
 import Synchronization
 
 /// A connection to a file that is made from others, and that a node can do without.
@@ -8,10 +9,6 @@ protocol DerivedConnection: Sendable {
     static func open(
         _ path: String, identity: StoreIdentity, options: StoreOptions
     ) throws(StorageError) -> Self
-    /// Closes the connection.
-    func close()
-    /// Moves the WAL into the file when it has more pages.
-    func checkpoint(beyond pages: Int) throws(StorageError)
 }
 
 /// A derived file behind a lock: opened, or made, when it is first needed, and deleted when it does
@@ -49,19 +46,22 @@ final class DerivedFile<Connection: DerivedConnection>: Sendable {
     }
 
     /// Writes to the file, and keeps its WAL short.
-    func write(
-        _ body: (inout Connection) throws(StorageError) -> Void
-    ) throws(StorageError) {
-        try use { (connection) throws(StorageError) in
-            try body(&connection)
-            try connection.checkpoint(beyond: Self.checkpointPages)
+    func write<Value: Sendable>(
+        _ body: (inout Connection) throws(StorageError) -> Value
+    ) throws(StorageError) -> Value {
+        try use { (connection) throws(StorageError) -> Value in
+            let value = try body(&connection)
+            if connection.database.walPages > Self.checkpointPages {
+                try connection.database.checkpoint(SQLITE_CHECKPOINT_PASSIVE)
+            }
+            return value
         }
     }
 
     /// Closes the file; it is opened again when it is needed.
     func close() {
         connection.withLock { connection in
-            connection?.close()
+            connection?.database.close()
             connection = nil
         }
     }
@@ -70,7 +70,7 @@ final class DerivedFile<Connection: DerivedConnection>: Sendable {
     func forget() { connection.withLock { forget(&$0) } }
 
     private func forget(_ connection: inout Connection?) {
-        connection?.close()
+        connection?.database.close()
         connection = nil
         removeFile(path)
     }

@@ -255,14 +255,6 @@ struct JournalFile: DerivedConnection {
         return entries
     }
 
-    /// Moves the WAL into the file once it has grown.
-    func checkpoint(beyond pages: Int) throws(StorageError) {
-        if database.walPages > pages { try database.checkpoint(SQLITE_CHECKPOINT_PASSIVE) }
-    }
-
-    /// Closes the connection.
-    func close() { database.close() }
-
     // MARK: Forms
 
     /// A body of these bytes, with their checksum.

@@ -210,16 +210,8 @@ struct ReportFile: DerivedConnection {
         }
     }
 
-    /// Moves the WAL into the file once it has grown.
-    func checkpoint(beyond pages: Int) throws(StorageError) {
-        if database.walPages > pages { try database.checkpoint(SQLITE_CHECKPOINT_PASSIVE) }
-    }
-
     /// Moves the WAL into the file and truncates it, unless another process is reading.
     func emptyWAL() throws(StorageError) { try database.checkpoint(SQLITE_CHECKPOINT_TRUNCATE) }
-
-    /// Closes the connection.
-    func close() { database.close() }
 }
 
 /// A row of state.db without its value.

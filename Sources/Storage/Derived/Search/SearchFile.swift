@@ -231,14 +231,6 @@ struct SearchFile: DerivedConnection {
         return true
     }
 
-    /// Moves the WAL into the file once it has grown.
-    func checkpoint(beyond pages: Int) throws(StorageError) {
-        if database.walPages > pages { try database.checkpoint(SQLITE_CHECKPOINT_PASSIVE) }
-    }
-
-    /// Closes the connection.
-    func close() { database.close() }
-
     private static func encoded(_ progress: Progress) -> [UInt8] {
         var writer = ByteWriter()
         writer.u8(UInt8(layout))

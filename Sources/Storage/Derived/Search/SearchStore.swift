@@ -80,11 +80,7 @@ public final class SearchStore: Sendable {
 
     /// See `SearchFile.remove`.
     func remove(_ sessions: [Int64], limit: Int) throws(StorageError) -> Int {
-        var count = 0
-        try file.write { (file) throws(StorageError) in
-            count = try file.remove(sessions, limit: limit)
-        }
-        return count
+        try file.write { (file) throws(StorageError) in try file.remove(sessions, limit: limit) }
     }
 
     /// Records that the texts of erased and deleted sessions were removed, up to these marks.
@@ -114,9 +110,7 @@ public final class SearchStore: Sendable {
 
     /// See `SearchFile.mergePartition`.
     func mergePartition() throws(StorageError) -> Bool {
-        var didWork = false
-        try file.write { (file) throws(StorageError) in didWork = try file.mergePartition() }
-        return didWork
+        try file.write { (file) throws(StorageError) in try file.mergePartition() }
     }
 
     /// Takes a batch of texts.
