@@ -85,9 +85,7 @@ public struct DirectoryInspection: Sendable {
         try reading(file) { (database) throws(StorageError) in
             for table in tables {
                 let sql = StateTable(table: table)
-                let found = try database.prepare(
-                    "SELECT 1 FROM sqlite_schema WHERE name = '\(sql.name)'")
-                guard try found.step() else { continue }
+                guard try database.hasTable(sql.name) else { continue }
                 let select = try database.prepare(
                     "SELECT \(sql.columns) FROM \(sql.name) ORDER BY \(sql.order)")
                 while try select.step() {

@@ -18,12 +18,8 @@ enum DirectoriesRow {
 
     /// The record; nil if none was ever written.
     static func read(from database: Database) throws(StorageError) -> Directories? {
-        let table = try database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'directories'")
-        defer { table.reset() }
-        guard try table.step() else { return nil }
-        let select = try database.prepare("SELECT body FROM directories WHERE id = 1")
-        defer { select.reset() }
-        let body = try select.step() ? select.bytes(0) : []
+        guard try database.hasTable("directories") else { return nil }
+        let body = try database.bytes(from: "SELECT body FROM directories WHERE id = 1") ?? []
         var reader = ByteReader(body)
         // Any failure to decode is reported as corruption below.
         if let directories = try? Directories(from: &reader) {

@@ -26,9 +26,8 @@ extension LogFile {
 
     /// The mark that a file holds.
     static func mark(in database: Database) throws(StorageError) -> LogMark {
-        let select = try database.prepare("SELECT body FROM mark WHERE id = 1")
-        defer { select.reset() }
-        guard try select.step(), let mark = LogMark(select.bytes(0)) else {
+        let body = try database.bytes(from: "SELECT body FROM mark WHERE id = 1")
+        guard let body, let mark = LogMark(body) else {
             throw StorageError(.corrupt, file: database.file, "table mark, row 1 is corrupt")
         }
         return mark

@@ -17,10 +17,7 @@ extension Database {
         _ kind: FileKind, for identity: StoreIdentity, schema: [String],
         fill: () throws(StorageError) -> Void
     ) throws(StorageError) {
-        let count = try prepare("SELECT count(*) FROM sqlite_schema")
-        _ = try count.step()
-        let isNew = count.integer(0) == 0
-        count.reset()
+        let isNew = try integer(from: "SELECT count(*) FROM sqlite_schema") == 0
         guard isNew else { return try compareIdentity(kind, identity) }
         try execute("BEGIN IMMEDIATE")
         do throws(StorageError) {
@@ -55,9 +52,7 @@ extension Database {
 
     /// Whose file this is by its own account; `compareIdentity` verifies that.
     func claimedIdentity() throws(StorageError) -> StoreIdentity {
-        let select = try prepare("SELECT body FROM identity WHERE id = 1")
-        defer { select.reset() }
-        var reader = ByteReader(try select.step() ? select.bytes(0) : [])
+        var reader = ByteReader(try bytes(from: "SELECT body FROM identity WHERE id = 1") ?? [])
         do {
             _ = (try reader.varint(), try reader.text())
             return StoreIdentity(cluster: try reader.text(), node: NodeID(try reader.u64()))
@@ -69,12 +64,9 @@ extension Database {
     func compareIdentity(
         _ kind: FileKind, _ identity: StoreIdentity, anyNode: Bool = false
     ) throws(StorageError) {
-        let select = try prepare("SELECT body FROM identity WHERE id = 1")
-        guard try select.step() else {
+        guard let body = try bytes(from: "SELECT body FROM identity WHERE id = 1") else {
             throw StorageError(.corrupt, file: file, "the row of table identity is missing")
         }
-        let body = select.bytes(0)
-        select.reset()
         guard body != Database.encode(kind, identity) else { return }
         do {
             var reader = ByteReader(body)

@@ -192,12 +192,27 @@ final class Database: @unchecked Sendable {
 
     /// The first value of a query that is not worth a lasting statement; 0 without a row.
     func integer(from sql: String) throws(StorageError) -> Int64 {
-        var handle: OpaquePointer?
-        try check(sqlite3_prepare_v2(self.handle, sql, -1, &handle, nil), sql)
-        guard let handle else { return 0 }
-        defer { sqlite3_finalize(handle) }
-        let statement = Statement(handle, of: self, named: sql)
-        return try statement.step() ? statement.integer(0) : 0
+        var value: Int64 = 0
+        try query(sql, named: sql) { row in
+            value = row.integer(0)
+            return false
+        }
+        return value
+    }
+
+    /// The same for bytes; nil without a row.
+    func bytes(from sql: String) throws(StorageError) -> [UInt8]? {
+        var value: [UInt8]?
+        try query(sql, named: sql) { row in
+            value = row.bytes(0)
+            return false
+        }
+        return value
+    }
+
+    /// Whether the file has a table of this name.
+    func hasTable(_ name: String) throws(StorageError) -> Bool {
+        try integer(from: "SELECT 1 FROM sqlite_schema WHERE name = '\(name)'") == 1
     }
 
     /// Visits the rows of such a query for as long as `visit` returns true. Errors quote its name.

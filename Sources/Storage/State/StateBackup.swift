@@ -53,18 +53,15 @@ public enum StateBackup {
         defer { database.close() }
         try database.execute("BEGIN")
         try progress.step("Checking the file's structure")
-        let check = try database.prepare("PRAGMA integrity_check(1)")
-        let result = try check.step() ? String(decoding: check.bytes(0), as: UTF8.self) : ""
-        check.reset()
+        let check = try database.bytes(from: "PRAGMA integrity_check(1)") ?? []
+        let result = String(decoding: check, as: UTF8.self)
         guard result == "ok" else {
             let line = result.split(separator: "\n").last ?? ""
             throw StorageError(.corrupt, file: path, "integrity check failed: \(line)")
         }
-        let isOurs = try database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'identity'")
-        guard try isOurs.step() else {
+        guard try database.hasTable("identity") else {
             throw StorageError(.unknownFormat, file: path, "is not a Roundhouse backup")
         }
-        isOurs.reset()
         let identity = try database.claimedIdentity()
         try database.compareIdentity(.state, identity)
         try StateInstall.verifyRows(of: database, progress)
@@ -75,8 +72,7 @@ public enum StateBackup {
     public static func keyFingerprint(of path: String) throws(StorageError) -> [UInt8]? {
         let database = try Database(path: path, role: .inspector)
         defer { database.close() }
-        let select = try database.prepare("SELECT body FROM identity WHERE id = 2")
-        return try select.step() ? select.bytes(0) : nil
+        return try database.bytes(from: "SELECT body FROM identity WHERE id = 2")
     }
 
     private static func record(_ keyFingerprint: [UInt8]?, in path: String) throws(StorageError) {

@@ -66,9 +66,7 @@ struct StateFile: Sendable {
 
     /// Gives a file that has none a number by which its rows' order of arrival is known again.
     private static func addStamp(to database: Database) throws(StorageError) {
-        let select = try database.prepare("PRAGMA user_version")
-        defer { select.reset() }
-        guard try select.step(), select.integer(0) == 0 else { return }
+        guard try database.integer(from: "PRAGMA user_version") == 0 else { return }
         try renewStamp(of: database)
     }
 
@@ -80,9 +78,8 @@ struct StateFile: Sendable {
 
     /// The mark that a file holds.
     static func mark(in database: Database) throws(StorageError) -> AppliedMark {
-        let select = try database.prepare("SELECT body FROM mark WHERE id = 1")
-        defer { select.reset() }
-        guard try select.step(), let mark = AppliedMark(select.bytes(0)) else {
+        let body = try database.bytes(from: "SELECT body FROM mark WHERE id = 1")
+        guard let body, let mark = AppliedMark(body) else {
             throw StorageError(.corrupt, file: database.file, "table mark, row 1 is corrupt")
         }
         return mark
@@ -90,10 +87,9 @@ struct StateFile: Sendable {
 
     /// The sums that a file holds with a mark at this index; unknown ones when it holds none.
     static func sums(in database: Database, at index: LogIndex) throws(StorageError) -> RowSums {
-        let select = try database.prepare("SELECT body FROM mark WHERE id = 2")
-        defer { select.reset() }
-        guard try select.step() else { return RowSums(areKnown: false) }
-        guard let sums = RowSums(select.bytes(0), at: index) else {
+        let body = try database.bytes(from: "SELECT body FROM mark WHERE id = 2")
+        guard let body else { return RowSums(areKnown: false) }
+        guard let sums = RowSums(body, at: index) else {
             throw StorageError(.corrupt, file: database.file, "table mark, row 2 is corrupt")
         }
         return sums

@@ -77,11 +77,10 @@ struct JournalFile: DerivedConnection {
 
     private init(_ database: Database) throws(StorageError) {
         self.database = database
-        let select = try database.prepare("SELECT body FROM progress WHERE id = 1")
-        guard try select.step(), let progress = JournalFile.progress(select.bytes(0)) else {
+        let body = try database.bytes(from: "SELECT body FROM progress WHERE id = 1")
+        guard let body, let progress = JournalFile.progress(body) else {
             throw StorageError(.corrupt, file: database.file, "the progress record is corrupt")
         }
-        select.reset()
         self.progress = progress
         mentions = JournalMentions(database)
         bases = []

@@ -25,10 +25,7 @@ struct ReportBacklog {
 
     /// Reads and deletes the backlog, which any later write would outdate.
     static func take(from database: Database) throws(StorageError) -> ReportBacklog? {
-        let select = try database.prepare("SELECT body FROM backlog")
-        let body = try select.step() ? select.bytes(0) : nil
-        select.reset()
-        guard let body else { return nil }
+        guard let body = try database.bytes(from: "SELECT body FROM backlog") else { return nil }
         try database.execute("DELETE FROM backlog")
         // Without a backlog that decodes, the files are compared.
         return try? decoded(body)

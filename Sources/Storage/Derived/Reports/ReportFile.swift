@@ -61,11 +61,9 @@ struct ReportFile: DerivedConnection {
                 () throws(StorageError) in
                 try database.prepare("INSERT INTO layout VALUES(?)").run(1, layout)
             }
-            let select = try database.prepare("SELECT body FROM layout")
-            guard try select.step(), select.bytes(0) == layout else {
+            guard try database.bytes(from: "SELECT body FROM layout") == layout else {
                 throw StorageError(.unknownFormat, file: path, "has the layout of another release")
             }
-            select.reset()
             return try ReportFile(database)
         }
     }

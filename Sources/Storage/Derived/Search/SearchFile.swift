@@ -70,11 +70,10 @@ struct SearchFile: DerivedConnection {
 
     private init(_ database: Database) throws(StorageError) {
         self.database = database
-        let select = try database.prepare("SELECT body FROM progress WHERE id = 1")
-        guard try select.step(), let progress = SearchFile.progress(select.bytes(0)) else {
+        let body = try database.bytes(from: "SELECT body FROM progress WHERE id = 1")
+        guard let body, let progress = SearchFile.progress(body) else {
             throw StorageError(.corrupt, file: database.file, "the progress record is corrupt")
         }
-        select.reset()
         self.progress = progress
         putItem = try database.prepare("INSERT OR IGNORE INTO items VALUES(?1, ?2, ?3, ?4, ?5)")
         sql = StatementCache(database)
