@@ -86,12 +86,7 @@ public struct DirectoryInspection: Sendable {
             for table in tables {
                 let sql = StateTable(table: table)
                 guard try database.hasTable(sql.name) else { continue }
-                let select = try database.prepare(
-                    "SELECT \(sql.columns) FROM \(sql.name) ORDER BY \(sql.order)")
-                while try select.step() {
-                    let row = try StateRow(table, of: select, in: file)
-                    visit(table, row.major, row.minor, row.value)
-                }
+                try sql.forEachRow(in: database) { visit(table, $0.major, $0.minor, $0.value) }
             }
         }
     }

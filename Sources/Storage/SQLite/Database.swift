@@ -216,14 +216,15 @@ final class Database: @unchecked Sendable {
     }
 
     /// Visits the rows of such a query for as long as `visit` returns true. Errors quote its name.
-    func query(_ sql: String, named name: String, _ visit: (Statement) -> Bool) throws(StorageError)
-    {
+    func query(
+        _ sql: String, named name: String, _ visit: (Statement) throws(StorageError) -> Bool
+    ) throws(StorageError) {
         var handle: OpaquePointer?
         try check(sqlite3_prepare_v2(self.handle, sql, -1, &handle, nil), name)
         guard let handle else { return }
         defer { sqlite3_finalize(handle) }
         let statement = Statement(handle, of: self, named: name)
-        while try statement.step(), visit(statement) {}
+        while try statement.step(), try visit(statement) {}
     }
 
     /// Runs statements without results.

@@ -60,13 +60,17 @@ struct RowSums: Hashable, Sendable {
         return x ^ (x >> 29)
     }
 
-    /// Why rows that were found are not those that were written; nil when they are.
-    static func difference(found: Table, written: Table) -> String? {
-        guard found != written else { return nil }
+    /// Throws `.corrupt` unless the rows found in a table are those that were written. A table
+    /// whose sums are not known gets the found ones.
+    mutating func confirm(_ found: Table, of table: RowTable, in file: String) throws(StorageError)
+    {
+        guard let written = self[table] else { return self[table] = found }
+        guard found != written else { return }
         let missing = written.rows &- found.rows
-        if missing > 0 { return "\(missing) rows are missing" }
-        if missing < 0 { return "found \(-missing) unexpected rows" }
-        return "the table checksum does not match"
+        var what = "the table checksum does not match"
+        if missing > 0 { what = "\(missing) rows are missing" }
+        if missing < 0 { what = "found \(-missing) unexpected rows" }
+        throw StorageError(.corrupt, file: file, "table t\(table.rawValue) (\(table)): \(what)")
     }
 
     // MARK: Row 2 of the mark

@@ -218,29 +218,12 @@ struct StateFile: Sendable {
         _ visit: (RowTable, Int64, Int64, [UInt8]) throws -> Void
     ) throws(StorageError) {
         for table in RowTable.allCases where table.isLoadedAtStart {
-            let sql = StateTable(table: table)
-            let select = try database.prepare(
-                "SELECT \(sql.columns) FROM \(sql.name) ORDER BY \(sql.order)")
-            defer { select.reset() }
             var seen = RowSums.Table()
-            while try select.step() {
-                let row = try StateRow(table, of: select, in: database.file)
+            try StateTable(table: table).forEachRow(in: database) { row in
                 seen.change(row.major, row.minor, from: nil, to: row.crc)
-                do {
-                    try visit(table, row.major, row.minor, row.value)
-                } catch {
-                    throw StorageError(
-                        .corrupt, file: database.file,
-                        "table \(sql.name) (\(table)), row (\(row.major), \(row.minor)): \(error)")
-                }
+                try visit(table, row.major, row.minor, row.value)
             }
-            if let written = sums[table],
-                let what = RowSums.difference(found: seen, written: written)
-            {
-                throw StorageError(
-                    .corrupt, file: database.file, "table \(sql.name) (\(table)): \(what)")
-            }
-            sums[table] = seen
+            try sums.confirm(seen, of: table, in: database.file)
         }
     }
 }

@@ -61,11 +61,7 @@ public final class StateReader: Sendable {
     /// `maxVerifiedRows` are left to the scrub.
     public func verifySums(of tables: [RowTable]) throws(StorageError) {
         guard !isTolerant else { return }
-        let closed = StorageError(.closed, file: path, "this reader is closed")
-        try connection.withLock { (connection) throws(StorageError) in
-            guard let database = connection?.database else { throw closed }
-            try database.execute("BEGIN")
-            defer { database.rollBack() }
+        try holdingOneVersion { (database) throws(StorageError) in
             var sums = try StateFile.sums(in: database, at: StateFile.mark(in: database).index)
             var scrub = StateScrub(
                 database, tables: tables.filter { (sums[$0]?.rows ?? .max) <= Self.maxVerifiedRows }
@@ -168,34 +164,10 @@ public final class StateReader: Sendable {
         _ tables: [RowTable], _ visit: (RowTable, StateRow) throws -> Void,
         after mark: (AppliedMark) -> Void
     ) throws(StorageError) {
-        let path = path
-        let closed = StorageError(.closed, file: path, "this reader is closed")
-        try connection.withLock { (connection) throws(StorageError) in
-            guard let database = connection?.database else { throw closed }
-            try database.execute("BEGIN")
-            defer { database.rollBack() }
-            let marks = try connection!.statement("SELECT body FROM mark WHERE id = 1")
-            defer { marks.reset() }
-            guard try marks.step(), let found = AppliedMark(marks.bytes(0)) else {
-                throw StorageError(.corrupt, file: path, "table mark, row 1 is corrupt")
-            }
-            mark(found)
+        try holdingOneVersion { (database) throws(StorageError) in
+            mark(try StateFile.mark(in: database))
             for table in tables {
-                let sql = StateTable(table: table)
-                let select = try connection!.statement(
-                    "SELECT \(sql.columns) FROM \(sql.name) ORDER BY \(sql.order)")
-                defer { select.reset() }
-                while try select.step() {
-                    let row = try StateRow(table, of: select, in: path)
-                    do {
-                        try visit(table, row)
-                    } catch {
-                        throw StorageError(
-                            .corrupt, file: path,
-                            "table \(sql.name) (\(table)), row (\(row.major), \(row.minor)): "
-                                + "\(error)")
-                    }
-                }
+                try StateTable(table: table).forEachRow(in: database) { try visit(table, $0) }
             }
         }
     }
@@ -240,6 +212,20 @@ public final class StateReader: Sendable {
         }
     }
 
+    private var closed: StorageError { StorageError(.closed, file: path, "this reader is closed") }
+
+    /// Lends the connection for one read transaction. Other calls wait meanwhile.
+    private func holdingOneVersion(
+        _ body: (Database) throws(StorageError) -> Void
+    ) throws(StorageError) {
+        try connection.withLock { (connection) throws(StorageError) in
+            guard let database = connection?.database else { throw self.closed }
+            try database.execute("BEGIN")
+            defer { database.rollBack() }
+            try body(database)
+        }
+    }
+
     private func collect(
         _ table: RowTable, _ query: String, _ numbers: [Int64]
     ) throws(StorageError) -> [(major: Int64, minor: Int64, value: [UInt8])] {
@@ -258,9 +244,8 @@ public final class StateReader: Sendable {
     private func each<Value: Sendable>(
         _ query: String, _ numbers: [Int64], _ take: (Statement) throws(StorageError) -> Value
     ) throws(StorageError) -> [Value] {
-        let closed = StorageError(.closed, file: path, "this reader is closed")
-        return try connection.withLock { (connection) throws(StorageError) in
-            guard connection != nil else { throw closed }
+        try connection.withLock { (connection) throws(StorageError) in
+            guard connection != nil else { throw self.closed }
             let statement = try connection!.statement(query)
             for (place, number) in numbers.enumerated() {
                 statement.bind(Int32(place + 1), number)

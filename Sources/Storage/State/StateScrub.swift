@@ -49,7 +49,9 @@ struct StateScrub: Sendable {
         var read = 0
         while read < bytes {
             guard try statement.step() else {
-                try finish(table, &sums)
+                try sums.confirm(seen, of: table, in: database.file)
+                tables.removeFirst()
+                (after, seen, statements) = (nil, RowSums.Table(), nil)
                 return tables.isEmpty ? .isOver : .read(bytes: read)
             }
             let row = try StateRow(table, of: statement, in: database.file)
@@ -76,22 +78,6 @@ struct StateScrub: Sendable {
         statements.next.bind(1, after.major)
         if table.hasMinorKey { statements.next.bind(2, after.minor) }
         return statements.next
-    }
-
-    private mutating func finish(
-        _ table: RowTable, _ sums: inout RowSums
-    ) throws(StorageError) {
-        if let written = sums[table] {
-            if let what = RowSums.difference(found: seen, written: written) {
-                throw StorageError(
-                    .corrupt, file: database.file,
-                    "table t\(table.rawValue) (\(table)): \(what)")
-            }
-        } else {
-            sums[table] = seen
-        }
-        tables.removeFirst()
-        (after, seen, statements) = (nil, RowSums.Table(), nil)
     }
 
     /// Closes the connection.

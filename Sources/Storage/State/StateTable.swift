@@ -57,6 +57,23 @@ struct StateTable {
             .joined(separator: " UNION ALL ")
     }
 
+    /// Visits every row by key ascending. An error of the visitor becomes `.corrupt`.
+    func forEachRow(in database: Database, _ visit: (StateRow) throws -> Void) throws(StorageError)
+    {
+        let sql = "SELECT \(columns) FROM \(name) ORDER BY \(order)"
+        try database.query(sql, named: sql) { (statement) throws(StorageError) -> Bool in
+            let row = try StateRow(table, of: statement, in: database.file)
+            do {
+                try visit(row)
+            } catch {
+                throw StorageError(
+                    .corrupt, file: database.file,
+                    "table \(name) (\(table)), row (\(row.major), \(row.minor)): \(error)")
+            }
+            return true
+        }
+    }
+
     /// The stored checksum of a row: signed, so that it takes four bytes at most.
     static func crc(
         _ table: RowTable, _ major: Int64, _ minor: Int64, _ value: ArraySlice<UInt8>
