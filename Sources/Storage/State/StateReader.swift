@@ -6,19 +6,6 @@ import Wire
 /// A read-only connection to state.db for console queries: each call is one short transaction.
 /// Usable from any thread; calls wait for each other.
 public final class StateReader: Sendable {
-    private struct Connection: Sendable {
-        let database: Database
-        /// By their text.
-        var statements: [String: Statement] = [:]
-
-        mutating func statement(_ sql: String) throws(StorageError) -> Statement {
-            if let known = statements[sql] { return known }
-            let made = try database.prepare(sql)
-            statements[sql] = made
-            return made
-        }
-    }
-
     /// The query for one row of each table. Building it costs as much as running it.
     private static let rowQueries = Dictionary(
         uniqueKeysWithValues: RowTable.allCases.map { table in
@@ -29,13 +16,13 @@ public final class StateReader: Sendable {
     let path: String
     private let options: StoreOptions
     private let tolerance: Atomic<Bool>
-    private let connection: Mutex<Connection?>
+    private let connection: Mutex<StatementCache?>
 
     init(path: String, options: StoreOptions, isTolerant: Bool = false) throws(StorageError) {
         (self.path, self.options) = (path, options)
         tolerance = Atomic(isTolerant)
         let database = try Database(path: path, role: .reader(options))
-        connection = Mutex(Connection(database: database))
+        connection = Mutex(StatementCache(database))
     }
 
     /// Whether a row with a wrong checksum is returned as an empty one, instead of an error.
@@ -245,11 +232,8 @@ public final class StateReader: Sendable {
         _ query: String, _ numbers: [Int64], _ take: (Statement) throws(StorageError) -> Value
     ) throws(StorageError) -> [Value] {
         try connection.withLock { (connection) throws(StorageError) in
-            guard connection != nil else { throw self.closed }
-            let statement = try connection!.statement(query)
-            for (place, number) in numbers.enumerated() {
-                statement.bind(Int32(place + 1), number)
-            }
+            guard let statement = try connection?.prepared(query) else { throw self.closed }
+            statement.bind(numbers)
             defer { statement.reset() }
             var values: [Value] = []
             while try statement.step() { values.append(try take(statement)) }

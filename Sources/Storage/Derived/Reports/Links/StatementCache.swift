@@ -4,7 +4,7 @@ import Wire
 ///
 /// Unchecked: confined together with its connection.
 final class StatementCache: @unchecked Sendable {
-    private let database: Database
+    let database: Database
     private var statements: [String: Statement] = [:]
 
     init(_ database: Database) { self.database = database }
