@@ -28,17 +28,7 @@ struct JournalFile: DerivedConnection {
     /// Neither the file nor its WAL has the user IDs of erasures that finished up to this index.
     private(set) var erased: Int64 = 0
     let mentions: JournalMentions
-    private let begin: Statement
-    private let commit: Statement
-    private let putProgress: Statement
-    private let putBase: Statement
-    private let putRun: Statement
-    private let putEntries: Statement
-    private let countPages: Statement
-    private let countFreePages: Statement
-    private let countEntries: Statement
-    private let runsOf: Statement
-    private let entriesFrom: Statement
+    private let sql: StatementCache
 
     /// Ends the progress record. A file without it was not wiped, and is recreated.
     private static let layout: UInt8 = 2
@@ -83,39 +73,23 @@ struct JournalFile: DerivedConnection {
         }
         self.progress = progress
         mentions = JournalMentions(database)
+        sql = StatementCache(database)
         bases = []
-        let all = try database.prepare("SELECT at, time FROM bases ORDER BY at")
-        while try all.step() {
+        try sql.run("SELECT at, time FROM bases ORDER BY at", []) {
             bases.append(
-                JournalBaseMark(
-                    index: all.integer(0), time: LogTime(milliseconds: all.integer(1))))
+                JournalBaseMark(index: $0.integer(0), time: LogTime(milliseconds: $0.integer(1))))
         }
-        all.reset()
-        countPages = try database.prepare("PRAGMA page_count")
-        countFreePages = try database.prepare("PRAGMA freelist_count")
-        countEntries = try database.prepare("SELECT total(count)\(JournalFile.following)")
-        begin = try database.prepare("BEGIN IMMEDIATE")
-        commit = try database.prepare("COMMIT")
-        putProgress = try database.prepare("UPDATE progress SET body = ? WHERE id = 1")
-        putBase = try database.prepare("INSERT OR REPLACE INTO bases VALUES(?1, ?2)")
-        putRun = try database.prepare("INSERT OR REPLACE INTO runs VALUES(?1, ?2, ?3)")
-        putEntries = try database.prepare("INSERT INTO entries VALUES(?1, ?2, ?3, ?4, ?5)")
-        runsOf = try database.prepare("SELECT body FROM runs WHERE base = ?1 AND number = ?2")
-        entriesFrom = try database.prepare(JournalFile.next)
         grown = try sum(
-            try database.prepare(
-                "SELECT total(length(body)) FROM entries WHERE last > "
-                    + "(SELECT coalesce(max(at), 0) FROM bases)"))
+            "SELECT total(length(body)) FROM entries WHERE last > "
+                + "(SELECT coalesce(max(at), 0) FROM bases)")
         newestBytes = try sum(
-            try database.prepare(
-                "SELECT total(length(body)) FROM runs WHERE base = (SELECT max(at) FROM bases)"))
+            "SELECT total(length(body)) FROM runs WHERE base = (SELECT max(at) FROM bases)")
         grownEntries = try count(
             after: bases.last?.index ?? 0, before: LogTime(milliseconds: .max))
     }
 
-    private func sum(_ statement: Statement) throws(StorageError) -> Int64 {
-        defer { statement.reset() }
-        return try statement.step() ? statement.integer(0) : 0
+    private func sum(_ query: String, _ numbers: [Int64] = []) throws(StorageError) -> Int64 {
+        try sql.one(query, numbers) { $0.integer(0) } ?? 0
     }
 
     /// An upper estimate of the pages in use, in bytes, after writing so many more. SQLite reuses
@@ -123,7 +97,7 @@ struct JournalFile: DerivedConnection {
     func usedBytes(adding bytes: Int64) throws(StorageError) -> Int64 {
         // Each row leaves part of a page empty, and a write can split pages of the tables' trees.
         let sparePages: Int64 = 8
-        let pages = try sum(countPages) - sum(countFreePages) + sparePages
+        let pages = try sum("PRAGMA page_count") - sum("PRAGMA freelist_count") + sparePages
         return pages * Int64(PageWiper.pageBytes) + bytes + bytes / 32
     }
 
@@ -139,13 +113,11 @@ struct JournalFile: DerivedConnection {
         let body = JournalFile.sealed(writer.bytes)
         try transact { () throws(StorageError) in
             if let first = batch.first, let last = batch.last {
-                putEntries.bind(1, first.index)
-                putEntries.bind(2, last.index)
-                putEntries.bind(3, Int64(batch.count))
-                putEntries.bind(4, first.time.milliseconds)
-                try putEntries.run(5, body)
+                let put = try sql.prepared("INSERT INTO entries VALUES(?1, ?2, ?3, ?4, ?5)")
+                put.bind([first.index, last.index, Int64(batch.count), first.time.milliseconds])
+                try put.run(5, body)
             }
-            try putProgress.run(1, JournalFile.encoded(progress))
+            try save(progress)
         }
         if !batch.isEmpty {
             grown += Int64(body.count)
@@ -162,16 +134,15 @@ struct JournalFile: DerivedConnection {
         try transact { () throws(StorageError) in
             if !follows {
                 try database.execute("DELETE FROM bases; DELETE FROM runs; DELETE FROM entries")
-                try putProgress.run(1, JournalFile.encoded(gap))
+                try save(gap)
             }
-            putBase.bind(1, base.index)
-            putBase.bind(2, base.time.milliseconds)
-            try putBase.run()
+            try sql.run(
+                "INSERT OR REPLACE INTO bases VALUES(?1, ?2)", [base.index, base.time.milliseconds])
             try mentions.noteBase(base.index)
+            let put = try sql.prepared("INSERT OR REPLACE INTO runs VALUES(?1, ?2, ?3)")
             for (number, run) in runs.sealed.enumerated() {
-                putRun.bind(1, base.index)
-                putRun.bind(2, Int64(number))
-                try putRun.run(3, run)
+                put.bind([base.index, Int64(number)])
+                try put.run(3, run)
             }
         }
         if !follows { (bases, progress) = ([], gap) }
@@ -203,12 +174,17 @@ struct JournalFile: DerivedConnection {
         if try database.checkpoint(SQLITE_CHECKPOINT_TRUNCATE).isWhole { erased = index }
     }
 
+    private func save(_ progress: Progress) throws(StorageError) {
+        try sql.prepared("UPDATE progress SET body = ? WHERE id = 1")
+            .run(1, JournalFile.encoded(progress))
+    }
+
     /// Runs `body` in one transaction.
     func transact(_ body: () throws(StorageError) -> Void) throws(StorageError) {
-        try begin.run()
+        try sql.run("BEGIN IMMEDIATE", [])
         do throws(StorageError) {
             try body()
-            try commit.run()
+            try sql.run("COMMIT", [])
         } catch {
             database.rollBack()
             throw error
@@ -219,19 +195,16 @@ struct JournalFile: DerivedConnection {
 
     /// How many entries follow a base before a moment, as whole batches.
     func count(after base: Int64, before end: LogTime) throws(StorageError) -> Int {
-        countEntries.bind(1, base)
-        countEntries.bind(2, end.milliseconds)
-        return Int(try sum(countEntries))
+        Int(try sum("SELECT total(count)\(JournalFile.following)", [base, end.milliseconds]))
     }
 
     /// A run of a base's rows; nil after the last.
     func run(_ number: Int, of base: Int64) throws(StorageError) -> [StateRowCopy]? {
-        runsOf.bind(1, base)
-        runsOf.bind(2, Int64(number))
-        defer { runsOf.reset() }
-        guard try runsOf.step() else { return nil }
+        let query = "SELECT body FROM runs WHERE base = ?1 AND number = ?2"
+        let body = try sql.one(query, [base, Int64(number)]) { $0.bytes(0) }
+        guard let body else { return nil }
         var rows: [StateRowCopy] = []
-        try Self.read(runsOf.bytes(0), of: database) { (reader) throws(WireError) in
+        try Self.read(body, of: database) { (reader) throws(WireError) in
             rows.append(try StateRowCopy(from: &reader))
         }
         return rows
@@ -241,12 +214,10 @@ struct JournalFile: DerivedConnection {
     func entries(
         after index: Int64, before end: LogTime
     ) throws(StorageError) -> [(index: Int64, payload: [UInt8])]? {
-        entriesFrom.bind(1, index)
-        entriesFrom.bind(2, end.milliseconds)
-        defer { entriesFrom.reset() }
-        guard try entriesFrom.step() else { return nil }
+        let body = try sql.one(JournalFile.next, [index, end.milliseconds]) { $0.bytes(1) }
+        guard let body else { return nil }
         var entries: [(index: Int64, payload: [UInt8])] = []
-        try Self.read(entriesFrom.bytes(1), of: database) { (reader) throws(WireError) in
+        try Self.read(body, of: database) { (reader) throws(WireError) in
             let number = Int64(bitPattern: try reader.varint())
             let payload = try reader.blob()
             if number > index { entries.append((number, payload)) }
