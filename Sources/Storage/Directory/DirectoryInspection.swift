@@ -65,14 +65,7 @@ public struct DirectoryInspection: Sendable {
     public func visitEntries(_ visit: (Entry) -> Void) throws(StorageError) {
         try Self.reading(logPath) { (database) throws(StorageError) in
             let select = try database.prepare("SELECT first, body FROM batches ORDER BY first")
-            while try select.step() {
-                let first = LogIndex(UInt64(bitPattern: select.integer(0)))
-                guard let entries = try? LogRow.entries(first: first, body: select.bytes(1)) else {
-                    throw StorageError(
-                        .corrupt, file: logPath, "table batches, row \(first) is corrupt")
-                }
-                entries.forEach(visit)
-            }
+            while try select.step() { try LogRow.entries(of: select, in: logPath).forEach(visit) }
         }
     }
 

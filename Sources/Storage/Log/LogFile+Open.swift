@@ -16,7 +16,7 @@ extension LogFile {
 
         let mark = try LogFile.mark(in: database)
         let (bytes, configuration) = try verify(database, mark, decodeConfiguration)
-        let tail = try readTail(database, after: mark.base.index, maxBytes: tailBytes)
+        let tail = try readTail(database, maxBytes: tailBytes)
         var stored = StoredLog(
             hardState: mark.hardState, base: (mark.base.index, mark.base.term),
             last: (mark.last.index, mark.last.term), tail: tail, configuration: configuration)
@@ -71,22 +71,14 @@ extension LogFile {
 
     /// The newest entries, as many as fit.
     private static func readTail(
-        _ database: Database, after base: LogIndex, maxBytes: Int
+        _ database: Database, maxBytes: Int
     ) throws(StorageError) -> [Entry] {
         let select = try database.prepare("SELECT first, body FROM batches ORDER BY first DESC")
         defer { select.reset() }
         var newestFirst: [Entry] = []
         var room = maxBytes
         while try select.step() {
-            let first = LogIndex(UInt64(bitPattern: select.integer(0)))
-            let entries: [Entry]
-            do {
-                entries = try LogRow.entries(first: first, body: select.bytes(1))
-            } catch {
-                throw StorageError(
-                    .corrupt, file: database.file, "table batches, row \(first) is corrupt")
-            }
-            for entry in entries.reversed() {
+            for entry in try LogRow.entries(of: select, in: database.file).reversed() {
                 room -= entry.payload.count
                 if room < 0 { return newestFirst.reversed() }
                 newestFirst.append(entry)
@@ -126,7 +118,7 @@ struct LogChainWalker {
             )
         }
         do {
-            try LogRow.visit(first: start, body: body) { index, term, kind, payload in
+            try LogRow.visit(first: start, body: body, in: file) { index, term, kind, payload in
                 place = LogMark.Place(index: index, term: term, chain: computed)
                 visitor(index, term, kind, payload)
             }

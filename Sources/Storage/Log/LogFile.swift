@@ -104,17 +104,9 @@ struct LogFile: Sendable {
         var room = LogFile.cutBytes
         defer { oldest.reset() }
         while room > 0, try oldest.step() {
-            let first = oldest.integer(0)
             let body = oldest.bytes(2)
-            var end = LogMark.Place(
-                index: .zero, term: .zero, chain: UInt32(truncatingIfNeeded: oldest.integer(1)))
-            do {
-                try LogRow.visit(first: LogIndex(UInt64(bitPattern: first)), body: body) {
-                    index, term, _, _ in (end.index, end.term) = (index, term)
-                }
-            } catch {
-                throw damagedRow(first)
-            }
+            let end = try LogRow.end(
+                first: oldest.integer(0), chain: oldest.integer(1), body: body, in: database.file)
             let behind = mark.last.index.rawValue - end.index.rawValue
             let isExpired = next.base.index < trail.expired
             guard end.index <= limit, isExpired || behind >= trail.entries || left > trail.bytes
@@ -190,21 +182,12 @@ struct LogFile: Sendable {
         rowBefore.bind(1, Int64(index.next.rawValue))
         defer { rowBefore.reset() }
         guard try rowBefore.step() else { return nil }
-        let first = rowBefore.integer(0)
+        let first = LogIndex(UInt64(bitPattern: rowBefore.integer(0)))
         var found: Term?
-        do {
-            try LogRow.visit(
-                first: LogIndex(UInt64(bitPattern: first)), body: rowBefore.bytes(1)
-            ) { place, term, _, _ in if place == index { found = term } }
-        } catch {
-            throw damagedRow(first)
+        try LogRow.visit(first: first, body: rowBefore.bytes(1), in: database.file) {
+            place, term, _, _ in if place == index { found = term }
         }
         return found
-    }
-
-    private func damagedRow(_ first: Int64) -> StorageError {
-        StorageError(
-            .corrupt, file: database.file, "table batches, row \(first) is corrupt")
     }
 
     private mutating func append(_ row: LogRow, to mark: inout LogMark) throws(StorageError) {
@@ -235,13 +218,10 @@ struct LogFile: Sendable {
         var end = first
         var term = Term.zero
         var kept = 0
-        do {
-            try LogRow.visit(first: first, body: body) { place, entryTerm, _, payload in
-                guard place < index else { return }
-                (end, term, kept) = (place, entryTerm, payload.upperBound)
-            }
-        } catch {
-            throw damagedRow(Int64(first.rawValue))
+        try LogRow.visit(first: first, body: body, in: database.file) {
+            place, entryTerm, _, payload in
+            guard place < index else { return }
+            (end, term, kept) = (place, entryTerm, payload.upperBound)
         }
         if kept == body.count {
             mark.last = LogMark.Place(index: end, term: term, chain: chain)

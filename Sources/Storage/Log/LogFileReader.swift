@@ -78,18 +78,9 @@ struct LogFileReader: Sendable {
         guard try rowBefore.step() else {
             return LogChainWalker(file: database.file, from: mark.base)
         }
-        let first = LogIndex(UInt64(bitPattern: rowBefore.integer(0)))
-        var end = LogMark.Place(
-            index: .zero, term: .zero, chain: UInt32(truncatingIfNeeded: rowBefore.integer(1)))
-        do {
-            try LogRow.visit(first: first, body: rowBefore.bytes(2)) { index, term, _, _ in
-                end.index = index
-                end.term = term
-            }
-        } catch {
-            throw StorageError(
-                .corrupt, file: database.file, "table batches, row \(first) is corrupt")
-        }
+        let end = try LogRow.end(
+            first: rowBefore.integer(0), chain: rowBefore.integer(1), body: rowBefore.bytes(2),
+            in: database.file)
         return LogChainWalker(file: database.file, from: end)
     }
 }

@@ -31,29 +31,45 @@ struct LogRow {
 
     /// Visits the entries of a body; the visitor gets the payload's place in the body.
     static func visit(
-        first: LogIndex, body: [UInt8],
+        first: LogIndex, body: [UInt8], in file: String,
         _ visitor: (LogIndex, Term, Entry.Kind, Range<Int>) -> Void
-    ) throws(WireError) {
+    ) throws(StorageError) {
         var reader = ByteReader(body)
         var index = first
-        while !reader.isAtEnd {
-            let start = reader.offset
-            guard let kind = Entry.Kind(rawValue: try reader.u8()) else {
-                throw WireError(.truncated, offset: start)
+        do throws(WireError) {
+            while !reader.isAtEnd {
+                let start = reader.offset
+                guard let kind = Entry.Kind(rawValue: try reader.u8()) else {
+                    throw WireError(.truncated, offset: start)
+                }
+                let term = Term(try reader.varint())
+                let count = try reader.count()
+                let place = reader.offset
+                try reader.skip(count)
+                visitor(index, term, kind, place..<place + count)
+                index = index.next
             }
-            let term = Term(try reader.varint())
-            let count = try reader.count()
-            let place = reader.offset
-            try reader.skip(count)
-            visitor(index, term, kind, place..<place + count)
-            index = index.next
+        } catch {
+            throw StorageError(.corrupt, file: file, "table batches, row \(first) is corrupt")
         }
     }
 
-    /// The entries of a body.
-    static func entries(first: LogIndex, body: [UInt8]) throws(WireError) -> [Entry] {
+    /// Where a stored row ends.
+    static func end(
+        first: Int64, chain: Int64, body: [UInt8], in file: String
+    ) throws(StorageError) -> LogMark.Place {
+        var end = LogMark.Place(index: .zero, term: .zero, chain: UInt32(truncatingIfNeeded: chain))
+        try visit(first: LogIndex(UInt64(bitPattern: first)), body: body, in: file) {
+            index, term, _, _ in (end.index, end.term) = (index, term)
+        }
+        return end
+    }
+
+    /// The entries of the current row of a statement that selects first and body.
+    static func entries(of row: Statement, in file: String) throws(StorageError) -> [Entry] {
+        let (first, body) = (LogIndex(UInt64(bitPattern: row.integer(0))), row.bytes(1))
         var entries: [Entry] = []
-        try visit(first: first, body: body) { index, term, kind, place in
+        try visit(first: first, body: body, in: file) { index, term, kind, place in
             entries.append(
                 Entry(index: index, term: term, kind: kind, payload: Array(body[place])))
         }
