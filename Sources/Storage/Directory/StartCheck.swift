@@ -51,7 +51,7 @@ public enum StartCheck {
     ) throws(StorageError) {
         for file in try directory.otherStateFiles(log.stateRecord) {
             // A file that can't be read proves nothing.
-            guard let applied = try? StateFile.applied(in: file) else { continue }
+            guard let applied = try? StateBackup.examine(file) else { continue }
             guard applied.index <= stored.last.index else {
                 throw vanished(log, stored, applied.index, file)
             }
@@ -77,18 +77,11 @@ extension DataDirectory {
     public func openState(
         log: LogStore, stored: StoredLog, identity: StoreIdentity
     ) throws(StorageError) -> StateStore {
-        try openState(log: log, stored: stored, identity: identity, options: .state)
-    }
-
-    /// As above, with other options.
-    package func openState(
-        log: LogStore, stored: StoredLog, identity: StoreIdentity, options: StoreOptions
-    ) throws(StorageError) -> StateStore {
         let record = log.stateRecord
         try finishInstall(record)
         try StartCheck.verifyOthers(log: log, stored: stored, directory: self)
         let path = statePath(record)
-        let state = try StateStore.open(path: path, identity: identity, options: options)
+        let state = try StateStore.open(path: path, identity: identity)
         do throws(StorageError) {
             try StartCheck.verify(
                 log: log, stored: stored, applied: state.applied, stateFile: path)

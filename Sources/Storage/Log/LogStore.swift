@@ -23,19 +23,9 @@ public final class LogStore: Sendable {
     /// - Parameters:
     ///   - tailBytes: how many payload bytes of the newest entries `StoredLog.tail` may hold.
     ///   - decodeConfiguration: reads the payload of a `.configuration` entry; nil is corruption.
-    public static func open(
-        path: String, identity: StoreIdentity, tailBytes: Int = 32 << 20,
-        decodeConfiguration: ([UInt8]) -> Configuration?
-    ) throws(StorageError) -> (store: LogStore, stored: StoredLog) {
-        try open(
-            path: path, identity: identity, tailBytes: tailBytes, options: .log,
-            decodeConfiguration: decodeConfiguration)
-    }
-
-    /// As above, with other options.
     package static func open(
-        path: String, identity: StoreIdentity, tailBytes: Int = 32 << 20, options: StoreOptions,
-        decodeConfiguration: ([UInt8]) -> Configuration?
+        path: String, identity: StoreIdentity, tailBytes: Int = 32 << 20,
+        options: StoreOptions = .log, decodeConfiguration: ([UInt8]) -> Configuration?
     ) throws(StorageError) -> (store: LogStore, stored: StoredLog) {
         try WALInspection.verifyAcknowledgedFrames(ofFile: path)
         return try Database.opening(path, options) { (database) throws(StorageError) in

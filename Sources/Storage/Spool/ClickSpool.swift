@@ -87,15 +87,8 @@ public final class ClickSpool: Sendable {
     private let file: Mutex<File?>
 
     /// Opens or creates the file.
-    public static func open(
-        path: String, identity: StoreIdentity
-    ) throws(StorageError) -> ClickSpool {
-        try open(path: path, identity: identity, options: .spool)
-    }
-
-    /// As above, with other options.
     package static func open(
-        path: String, identity: StoreIdentity, options: StoreOptions
+        path: String, identity: StoreIdentity, options: StoreOptions = .spool
     ) throws(StorageError) -> ClickSpool {
         try Database.opening(path, options) { (database) throws(StorageError) in
             ClickSpool(path: path, file: try openTables(database, identity))

@@ -95,13 +95,6 @@ struct StateFile: Sendable {
         return sums
     }
 
-    /// The mark of a file that is not in use.
-    static func applied(in path: String) throws(StorageError) -> AppliedMark {
-        let database = try Database(path: path, role: .reader(.state))
-        defer { database.close() }
-        return try mark(in: database)
-    }
-
     private init(
         _ database: Database, mark: AppliedMark, sums: RowSums
     ) throws(StorageError) {

@@ -16,21 +16,11 @@ public enum StateInstall {
     }
 
     /// Installs the file at `incoming`, which must hold what `mark` says. Gives what log.db
-    /// records of it.
-    public static func install(
-        _ incoming: String, mark: AppliedMark, into directory: DataDirectory, log: LogStore,
-        identity: StoreIdentity
-    ) throws(StorageError) -> StateRecord {
-        try install(
-            incoming, mark: mark, into: directory, log: log, identity: identity, options: .state
-        ) { (_) throws(StorageError) in }
-    }
-
-    /// As above, with other options; `after` may end it between two steps.
+    /// records of it. `after` may end the installation between two steps.
     package static func install(
         _ incoming: String, mark: AppliedMark, into directory: DataDirectory, log: LogStore,
-        identity: StoreIdentity, options: StoreOptions,
-        after: (Step) throws(StorageError) -> Void
+        identity: StoreIdentity, options: StoreOptions = .state,
+        after: (Step) throws(StorageError) -> Void = { (_) throws(StorageError) in }
     ) throws(StorageError) -> StateRecord {
         try adopt(incoming, mark: mark, identity: identity, options: options)
         try syncFile(incoming)

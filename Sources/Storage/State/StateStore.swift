@@ -23,15 +23,8 @@ public final class StateStore: Sendable {
     private let mark: Mutex<AppliedMark>
 
     /// Opens or creates the file.
-    public static func open(
-        path: String, identity: StoreIdentity
-    ) throws(StorageError) -> StateStore {
-        try open(path: path, identity: identity, options: .state)
-    }
-
-    /// As above, with other options.
     package static func open(
-        path: String, identity: StoreIdentity, options: StoreOptions
+        path: String, identity: StoreIdentity, options: StoreOptions = .state
     ) throws(StorageError) -> StateStore {
         try Database.opening(path, options) { (database) throws(StorageError) in
             var file = try StateFile.open(database, identity: identity)
