@@ -152,15 +152,7 @@ public final class SpoolWriter: Sendable {
         let spool: ClickSpool
         let counter: Counter
         let onFailure: (StorageError) -> Void
-        private var hasFailed = false
-
-        init(
-            spool: ClickSpool, counter: Counter, onFailure: @escaping (StorageError) -> Void
-        ) {
-            self.spool = spool
-            self.counter = counter
-            self.onFailure = onFailure
-        }
+        var hasFailed = false
 
         mutating func serve(_ requests: [Request]) {
             var rows: [SpooledRow] = []

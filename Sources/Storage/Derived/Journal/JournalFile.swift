@@ -274,19 +274,13 @@ public struct JournalBaseMark: Hashable, Sendable {
 }
 
 /// An entry as a journal keeps it.
-public struct JournalRecord: Hashable, Sendable {
+struct JournalRecord: Sendable {
     /// Its log index.
-    public var index: Int64
+    var index: Int64
     /// Its log time.
-    public var time: LogTime
+    var time: LogTime
     /// Its payload in the journal's form.
-    public var payload: [UInt8]
+    var payload: [UInt8]
     /// The most that it takes in a batch: the payload, and varints for its index and length.
     var maxBytes: Int64 { Int64(payload.count) + 15 }
-    /// A record of these parts.
-    public init(index: Int64, time: LogTime, payload: [UInt8]) {
-        self.index = index
-        self.time = time
-        self.payload = payload
-    }
 }

@@ -108,21 +108,9 @@ struct JournalWork: Following {
     let reader: StateReader
     let form: JournalKeeper.Form
     let limits: JournalKeeper.Limits
-    let clock: JournalClock
+    var clock = JournalClock()
     /// Whether the journal is known to go on where the log is.
-    private var isJoined = false
-
-    init(
-        store: JournalStore, log: LogStore, reader: StateReader, form: JournalKeeper.Form,
-        limits: JournalKeeper.Limits, clock: JournalClock = JournalClock()
-    ) {
-        self.store = store
-        self.log = log
-        self.reader = reader
-        self.form = form
-        self.limits = limits
-        self.clock = clock
-    }
+    var isJoined = false
 
     func close() {
         store.close()
