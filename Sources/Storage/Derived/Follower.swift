@@ -28,13 +28,11 @@ extension Following {
 /// A thread that follows what is applied, a while after it came.
 final class Follower: Sendable {
     /// How it goes on, and how much it leaves to others.
-    struct Pace: Hashable, Sendable {
+    struct Pace: Sendable {
         /// How long news may gather before they are taken.
         var rest: Duration
         /// How long it rests after a step when there is more, in parts of the time that it took.
         var restParts: Int
-        /// How long it leaves a file alone that can't be read or written.
-        var failurePause: Duration
         /// How long it rests at least, in such parts, while the loop is short of a processor.
         /// Niceness alone is not enough: between processes of different sessions or control groups
         /// Linux shares evenly, whatever their threads say.
@@ -61,6 +59,8 @@ final class Follower: Sendable {
     private static let maxYield = Duration.seconds(2)
     /// How often a thread that defers its work looks whether the burst is over.
     private static let deferralPause = Duration.milliseconds(500)
+    /// How long it leaves a file alone that can't be read or written.
+    private static let failurePause = Duration.seconds(5)
 
     private let news = Monitor(News())
     private let thread: Thread
@@ -137,7 +137,7 @@ final class Follower: Sendable {
             } catch {
                 if error.kind == .closed { break }
                 onFailure(error)
-                pause = pace.failurePause
+                pause = failurePause
                 news.update { $0.isNews = true }
             }
         }

@@ -3,7 +3,7 @@ import Synchronization
 /// The thread of spool.db: clicks that queued meanwhile are kept in one transaction.
 public final class SpoolWriter: Sendable {
     /// How much may wait.
-    public struct Limits: Hashable, Sendable {
+    public struct Limits: Sendable {
         /// More clicks than this in the queue are refused.
         public var maxQueued = 100_000
         /// More clicks than this in the spool are refused (a cluster long without a leader).

@@ -5,7 +5,7 @@ import Synchronization
 /// The thread of state.db: rows are gathered for 100 ms or 10,000 rows, then written at once.
 public final class StateWriter: Sendable {
     /// When rows are written, and how many may wait.
-    public struct Limits: Hashable, Sendable {
+    public struct Limits: Sendable {
         /// The longest time that a row waits for company.
         public var flushInterval: Duration = .milliseconds(100)
         /// As many rows are written without waiting longer.

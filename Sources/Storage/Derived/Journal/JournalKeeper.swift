@@ -7,7 +7,7 @@ import Wire
 /// a base of state.db now and then. Nobody waits for it.
 public final class JournalKeeper: Sendable {
     /// How it goes on, how much it keeps, and how much it leaves to others.
-    public struct Limits: Hashable, Sendable {
+    public struct Limits: Sendable {
         /// What is older is dropped, in milliseconds of log time.
         public var retentionMilliseconds: Int64 = 8 * 86_400_000
         /// The oldest is dropped, whatever its age, before the file would exceed this size.
@@ -29,8 +29,6 @@ public final class JournalKeeper: Sendable {
         public var rest: Duration = .milliseconds(300)
         /// How long it rests after a batch when there is more, in parts of the time that it took.
         public var restParts = 1
-        /// How long it leaves a file alone that can't be read or written.
-        public var failurePause: Duration = .seconds(5)
         /// The limits as given above.
         public init() {}
     }
@@ -66,8 +64,7 @@ public final class JournalKeeper: Sendable {
         store: JournalStore, log: LogStore, reader: StateReader, form: Form,
         limits: Limits = Limits(), onFailure: @escaping @Sendable (StorageError) -> Void
     ) {
-        let pace = Follower.Pace(
-            rest: limits.rest, restParts: limits.restParts, failurePause: limits.failurePause)
+        let pace = Follower.Pace(rest: limits.rest, restParts: limits.restParts)
         follower = Follower(
             name: "journal",
             JournalWork(

@@ -4,7 +4,7 @@ import Synchronization
 /// report waits for them.
 public final class ReportIndexer: Sendable {
     /// Batch sizes and pauses.
-    public struct Limits: Hashable, Sendable {
+    public struct Limits: Sendable {
         /// Rows read in one transaction.
         public var batchRows = 5_000
         /// Changed rows that are remembered. With more, the files are compared instead.
@@ -13,8 +13,6 @@ public final class ReportIndexer: Sendable {
         public var rest: Duration = .seconds(2)
         /// Unless a report waits, the thread rests this many times as long as a step took.
         public var restParts = 4
-        /// The pause after a failure.
-        public var failurePause: Duration = .seconds(5)
         /// The default limits.
         public init() {}
     }
@@ -36,8 +34,8 @@ public final class ReportIndexer: Sendable {
         self.reader = reader
         let search = SearchIndexer.Limits()
         let pace = Follower.Pace(
-            rest: limits.rest, restParts: limits.restParts, failurePause: limits.failurePause,
-            yieldParts: search.yieldParts, deferral: search.deferral)
+            rest: limits.rest, restParts: limits.restParts, yieldParts: search.yieldParts,
+            deferral: search.deferral)
         let work = ReportWork(
             store: store, reader: reader, changes: changes, waiters: waiters, pause: pause,
             progress: progress, batchRows: limits.batchRows)

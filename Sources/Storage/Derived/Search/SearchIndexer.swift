@@ -5,7 +5,7 @@ import Wire
 /// after it came. Nobody waits for it.
 public final class SearchIndexer: Sendable {
     /// How it goes on, and how much it leaves to others.
-    public struct Limits: Hashable, Sendable {
+    public struct Limits: Sendable {
         /// History rows read at once.
         public var batchRows = 2_000
         /// How long news may gather before they are read.
@@ -17,8 +17,6 @@ public final class SearchIndexer: Sendable {
         public var yieldParts = 50
         /// How long it may stop for a burst that it cannot keep up with.
         public var deferral: Duration = .seconds(60)
-        /// How long it leaves a file alone that can't be read or written.
-        public var failurePause: Duration = .seconds(5)
         /// The longest rest between two sweeps for the words of deleted sessions.
         public var sweepRest: Duration = .seconds(3_600)
         /// The limits as given above.
@@ -36,8 +34,8 @@ public final class SearchIndexer: Sendable {
         onFailure: @escaping @Sendable (StorageError) -> Void
     ) {
         let pace = Follower.Pace(
-            rest: limits.rest, restParts: limits.restParts, failurePause: limits.failurePause,
-            yieldParts: limits.yieldParts, deferral: limits.deferral)
+            rest: limits.rest, restParts: limits.restParts, yieldParts: limits.yieldParts,
+            deferral: limits.deferral)
         let work = SearchWork(
             store: store, reader: reader, batchRows: limits.batchRows,
             sweep: SearchSweep(maxRest: limits.sweepRest))
