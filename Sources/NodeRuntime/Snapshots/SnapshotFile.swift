@@ -22,7 +22,7 @@ package final class SnapshotFile: Sendable {
     private init(_ path: String, _ flags: Int32) throws(StorageError) {
         self.path = path
         descriptor = Glibc.open(path, flags | O_CLOEXEC, 0o600)
-        guard descriptor >= 0 else { throw SnapshotFile.error(path, "opening") }
+        guard descriptor >= 0 else { throw systemError(path, "opening") }
     }
     deinit { close(descriptor) }
 
@@ -36,7 +36,7 @@ package final class SnapshotFile: Sendable {
     /// How long it is.
     package func size() throws(StorageError) -> UInt64 {
         var status = stat()
-        guard fstat(descriptor, &status) == 0 else { throw SnapshotFile.error(path, "examining") }
+        guard fstat(descriptor, &status) == 0 else { throw systemError(path, "examining") }
         return UInt64(status.st_size)
     }
 
@@ -51,7 +51,7 @@ package final class SnapshotFile: Sendable {
                     off_t(offset) + off_t(done))
             }
             if step < 0, errno == EINTR { continue }
-            guard step >= 0 else { throw SnapshotFile.error(path, "reading") }
+            guard step >= 0 else { throw systemError(path, "reading") }
             if step == 0 { break }
             done += step
         }
@@ -69,14 +69,14 @@ package final class SnapshotFile: Sendable {
                     off_t(offset) + off_t(done))
             }
             if step < 0, errno == EINTR { continue }
-            guard step > 0 else { throw SnapshotFile.error(path, "writing") }
+            guard step > 0 else { throw systemError(path, "writing") }
             done += step
         }
     }
 
     /// Makes what was written durable.
     func sync() throws(StorageError) {
-        guard fdatasync(descriptor) == 0 else { throw SnapshotFile.error(path, "syncing") }
+        guard fdatasync(descriptor) == 0 else { throw systemError(path, "syncing") }
     }
 
     /// SHA-256 of all of it.
@@ -89,12 +89,6 @@ package final class SnapshotFile: Sendable {
             bytes.withUnsafeBytes { stream.add($0) }
             offset += UInt64(bytes.count)
         }
-    }
-
-    private static func error(_ path: String, _ what: String) -> StorageError {
-        let code = errno
-        let kind: StorageError.Kind = code == ENOSPC || code == EDQUOT ? .full : .inputOutput
-        return StorageError(kind, file: path, "\(what): \(String(cString: strerror(code)))")
     }
 }
 

@@ -116,7 +116,7 @@ func syncDirectory(of file: String) throws(StorageError) {
 }
 
 /// The failure that `errno` tells.
-func systemError(_ file: String, _ what: String) -> StorageError {
+package func systemError(_ file: String, _ what: String) -> StorageError {
     let code = errno
     let kind: StorageError.Kind = code == ENOSPC || code == EDQUOT ? .full : .inputOutput
     return StorageError(kind, file: file, "\(what): \(String(cString: strerror(code)))")
