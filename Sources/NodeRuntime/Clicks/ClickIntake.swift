@@ -175,10 +175,7 @@ package final class ClickIntake: Job, @unchecked Sendable {
     /// Hears what was decided anywhere until now: a node that was cut off does not know yet who was
     /// erased meanwhile.
     private func catchUp(through last: Int64) {
-        let patience = Duration.seconds(node.configuration.limits.commandSeconds)
-        node.ask(within: patience) { replica, request, deadline in
-            replica.readRequested(request, deadline: deadline)
-        } completion: { [weak self] answer in
+        node.confirmRead { [weak self] answer in
             guard let self else { return }
             if case .readable = answer { submitNext(through: last) } else { putOff() }
         }
