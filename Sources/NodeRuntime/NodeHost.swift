@@ -429,12 +429,7 @@ struct Loaded: Sendable {
                     throw problem
                 }
             }
-            do {
-                try state.finishLoading()
-            } catch {
-                throw StorageError(
-                    .corrupt, file: found.state.path, "rows are inconsistent: \(error)")
-            }
+            try state.finishLoading(from: found.state.path)
         } catch {
             found.close()
             throw beyond ?? error
@@ -453,5 +448,14 @@ struct Loaded: Sendable {
         _ = try StateInstall.install(
             directory.incomingPath, mark: mark, into: directory, log: log,
             identity: Stores.identity(configuration))
+    }
+}
+
+extension ReplicatedState {
+    /// Ends the loading of a file's rows. Throws `.corrupt` if they contradict each other.
+    mutating func finishLoading(from file: String) throws(StorageError) {
+        do { try finishLoading() } catch {
+            throw StorageError(.corrupt, file: file, "rows are inconsistent: \(error)")
+        }
     }
 }

@@ -84,11 +84,7 @@ package enum BackupFile {
             }
             if let problem { throw StorageError(.corrupt, file: file, problem) }
         }
-        do {
-            try state.finishLoading()
-        } catch {
-            throw StorageError(.corrupt, file: file, "rows are inconsistent: \(error)")
-        }
+        try state.finishLoading(from: file)
         return state.routing.level
     }
 

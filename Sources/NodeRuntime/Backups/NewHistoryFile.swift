@@ -105,11 +105,7 @@ package struct NewHistoryFile {
             throw Roundhouse.StartFailure(
                 description: refusal.description, code: Roundhouse.outdatedCode)
         }
-        do {
-            try state.finishLoading()
-        } catch {
-            throw StorageError(.corrupt, file: source, "rows are inconsistent: \(error)")
-        }
+        try state.finishLoading(from: source)
         return state
     }
 }
