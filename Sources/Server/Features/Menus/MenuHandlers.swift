@@ -81,10 +81,9 @@ struct MenuHandlers: Handlers {
     private func reportOnMenu(_ call: APICall) throws(Problem) {
         let project = try call.managedProject()
         let span = try call.span(milliseconds: Self.reportMilliseconds, until: logTime)
-        let query = MenuQuery(of: project.id, in: span)
         try call.hold(quotas.reports)
-        call.readReport { store throws(StorageError) in
-            try query.counts(in: store)
+        call.readReport { [id = project.id] store throws(StorageError) in
+            try store.menuCounts(of: id, in: span)
         } completion: { counts, _ in
             call.respond(API.MenuReport(counts, in: span))
         }
