@@ -10791,6 +10791,15 @@ components:
         user: {$ref: '#/components/schemas/ID', description: The customer's Telegram user ID.}
         isBarred: {type: boolean, description: Whether the team has blocked the customer.}
         isUnsubscribed: {type: boolean, description: True if the customer has unsubscribed from broadcasts; otherwise absent.}
+        lastBroadcast:
+          type: object
+          description: >-
+            The last broadcast that the customer got or may have got; absent if there is none. From feature level 5, a
+            broadcast to a customer whose session is evicted adds no history item.
+          required: [broadcast, sentAt]
+          properties:
+            broadcast: {$ref: '#/components/schemas/Named'}
+            sentAt: {$ref: '#/components/schemas/Time'}
         whole: {type: boolean, description: False if more data follows this response.}
         next:
           type: [string, 'null']

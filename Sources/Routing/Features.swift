@@ -275,6 +275,10 @@ extension RoutingState {
         profilePlaceholders(for: session)
     }
 
+    func copyFeaturePlaceholders(_ names: [Text], from session: Session, to other: inout Session) {
+        other.profile = profilePart(of: session, shownBy: names)
+    }
+
     /// The customer has got a message that their next one may answer, from no agent.
     func didSendLaterMessage(in session: inout Session) { overtakeCommentPrompt(in: &session) }
 
@@ -336,7 +340,9 @@ extension RoutingState {
         if rooms[slot].project.settings.botProgram.enabled {
             return openForBot(arrival, chat, after: previous, in: slot)
         }
-        guard let start = menuStart(for: arrival, in: chat.project, isNew: isNew) else { return nil }
+        guard let start = menuStart(for: arrival, in: chat.project, isNew: isNew) else {
+            return nil
+        }
         return openInMenu(arrival, at: start, chat, after: previous, in: slot)
     }
 
@@ -473,10 +479,16 @@ extension RoutingState {
 // MARK: Eviction and retention
 
 extension RoutingState {
-    mutating func didLoad(_ session: Session) { if session.hasRating { listRatingDue(of: session) } }
+    mutating func didLoad(_ session: Session) {
+        if session.hasRating { listRatingDue(of: session) }
+    }
     mutating func willUnload(_ session: Session) { unlistRatingDue(of: session) }
     mutating func didRebuild(_ session: Session) { unindexLostTransactions(of: session) }
-    func hasFeatureTimer(_ session: Session) -> Bool { session.rating.dueAt != nil }
+    mutating func willRestore(_ session: inout Session) { takeEvictedResults(into: &session) }
+
+    func hasFeatureTimer(_ session: Session) -> Bool {
+        session.rating.dueAt != nil || hasOpenCommentPrompt(session)
+    }
 
     /// The part of `Feature.sessionsInUse` that can grow while an eviction is being committed.
     func sessionsNewlyInUse(in project: ProjectID) -> Set<SessionID> {

@@ -167,6 +167,7 @@ import Testing
         (faults.commandEvery, faults.crashEvery, faults.crashLeader) = (8, 1_500, 1_000)
         let counts = try Run.run(seed: 3, faults: faults).broadcasts
         #expect(counts.calls > 50 && counts.interrupted > 0 && counts.done > 0)
+        #expect(counts.toEvicted > 0)
     }
 
     @Test func `A conversion is queued once, keeps its ID and is counted once`() throws {

@@ -1,3 +1,4 @@
+import Raft
 import Replica
 import Routing
 import Wire
@@ -7,14 +8,14 @@ import Wire
 extension Workload {
     /// One step.
     func actForBroadcasts(_ project: ProjectID) throws {
-        guard let state = view?.state, state.level >= .fourth else { return }
+        guard let (node, state) = view, state.level >= .fourth else { return }
         let all = state.broadcasts(of: project)
         let open = all.filter { !$0.state.hasEnded }
         guard !open.isEmpty else { return try draftBroadcast(in: project) }
         let broadcast = cluster.chance.pick(open)
         let (id, by) = (broadcast.id, agents[0])
         switch cluster.chance.number(0...199) {
-        case 0..<80: try submit(.broadcast(progress(of: broadcast)))
+        case 0..<80: try submit(.broadcast(progress(of: broadcast, in: state, at: node)))
         // Only a leader's view can send.
         case 80..<170: for _ in 0..<(cluster.ids.count + 1) / 2 { try send() }
         case 170..<184: try pressButton(of: cluster.chance.pick(all))
@@ -30,6 +31,7 @@ extension Workload {
     private func draftBroadcast(in project: ProjectID) throws {
         var content = BroadcastContent(name: "sale", segment: SegmentID(1), text: "Hi {customer}")
         content.buttons = [Menu.Button("Tell me more")]
+        try evict(project)
         // Storms are short, so most drafts go on to their first batch at once.
         try submit(.broadcast(.save(nil, in: project, by: agents[0], content))) { [self] answer in
             guard case .applied(_, .done(let id)) = answer, cluster.chance.happens(permille: 800)
@@ -39,12 +41,17 @@ extension Workload {
     }
 
     private func hurry(_ id: BroadcastID, steps: Int) {
-        guard steps > 0, let broadcast = view?.state.broadcast(id) else { return }
-        try? submit(.broadcast(progress(of: broadcast))) { [self] _ in hurry(id, steps: steps - 1) }
+        guard steps > 0, let (node, state) = view, let broadcast = state.broadcast(id) else {
+            return
+        }
+        let command = progress(of: broadcast, in: state, at: node)
+        try? submit(.broadcast(command)) { [self] _ in hurry(id, steps: steps - 1) }
     }
 
     /// What brings a broadcast nearer to its end. Its segment has every customer.
-    private func progress(of broadcast: Broadcast) -> BroadcastCommand {
+    private func progress(of broadcast: Broadcast, in state: RoutingState, at node: NodeID)
+        -> BroadcastCommand
+    {
         let (id, next) = (broadcast.id, broadcast.progress.next)
         switch broadcast.state {
         case .draft: return .start(id, by: agents[0])
@@ -53,7 +60,15 @@ extension Workload {
         case .sending, .cancelled, .done:
             let rest = Self.users.drop { $0 < next.rawValue }
             let batch = rest.prefix(Int(cluster.chance.number(1...16))).map { TelegramID($0) }
-            return batch.isEmpty ? .finish(id) : .queue(id, from: next, batch)
+            guard !batch.isEmpty else { return .finish(id) }
+            // A batch that was made before the level was raised can arrive after that.
+            guard !batch.count.isMultiple(of: 4), let disk = cluster.members[node]?.disk else {
+                return .queue(id, from: next, batch)
+            }
+            let ids = state.evictedRecipients(batch, of: broadcast.project)
+            let rows = disk.evicted(ids).filter(state.isCurrent).map { ($0.id, $0) }
+            return state.borrowing(Dictionary(uniqueKeysWithValues: rows))
+                .queueCommand(for: broadcast, to: batch)
         }
     }
 

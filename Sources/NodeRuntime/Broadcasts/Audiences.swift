@@ -43,6 +43,7 @@ package final class Audiences {
                 let (state, last) = (node.state, page.last?.user)
                 let reached = page.count {
                     $0.isReachable && !state.isExcludedFromBroadcasts($0.user, of: project)
+                        && !state.becameUnreachable(Chat(project: project, user: $0.user))
                 }
                 var total = total
                 total.recipients += Int64(reached)
@@ -62,6 +63,20 @@ package final class Audiences {
         let query = query(filter, in: project)
         awaitIndex { [self] index in
             read(query, from: first, limit: limit, at: index) { completion($0?.map(\.user)) }
+        }
+    }
+
+    /// The command that queues a batch; nil if the customers' evicted sessions cannot be read.
+    func command(
+        queueing users: [TelegramID], of broadcast: Broadcast,
+        completion: @escaping (BroadcastCommand?) -> Void
+    ) {
+        SessionLoan(from: node.borrowed).borrow { [node] in
+            // Below level 5, the command has these sessions restored instead.
+            guard node.state.level >= .fifth else { return [] }
+            return node.state.evictedRecipients(users, of: broadcast.project)
+        } completion: { [node] isRead in
+            completion(isRead ? node.borrowed.state.queueCommand(for: broadcast, to: users) : nil)
         }
     }
 

@@ -12,8 +12,8 @@ final class BroadcastJob: Job {
         static let batch = Broadcast.Limits.batch
         /// A batch is queued while fewer messages are pending, which is about two seconds of work.
         static let pending = 48
-        /// The pause between two batches, in milliseconds. It bounds the restored sessions in
-        /// memory when most customers are skipped.
+        /// The pause between two batches, in milliseconds. It bounds the reading and restoring of
+        /// evicted sessions when most customers are skipped.
         static let step: Int64 = 100
         static let examinedPerSecond = Int64(batch) * 1_000 / step
         /// The pause while broadcasts only wait, and after a failure, in milliseconds.
@@ -105,10 +105,15 @@ final class BroadcastJob: Job {
             return
         }
         guard let filter = filter(of: broadcast, run), pending < Limits.pending else { return }
-        if !run.page.isEmpty, node.loop.now - run.readAt < Limits.pageAge {
-            return submit(.queue(id, from: next, Array(run.page.prefix(Limits.batch))), run)
-        }
         run.isBusy = true
+        if !run.page.isEmpty, node.loop.now - run.readAt < Limits.pageAge {
+            let users = Array(run.page.prefix(Limits.batch))
+            return audiences.command(queueing: users, of: broadcast) { [weak self] command in
+                guard let self, runs[id] === run else { return }
+                guard let command else { return end(run, hasFailed: true) }
+                submit(command, run)
+            }
+        }
         audiences.members(filter, in: broadcast.project, from: next, limit: Limits.page) {
             [weak self] page in
             guard let self else { return }

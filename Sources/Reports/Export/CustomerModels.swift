@@ -29,12 +29,18 @@ extension API {
             var outcomes: [OutcomeView]?
             var items: [Item]
         }
+        struct LastBroadcast: Encodable {
+            var broadcast: Named
+            var sentAt: String
+        }
         var index: String
         var project: Named
         var user: String
         var isBarred: Bool
         /// Absent unless the customer has unsubscribed from broadcasts.
         var isUnsubscribed: Bool?
+        /// Absent if the customer got none. No history has those that reached an evicted session.
+        var lastBroadcast: LastBroadcast?
         /// Absent if the customer has none.
         var profile: Profile?
         /// The values of removed fields and choices, which stay until the profile next changes.
@@ -115,7 +121,13 @@ extension API.CustomerData {
         whole = scan.next == nil
         next = scan.next.map { "\($0.session)-\($0.ordinal)" }
         sessions = scan.sessions
-        let stored = state.profile(of: Chat(project: project.id, user: scan.user))
+        let chat = Chat(project: project.id, user: scan.user)
+        if let (id, at) = state.lastBroadcast(of: chat) {
+            let name = state.broadcast(id)?.content.name.string ?? "broadcast \(id)"
+            lastBroadcast = LastBroadcast(
+                broadcast: API.Named(id: "\(id)", name: name), sentAt: at.text(in: scan.zone))
+        }
+        let stored = state.profile(of: chat)
         let schema = state.customerSchema(of: project.id)
         if !stored.isEmpty { profile = API.Profile(scan.user, stored, schema) }
         let shown = schema.values(of: stored).map(\.field.number)

@@ -44,7 +44,7 @@ package final class CustomerScan: @unchecked Sendable {
     /// Where the next answer begins; nil: everything is read.
     private(set) var next: Place?
     private let start: Place
-    private let zone: Zone
+    let zone: Zone
     private var size: AnswerSize
     private var lastSession: Int64?
     /// Those of the customer that are not read to their end.

@@ -4,7 +4,7 @@ import Wire
 public struct BroadcastItem: Hashable, Sendable {
     /// What the customer did.
     public enum Event: UInt8, Hashable, Sendable, CaseIterable {
-        /// The next item answers a broadcast whose message is in another session.
+        /// The next item answers a broadcast whose message is not in this session.
         case answered = 0
         /// They pressed its button to unsubscribe.
         case unsubscribed = 1

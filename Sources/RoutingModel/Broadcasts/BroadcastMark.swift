@@ -17,14 +17,17 @@ package struct BroadcastMark: Hashable, Sendable {
 
 /// A customer's copy of a broadcast.
 package struct BroadcastReceipt: Hashable, Sendable {
+    package static let noSession = SessionID(0)
+
     package var broadcast: BroadcastID
     /// When it was sent.
     package var at: LogTime
-    /// The session whose history has the message.
+    /// The session whose history has the message, or `noSession`.
     package var session: SessionID
     package var isAnswered = false
 
-    package init(broadcast: BroadcastID, at: LogTime, session: SessionID, isAnswered: Bool = false) {
+    package init(broadcast: BroadcastID, at: LogTime, session: SessionID, isAnswered: Bool = false)
+    {
         (self.broadcast, self.at, self.session) = (broadcast, at, session)
         self.isAnswered = isAnswered
     }

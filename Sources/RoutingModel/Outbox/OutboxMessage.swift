@@ -6,7 +6,7 @@ public struct OutboxMessage: Hashable, Sendable {
     public let id: OutboxID
     /// In which session.
     public let session: SessionID
-    /// Its item in the session's history.
+    /// Its item in the session's history, or `noOrdinal`.
     public let ordinal: Int64
     /// Whose bot.
     public let project: ProjectID
@@ -55,7 +55,10 @@ public struct OutboxMessage: Hashable, Sendable {
     /// The agent's own words, if `text` is their translation. Only the history shows them.
     package var original: OriginalText?
 
-    package init(id: OutboxID, session: SessionID, ordinal: Int64, project: ProjectID, chat: TelegramID, agent: AgentID, at: LogTime, text: Text) {
+    package init(
+        id: OutboxID, session: SessionID, ordinal: Int64, project: ProjectID, chat: TelegramID,
+        agent: AgentID, at: LogTime, text: Text
+    ) {
         (self.id, self.session, self.ordinal, self.project) = (id, session, ordinal, project)
         (self.chat, self.agent, self.at, self.text) = (chat, agent, at, text)
     }
@@ -96,6 +99,11 @@ public struct OutboxMessage: Hashable, Sendable {
         }
     }
 
+    /// Whether its session has an item for it. Only then is that session certain to be in memory.
+    public var isInHistory: Bool { ordinal != Self.noOrdinal }
+
+    /// The ordinal of a broadcast's message that was queued while its session was evicted.
+    package static let noOrdinal: Int64 = -1
     /// How many messages one reply may be split into.
     public static let partsPerReply: Int64 = 16
     /// What Telegram takes in one message, in code points.

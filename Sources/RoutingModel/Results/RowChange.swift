@@ -184,4 +184,6 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case evictedChecksums = 210
     /// Updates that wait for a damaged session: (log index).
     case parkedUpdate = 211
+    /// Pages of what broadcasts have added to evicted sessions: (list, first session).
+    case evictedResults = 212
 }

@@ -6,6 +6,7 @@ import shutil
 
 import pytest
 from desk import Desk, new_user
+from driver.api import request
 from driver.menus import store_picture
 from driver.waiting import wait_until
 from hurrying import hurry_until, log_time
@@ -136,6 +137,42 @@ def test_a_429_and_an_outage_lose_only_the_call_in_doubt(desk):
     mailing.draft()
     assert desk.admin.get(f"{mailing.path}/estimate") == {
         "recipients": 5, "excluded": 1, "seconds": 1}
+
+
+def test_no_session_is_restored_until_its_customer_answers(new_cluster):
+    cluster = new_cluster(nodes=1, own_telegram=True, changes=EVICTING)
+    cluster.advance(1)
+    desk = Desk(cluster, cluster.standin, ["Ana"], project={"reopenSeconds": 0})
+    mailing = Mailing(desk, 3)
+    customers = [f"{mailing.project}/customers/{user}" for user in mailing.users]
+
+    def latest(customer):
+        return desk.admin.get(f"{customer}/summary")["session"]
+
+    def in_memory():
+        lines = request(f"http://{cluster[1].operations}", "GET", "/metrics").body.splitlines()
+        [line] = [line for line in lines if line.startswith(b"roundhouse_sessions_in_memory")]
+        return int(line.split()[1])
+
+    for user, customer in zip(mailing.users, customers):
+        desk.write(user, "Hello")
+        session = latest(customer)
+        desk.admin.post(
+            f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    cluster.advance_until("every session is evicted", lambda: in_memory() == 0, within=30)
+    histories = [desk.admin.history(latest(customer)["id"]) for customer in customers]
+    mailing.do("start")
+    broadcast = mailing.wait_state("done")
+    assert mailing.copies() == {1: 3} and in_memory() == 0
+    assert [desk.admin.history(latest(customer)["id"]) for customer in customers] == histories
+    assert desk.admin.get(customers[0])["lastBroadcast"]["broadcast"] == {
+        "id": broadcast["id"], "name": "Sale"}
+
+    desk.write(mailing.users[0], "How much?")
+    assert mailing.report() == {"sent": 3, "answered": 1}
+    items = desk.admin.history(latest(customers[0])["id"])
+    above, below = sorted(items, key=lambda item: int(item["ordinal"]))[:2]
+    assert (above["kind"], above["text"], below["text"]) == ("broadcast", "Sale", "How much?")
 
 
 def test_what_only_a_person_can_repair_pauses_it(desk):

@@ -25,8 +25,9 @@ WITHOUT_TEXT = {"unsubscribed": lambda export: export["isUnsubscribed"],
                 "customer": lambda export: export["isBarred"]}
 # A block or an unsubscribe lasts until it is lifted, as docs/operating/privacy.md states.
 KEPT_BY_RETENTION = {"unsubscribed", "customer"}
-# These have rows only after an eviction; test_eviction.py and test_damaged_sessions.py cover them.
-EVICTED = {"evictedSession", "evictedTags", "evictedByCustomer", "parkedUpdate"}
+# These have rows only after an eviction; test_eviction.py, test_damaged_sessions.py and
+# EvictedRecipientTests.swift cover them.
+EVICTED = {"evictedSession", "evictedTags", "evictedByCustomer", "evictedResults", "parkedUpdate"}
 
 
 def declared_tables():

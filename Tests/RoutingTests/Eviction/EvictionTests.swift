@@ -35,6 +35,12 @@ extension World {
 
     /// Restores what a command needs, as a node does.
     fileprivate mutating func prepare(_ command: Command) {
+        // A batch from a world without eviction has no excerpts.
+        if case .queueWithExcerpts(let id, let from, let users, _, _)? = command.of(
+            BroadcastCommand.self)
+        {
+            prepare(.broadcast(.queue(id, from: from, users)))
+        }
         while case let ids = state.evictedSessions(neededBy: command), !ids.isEmpty {
             insert(.restore(ids.map(evicted), readAt: index))
         }

@@ -278,6 +278,16 @@ import Wire
         try team.check()
     }
 
+    @Test func `a session stays in memory while a message can overtake its comment prompt`() {
+        var team = Team()
+        let id = team.finished()
+        team.press(id, 4)
+        team.deliver()
+        #expect(team.world.evictable.isEmpty)
+        team.world.pass(milliseconds: RatingLimits.commentMilliseconds)
+        #expect(team.world.evictable == [id])
+    }
+
     @Test func `a reply to an uncertain prompt is a comment`() throws {
         var team = Team()
         let id = team.finished()

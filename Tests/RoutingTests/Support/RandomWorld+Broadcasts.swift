@@ -33,6 +33,9 @@ extension RandomWorld {
         case .sending:
             let next = broadcast.progress.next
             let batch = Array(users.filter { $0 >= next }.prefix(3))
+            if !batch.isEmpty, world.index.isMultiple(of: 2) {
+                return .broadcast(world.state.queueCommand(for: broadcast, to: batch))
+            }
             guard batch.isEmpty else { return .broadcast(.queue(id, from: next, batch)) }
             if let sending = world.state.outgoing.sending.first {
                 return .finishSending(sending, epoch: epoch, .sent(messageID: sending.rawValue))

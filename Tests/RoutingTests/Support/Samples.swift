@@ -170,6 +170,9 @@ enum Samples {
             .start(id, by: nil), .pause(id, by: nil), .resume(id, by: nil), .cancel(id, by: nil),
             .trial(id, by: nil, to: user), .begin(id, recipients: 3),
             .queue(id, from: TelegramID(1), [user]), .finish(id), .halt(id, .projectArchived),
+            .queueWithExcerpts(
+                id, from: TelegramID(1), [user],
+                [EvictedSession(SessionID(5), row: [1, 2], tags: nil)], readAt: 20),
         ]
         return commands.map(Command.broadcast)
     }
@@ -412,12 +415,13 @@ enum Samples {
 
     private static var moderation: [Command] {
         [
-            .moderation(.set(
-                ProjectID(8), by: AgentID(1),
-                [
-                    ModerationRule("casino", .word, .both, .flag),
-                    ModerationRule("t.me/*", .pattern, .inbound, .block),
-                ])),
+            .moderation(
+                .set(
+                    ProjectID(8), by: AgentID(1),
+                    [
+                        ModerationRule("casino", .word, .both, .flag),
+                        ModerationRule("t.me/*", .pattern, .inbound, .block),
+                    ])),
             moderated(.message(message(nil))), moderated(.edit(message(nil))),
             .moderatedReply(SessionID(40), by: AgentID(2), text: "The price", verdict),
             .moderation(.refuseReply(SessionID(40), by: AgentID(2), verdict)),

@@ -134,6 +134,19 @@ struct PackedPairs: Equatable, Sendable {
         replace(place..<place + 1, with: pairs.isEmpty ? [] : [Page(pairs[...])], changed)
     }
 
+    /// Gives a key one value or none, and writes each changed page once, under its first key.
+    mutating func set(
+        _ key: Int64, to value: Int64?, rows: (table: RowTable, major: Int64),
+        in applied: inout Applied
+    ) {
+        var changed: [Int64: [UInt8]?] = [:]
+        for old in values(of: key) { remove((key, old)) { changed[$0] = .some($1) } }
+        if let value { insert((key, value)) { changed[$0] = .some($1) } }
+        for first in changed.keys.sorted() {
+            applied.write(rows.table, rows.major, first, as: changed[first]!)
+        }
+    }
+
     /// Appends a stored page. Pages come in ascending order.
     mutating func load(firstKey: Int64, bytes: [UInt8]) throws(WireError) {
         var reader = ByteReader(bytes)

@@ -1,8 +1,8 @@
 import Wire
 
 // An evicted session's rows move to tables that a node does not load, and never change there.
-// Apart from `EvictionIndex`, memory is as if the session did not exist. See
-// docs/internals/storage.md#eviction.
+// Apart from `EvictionIndex` and a broadcast's message or result, memory is as if the session did
+// not exist. See docs/internals/storage.md#eviction.
 
 /// The entry that brought an evicted session back into memory.
 struct Restoration: Equatable, Sendable {
@@ -171,7 +171,9 @@ extension RoutingState {
         let (id, restoration) = (session.id, Restoration(index: now.index, time: now.time))
         if sessions.evicted.latest(of: session.chat) == id { latest[session.chat] = id }
         sessions.evicted.remove(session, &pages)
-        addToMemory(session)
+        var restored = session
+        willRestore(&restored)
+        addToMemory(restored)
         restorations.ofSession[id] = restoration
         draft.applied.write(.restoration, id.rawValue, as: restoration.encodedAlone())
         draft.applied.write(.evictedSession, id.rawValue, as: nil)

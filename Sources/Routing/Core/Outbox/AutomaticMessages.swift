@@ -90,6 +90,14 @@ extension RoutingState {
         }
     }
 
+    /// Copies the values of the named placeholders from one session to another.
+    func copyPlaceholders(_ names: [Text], from session: Session, to other: inout Session) {
+        if names.contains("customer") {
+            other.name = session.name.characterPrefix(bytes: Placeholder.maxAddedBytes)
+        }
+        copyFeaturePlaceholders(names, from: session, to: &other)
+    }
+
     /// The messages of an automatic text with its placeholders filled in: `{customer}`,
     /// `{project}`, and `{minutes}` for the expected wait. While that is unknown, the lines that
     /// name it are left out.

@@ -188,7 +188,9 @@ extension RoutingState {
         case .queued, .sending: outgoing.put(message)
         }
         draft.messages.note(id)
-        write(message.historyItem, message.session, ordinal: message.ordinal)
+        if message.isInHistory {
+            write(message.historyItem, message.session, ordinal: message.ordinal)
+        }
         didSettle(message)
         if level >= .fifth, message.keyboard == .remove, state.isStuck {
             keepContactButton(in: message.address)

@@ -59,9 +59,9 @@ struct Outbox: Equatable, Sendable {
         (lines[chat]?.ids ?? []).map { messages[$0]! }
     }
 
-    /// Whether the session of every message meets a condition.
-    func sessions(allSatisfy condition: (SessionID) -> Bool) -> Bool {
-        messages.allSatisfy { _, message in condition(message.session) }
+    /// Whether every message meets a condition.
+    func allSatisfy(_ condition: (OutboxMessage) -> Bool) -> Bool {
+        messages.allSatisfy { _, message in condition(message) }
     }
 
     /// Whether a chat takes no more.

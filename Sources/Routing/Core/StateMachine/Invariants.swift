@@ -69,7 +69,8 @@ extension RoutingState {
             retention.laterStarts.allSatisfy { key, ids in
                 started[key] != nil && !ids.isEmpty && ids.ascending().allSatisfy(exists)
             })
-        precondition(outgoing.sessions(allSatisfy: exists))
+        precondition(outgoing.allSatisfy { exists($0.session) || !$0.isInHistory })
+        precondition(outgoing.allSatisfy { exists($0.session) || isEvicted($0.session) })
         for desk in desks {
             precondition(desk.completed.values.allSatisfy { $0.ascending().allSatisfy(exists) })
         }

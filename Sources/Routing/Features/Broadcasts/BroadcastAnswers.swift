@@ -39,7 +39,7 @@ extension RoutingState {
     }
 
     /// Counts a customer's first message after a broadcast as its answer. If the broadcast's
-    /// message is in another session, a copy goes above the answer.
+    /// message is not in this session's history, a copy goes above the answer.
     mutating func noteBroadcastAnswer(_ arrival: Arrival, in session: inout Session) {
         guard arrival.message.start == nil, !arrival.message.isPayment,
             !isBarred(session.user, of: session.project)

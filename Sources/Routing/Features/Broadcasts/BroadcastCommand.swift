@@ -21,6 +21,10 @@ public enum BroadcastCommand: Hashable, Sendable {
     /// Queues the messages of ascending customers, if `from` is `BroadcastProgress.next`. The
     /// outcome counts the messages.
     case queue(BroadcastID, from: TelegramID, [TelegramID])
+    /// `queue` without restoring sessions (level 5); see `RoutingState.queueCommand`. It is refused
+    /// if the excerpt of an evicted session is missing, or may have changed since the log index.
+    case queueWithExcerpts(
+        BroadcastID, from: TelegramID, [TelegramID], [EvictedSession], readAt: Int64)
     /// Ends a broadcast that has no recipients left and no messages in the outbox.
     case finish(BroadcastID)
     /// Pauses a broadcast that cannot be sent.
@@ -43,7 +47,8 @@ extension BroadcastCommand {
     var addressees: (broadcast: BroadcastID, users: [TelegramID])? {
         switch self {
         case .trial(let id, _, let user): (id, [user])
-        case .queue(let id, _, let users): (id, users)
+        case .queue(let id, _, let users), .queueWithExcerpts(let id, _, let users, _, _):
+            (id, users)
         case .save, .remove, .start, .pause, .resume, .cancel, .begin, .finish, .halt: nil
         }
     }
@@ -70,6 +75,7 @@ extension BroadcastCommand: CommandFamily {
             traits.audit?.details = [AuditFact(field: "trial", value: "yes")]
             return traits
         case .queue: return CommandTraits(.fourth, isIdempotent: true)
+        case .queueWithExcerpts: return CommandTraits(.fifth, isIdempotent: true)
         case .begin, .finish, .halt: return CommandTraits(.fourth)
         }
     }
@@ -80,7 +86,7 @@ extension BroadcastCommand: CommandFamily {
             guard content.violation == nil else { return .advance }
             return .broadcast(.save(id, in: project, by: by, content.forJournal))
         // The messages decide nothing. An empty batch stands for them; see `queuesBroadcast`.
-        case .trial(let id, _, _), .queue(let id, _, _):
+        case .trial(let id, _, _), .queue(let id, _, _), .queueWithExcerpts(let id, _, _, _, _):
             return .broadcast(.queue(id, from: TelegramID(0), []))
         case .remove, .start, .pause, .resume, .cancel, .begin, .finish, .halt: return Command(self)
         }
@@ -89,13 +95,11 @@ extension BroadcastCommand: CommandFamily {
     var customerTraces: [CustomerTrace] { addressees?.users.isEmpty == false ? [.unknown] : [] }
 
     func evictedSessions(in state: RoutingState) -> [SessionID] {
+        if case .queueWithExcerpts = self { return [] }
         guard let (id, users) = addressees, let project = state.broadcast(id)?.project else {
             return []
         }
-        return users.prefix(Broadcast.Limits.batch).compactMap { user in
-            state.isExcludedFromBroadcasts(user, of: project)
-                ? nil : state.sessions.evicted.latest(of: Chat(project: project, user: user))
-        }
+        return state.evictedRecipients(users, of: project)
     }
 
     func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
@@ -112,6 +116,8 @@ extension BroadcastCommand: CommandFamily {
         case .trial(let id, let by, let user): state.sendTrial(of: id, by: by, to: user)
         case .begin(let id, let recipients): state.beginBroadcast(id, recipients: recipients)
         case .queue(let id, let from, let users): state.queueBroadcast(id, from: from, users)
+        case .queueWithExcerpts(let id, let from, let users, let excerpts, let index):
+            state.queueBroadcast(id, from: from, users, excerpts, readAt: index)
         case .finish(let id): state.finishBroadcast(id)
         case .halt(let id, let problem): state.pauseBroadcast(id, by: nil, problem: problem)
         }
@@ -129,6 +135,7 @@ extension BroadcastCommand: CommandFamily {
         case queue = 80
         case finish = 81
         case halt = 82
+        case queueWithExcerpts = 83
     }
 
     func encode(into writer: inout ByteWriter) {
@@ -143,6 +150,8 @@ extension BroadcastCommand: CommandFamily {
         case .trial(let id, let by, let user): put(.trial, id, by, user, into: &writer)
         case .begin(let id, let recipients): put(.begin, id, recipients, into: &writer)
         case .queue(let id, let from, let users): put(.queue, id, from, users, into: &writer)
+        case .queueWithExcerpts(let id, let from, let users, let excerpts, let index):
+            put(.queueWithExcerpts, id, from, users, excerpts, index, into: &writer)
         case .finish(let id): put(.finish, id, into: &writer)
         case .halt(let id, let problem): put(.halt, id, problem, into: &writer)
         }
@@ -159,6 +168,9 @@ extension BroadcastCommand: CommandFamily {
         case .trial: self = .trial(try r.take(), by: try r.take(), to: try r.take())
         case .begin: self = .begin(try r.take(), recipients: try r.take())
         case .queue: self = .queue(try r.take(), from: try r.take(), try r.take())
+        case .queueWithExcerpts:
+            self = .queueWithExcerpts(
+                try r.take(), from: try r.take(), try r.take(), try r.take(), readAt: try r.take())
         case .finish: self = .finish(try r.take())
         case .halt: self = .halt(try r.take(), try r.take())
         }

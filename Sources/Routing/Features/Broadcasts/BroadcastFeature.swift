@@ -7,6 +7,8 @@ struct BroadcastFeature: Feature {
     var all: [BroadcastID: Broadcast] = [:]
     /// Pairs of an unsubscribed customer and a broadcast, for the projects that have some.
     var unsubscribed: [ProjectID: PackedPairs] = [:]
+    /// Erasure and retention restore a session first, which takes its results out of this.
+    var evicted = EvictedResults()
 
     static let commands: [any CommandFamily.Type] = [BroadcastCommand.self]
     static let tables: [RowTable: TableDefinition] = [
@@ -15,7 +17,8 @@ struct BroadcastFeature: Feature {
             let id = BroadcastID(row.major)
             state.features.broadcasts.all[id] = try Broadcast(id: id, value: row.value)
         },
-        .broadcastProgress: .owned(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+        .broadcastProgress: .owned(.major, journal: .omit, customerData: false) {
+            state, row throws(WireError) in
             let progress = try BroadcastProgress(alone: row.value)
             state.features.broadcasts.all[BroadcastID(row.major)]?.progress = progress
         },
@@ -23,6 +26,9 @@ struct BroadcastFeature: Feature {
             state, row throws(WireError) in
             try state.features.broadcasts.unsubscribed[ProjectID(row.major), default: PackedPairs()]
                 .load(firstKey: row.minor, bytes: row.value)
+        },
+        .evictedResults: .loaded(.majorAndMinor, journal: .omit, customerData: true) {
+            state, row throws(WireError) in try state.features.broadcasts.evicted.load(row)
         },
     ]
 

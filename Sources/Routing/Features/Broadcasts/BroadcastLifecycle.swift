@@ -68,9 +68,7 @@ extension RoutingState {
         change(id, by: by, from: [.draft]) { state, broadcast in
             if let refusal = state.refusalToSend(in: broadcast.project) { return refusal }
             (broadcast.state, broadcast.problem) = (.scheduled, nil)
-            broadcast.filter =
-                state.segment(broadcast.content.segment, of: broadcast.project)?
-                .filter
+            broadcast.filter = state.segmentFilter(of: broadcast)
             return nil
         }
     }
@@ -101,9 +99,7 @@ extension RoutingState {
         change(id, by: by, from: [.paused]) { state, broadcast in
             if let refusal = state.refusalToSend(in: broadcast.project) { return refusal }
             if broadcast.problem == .segmentOutdated || broadcast.problem == .segmentMissing {
-                broadcast.filter =
-                    state.segment(broadcast.content.segment, of: broadcast.project)?
-                    .filter
+                broadcast.filter = state.segmentFilter(of: broadcast)
             }
             broadcast.state =
                 state.isSendingBroadcast(in: broadcast.project) ? .scheduled : .sending
@@ -177,6 +173,10 @@ extension RoutingState {
         return states.contains(broadcast.state) ? nil : .wrongState
     }
 
+    private func segmentFilter(of broadcast: Broadcast) -> CustomerFilter? {
+        segment(broadcast.content.segment, of: broadcast.project)?.filter
+    }
+
     private func isSendingBroadcast(in project: ProjectID) -> Bool {
         features.broadcasts.all.values.contains { $0.project == project && $0.state == .sending }
     }
@@ -219,6 +219,10 @@ extension RoutingState {
     /// For tests.
     func checkBroadcasts() {
         precondition(level >= .fourth || features.broadcasts.all.isEmpty)
+        for list in features.broadcasts.evicted.lists.values {
+            let ids = list.ascending(after: nil, limit: .max).map(SessionID.init)
+            precondition(level >= .fifth && ids.allSatisfy(isEvicted))
+        }
         let sending = activeBroadcasts.filter { $0.state == .sending }.map(\.project)
         precondition(Set(sending).count == sending.count)
         for broadcast in features.broadcasts.all.values {

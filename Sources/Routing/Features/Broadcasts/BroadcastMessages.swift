@@ -11,9 +11,10 @@ extension RoutingState {
         isUnsubscribed(user, of: project) || isBarred(user, of: project)
     }
 
-    mutating func queueBroadcast(_ id: BroadcastID, from: TelegramID, _ users: [TelegramID])
-        -> Outcome
-    {
+    mutating func queueBroadcast(
+        _ id: BroadcastID, from: TelegramID, _ users: [TelegramID],
+        _ excerpts: [EvictedSession] = [], readAt index: Int64 = 0
+    ) -> Outcome {
         guard let broadcast = broadcast(id) else { return .refused(.notFound) }
         guard broadcast.state == .sending, broadcast.progress.next == from,
             pendingCount(of: id) < Broadcast.Limits.pending
@@ -21,8 +22,14 @@ extension RoutingState {
         guard let first = users.first, let last = users.last, first >= from, last.isOfTelegram,
             users.count <= Broadcast.Limits.batch, zip(users, users.dropFirst()).allSatisfy(<)
         else { return .refused(.invalid("customers")) }
+        let current = hasEvictedAgain(after: index) ? [] : excerpts.map(\.id)
+        guard evictedRecipients(users, of: broadcast.project).allSatisfy(current.contains) else {
+            return .refused(.wrongState)
+        }
         var queued: Int64 = 0
-        for user in users where queue(broadcast, to: user, isTrial: false) != nil { queued += 1 }
+        for user in users where queue(broadcast, to: user, isTrial: false, excerpts) != nil {
+            queued += 1
+        }
         changeProgress(of: id) {
             $0.next = TelegramID(last.rawValue + 1)
             $0.report.skipped += Int64(users.count) - queued
@@ -52,32 +59,43 @@ extension RoutingState {
         return text.characterPrefix(bytes: starts[Menu.Limits.caption])
     }
 
-    /// The latest session of a customer who may get a broadcast.
-    private func recipientSession(of chat: Chat) -> Session? {
-        guard chat.user.isOfTelegram, !isExcludedFromBroadcasts(chat.user, of: chat.project),
-            let session = latest[chat].flatMap({ sessions[$0] }), session.unreachable == nil
+    /// Returns the session that has the message, or nil if the customer is skipped.
+    private mutating func queue(
+        _ broadcast: Broadcast, to user: TelegramID, isTrial: Bool,
+        _ excerpts: [EvictedSession] = []
+    ) -> SessionID? {
+        let chat = Chat(project: broadcast.project, user: user)
+        guard user.isOfTelegram, !isExcludedFromBroadcasts(user, of: chat.project),
+            !outgoing.isFull(chat), let id = latestSession(project: chat.project, user: user)
         else { return nil }
-        return session
+        guard var session = sessions[id] else {
+            guard var excerpt = excerpts.first(where: { $0.id == id })?.session,
+                excerpt.chat == chat, !becameUnreachable(chat)
+            else { return nil }
+            excerpt.historyCount = OutboxMessage.noOrdinal
+            keep(outboxMessage(of: broadcast, in: excerpt, isTrial: isTrial))
+            return id
+        }
+        guard session.unreachable == nil else { return nil }
+        if level >= .fifth, !isTrial, session.isKnownOnlyFromBot { return nil }
+        let message = outboxMessage(of: broadcast, in: session, isTrial: isTrial)
+        keep(message)
+        record(message.historyWhat, in: &session)
+        didSendLaterMessage(in: &session)
+        store(session)
+        return id
     }
 
-    /// Returns the session that has the message, or nil if the customer is skipped.
-    private mutating func queue(_ broadcast: Broadcast, to user: TelegramID, isTrial: Bool)
-        -> SessionID?
+    private func outboxMessage(of broadcast: Broadcast, in session: Session, isTrial: Bool)
+        -> OutboxMessage
     {
-        let chat = Chat(project: broadcast.project, user: user)
-        guard var session = recipientSession(of: chat), !outgoing.isFull(chat) else { return nil }
-        if level >= .fifth, !isTrial, session.isKnownOnlyFromBot { return nil }
         var message = newMessage(
             text(of: broadcast, for: session), number: usedParts, by: .automatic, in: session)
         message.origin = BroadcastOrigin(id: broadcast.id, isTrial: isTrial)
         message.keyboard = broadcast.content.keyboard(of: broadcast.id, in: session.spokenLanguage)
         message.picture = broadcast.content.file
         message.isDocument = broadcast.content.file != nil && broadcast.content.isDocument
-        keep(message)
-        record(message.historyWhat, in: &session)
-        didSendLaterMessage(in: &session)
-        store(session)
-        return session.id
+        return message
     }
 
     /// Pauses, releases or withdraws a broadcast's messages after its state has changed.
@@ -121,10 +139,14 @@ extension RoutingState {
                     }
                 }
             }
+            guard let unreachable else { return }
+            if isEvicted(message.session) {
+                setEvictedResult(.unreachable, of: message.session, to: Int64(unreachable.rawValue))
+            }
             // The mark would change an open session's routing or a due rating, which a replay
             // could not repeat. Those learn of it from Telegram's update or their next message.
-            guard let unreachable, var session = sessions[message.session],
-                session.state == .completed, session.rating.dueAt == nil
+            guard var session = sessions[message.session], session.state == .completed,
+                session.rating.dueAt == nil
             else { return }
             mark(unreachable, on: &session, in: roomSlots[session.project]!)
             store(session)
@@ -146,9 +168,14 @@ extension RoutingState {
         case .withdrawn: return changeProgress(of: id) { $0.report.skipped += 1 }
         case .queued, .sending, .failed: return
         }
+        if isEvicted(message.session) {
+            setEvictedResult(.broadcast, of: message.session, to: id.rawValue)
+            setEvictedResult(.time, of: message.session, to: now.time.milliseconds)
+        }
         guard var session = latest[message.address].flatMap({ sessions[$0] }) else { return }
         session.broadcastMark.receipt = BroadcastReceipt(
-            broadcast: id, at: now.time, session: message.session)
+            broadcast: id, at: now.time,
+            session: message.isInHistory ? message.session : BroadcastReceipt.noSession)
         store(session)
     }
 

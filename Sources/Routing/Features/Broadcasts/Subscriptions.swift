@@ -77,11 +77,9 @@ extension RoutingState {
 
     /// Takes a customer out of the set without changing any report, as an erasure does.
     @discardableResult mutating func forgetUnsubscribed(_ chat: Chat) -> BroadcastID? {
-        guard let source = features.broadcasts.unsubscribed[chat.project]?.values(of: chat.user.rawValue).first
-        else { return nil }
-        changeUnsubscribed(of: chat.project) {
-            $0.remove((chat.user.rawValue, source), changed: $1)
-        }
+        let sources = features.broadcasts.unsubscribed[chat.project]?.values(of: chat.user.rawValue)
+        guard let source = sources?.first else { return nil }
+        setUnsubscribed(chat, by: nil)
         return BroadcastID(source)
     }
 
@@ -96,9 +94,7 @@ extension RoutingState {
         // The button may be a trial's, or forged; 0 stands for no broadcast.
         let isCounted = broadcast(id).map { $0.project == chat.project && $0.startedAt != nil }
         let source = isCounted == true ? id : BroadcastID(0)
-        changeUnsubscribed(of: chat.project) {
-            $0.insert((chat.user.rawValue, source.rawValue), changed: $1)
-        }
+        setUnsubscribed(chat, by: source)
         changeProgress(of: source) { $0.report.unsubscribed += 1 }
         withdrawBroadcasts(to: chat)
     }
@@ -108,14 +104,13 @@ extension RoutingState {
         changeProgress(of: source) { $0.report.unsubscribed -= 1 }
     }
 
-    private mutating func changeUnsubscribed(
-        of project: ProjectID, _ change: (inout PackedPairs, PackedPairs.Change) -> Void
-    ) {
-        var pages: [Int64: [UInt8]?] = [:]
-        change(&features.broadcasts.unsubscribed[project, default: PackedPairs()]) { pages[$0] = .some($1) }
-        if features.broadcasts.unsubscribed[project]!.isEmpty { features.broadcasts.unsubscribed[project] = nil }
-        for key in pages.keys.sorted() {
-            draft.applied.write(.unsubscribed, project.rawValue, key, as: pages[key]!)
+    private mutating func setUnsubscribed(_ chat: Chat, by source: BroadcastID?) {
+        let project = chat.project
+        features.broadcasts.unsubscribed[project, default: PackedPairs()].set(
+            chat.user.rawValue, to: source?.rawValue, rows: (.unsubscribed, project.rawValue),
+            in: &draft.applied)
+        if features.broadcasts.unsubscribed[project]!.isEmpty {
+            features.broadcasts.unsubscribed[project] = nil
         }
     }
 }

@@ -65,9 +65,13 @@ public struct CustomerSchema: Hashable, Sendable {
         return fields.map { field in
             var value = known.first { $0.field.number == field.number }?.value ?? ""
             if field.kind == .boolean, !value.isEmpty { value = value == "true" ? "yes" : "no" }
-            return Placeholder(Text(Array("customer.".utf8) + field.key.utf8), value)
+            return Placeholder(field.placeholderName, value)
         }
     }
+}
+
+extension CustomerField {
+    fileprivate var placeholderName: Text { Text(Array("customer.".utf8) + key.utf8) }
 }
 
 extension CustomerTag: Coded {
@@ -132,8 +136,17 @@ extension RoutingState {
             return []
         }
         // The caller's copy may be newer than the stored session, or not stored yet.
-        let isLatest = latest[session.chat] == session.id
+        let isLatest = latestSession(project: session.project, user: session.user) == session.id
         return schema.placeholders(of: isLatest ? session.profile : profile(of: session.chat))
+    }
+
+    /// The part of a session's profile that the named placeholders show.
+    func profilePart(of session: Session, shownBy names: [Text]) -> CustomerProfile {
+        let shown = customerSchema(of: session.project).fields.filter {
+            names.contains($0.placeholderName)
+        }.map(\.number)
+        let values = session.profile.values.filter { shown.contains($0.field) }
+        return CustomerProfile(tags: [], values: values)
     }
 }
 

@@ -17,7 +17,7 @@ struct RatingFeature: Feature {
         session.rating = SessionRating(questions: session.rating.questions)
     }
     static func delete(_ session: Session, in state: inout RoutingState) {}
-    /// `hasFeatureTimer` keeps a session with a scheduled question.
+    /// `hasFeatureTimer` keeps a session with a scheduled question or an open comment prompt.
     static func sessionsInUse(of project: ProjectID, in state: RoutingState) -> Set<SessionID> {
         []
     }

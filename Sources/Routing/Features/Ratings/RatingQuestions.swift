@@ -122,6 +122,12 @@ extension RoutingState {
         store(session)
     }
 
+    /// Whether a session must stay in memory, so that a later message can overtake its prompt.
+    func hasOpenCommentPrompt(_ session: Session) -> Bool {
+        guard level >= .fifth, let request = session.rating.request else { return false }
+        return request.prompt != nil && request.awaitsComment(at: now.time)
+    }
+
     /// Notes that the customer has got a later message, which their next one may answer.
     func overtakeCommentPrompt(in session: inout Session) {
         guard level >= .fifth, session.hasRating, session.rating.request?.prompt != nil else {
@@ -146,7 +152,8 @@ extension RoutingState {
     /// Makes the questions due that `resetTime` left in the future.
     mutating func resetRatingTimes() {
         let present = QueuePlace(since: now.time, session: SessionID(.max))
-        for due in features.ratings.due.ascending(after: present, limit: features.ratings.due.count) {
+        for due in features.ratings.due.ascending(after: present, limit: features.ratings.due.count)
+        {
             var session = sessions[due.session]!
             setRatingDue(now.time, of: &session)
             store(session)
