@@ -57,13 +57,7 @@ def running_desk(
         cluster.start()
         tls = ssl.create_default_context(cafile=certificate)
         admin = administrator(cluster.wait_leader().url, cluster.admin_password, tls)
-        with concurrent.futures.ThreadPoolExecutor(SETUP_THREADS) as pool:
-            accounts = list(pool.map(
-                lambda n: _add_account(admin, n, n >= agents), range(agents + managers)))
-        # One at a time: release 0.1.0 counts sign-ins in progress as failures.
-        consoles = [_sign_in(admin, n, account) for n, account in enumerate(accounts)]
-        projects = [
-            _add_bot(admin, n, consoles[n:agents:bots] + consoles[agents:]) for n in range(bots)]
+        projects, consoles = populate(admin, bots, agents, managers)
         cluster.wait_level()
         yield Desk(cluster, {
             "nodes": [node.public for node in cluster.nodes], "caFile": str(certificate),
@@ -71,6 +65,18 @@ def running_desk(
             "webhookSecret": SECRET, "bots": projects, "consoles": consoles})
     finally:
         cluster.kill()
+
+
+def populate(admin: Api, bots: int, agents: int, managers: int) -> tuple[list[Json], list[Json]]:
+    """Creates the accounts and projects, and returns the plan's bots and consoles."""
+    with concurrent.futures.ThreadPoolExecutor(SETUP_THREADS) as pool:
+        accounts = list(pool.map(
+            lambda n: _add_account(admin, n, n >= agents), range(agents + managers)))
+    # One at a time: release 0.1.0 counts sign-ins in progress as failures.
+    consoles = [_sign_in(admin, n, account) for n, account in enumerate(accounts)]
+    projects = [
+        _add_bot(admin, n, consoles[n:agents:bots] + consoles[agents:]) for n in range(bots)]
+    return projects, consoles
 
 
 def _make_certificate(directory: Path) -> tuple[Path, Path]:
