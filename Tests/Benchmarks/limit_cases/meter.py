@@ -28,10 +28,14 @@ def peak_mib(node: Node) -> int:
     return int(found[1]) >> 10 if found else 0
 
 
+def reset_peak(node: Node) -> None:
+    """Sets the high-water mark to the present size."""
+    pathlib.Path(f"/proc/{node.pid()}/clear_refs").write_text("5")
+
+
 def growth_mib(node: Node, action: Callable[[], Result]) -> tuple[Result, int]:
     """An action's result, and the most that it added to a node's resident memory."""
-    # This resets the high-water mark to the present size.
-    pathlib.Path(f"/proc/{node.pid()}/clear_refs").write_text("5")
+    reset_peak(node)
     before = peak_mib(node)
     result = action()
     return result, peak_mib(node) - before
@@ -46,6 +50,13 @@ def stalls(node: Node) -> dict[str, Any]:
     """The node's record of its longest iterations."""
     record: dict[str, Any] = get_json(node.operations, "/stalls", TIMEOUT_SECONDS)
     return record
+
+
+def longest_stall_ms(node: Node, after: int) -> float:
+    """The longest iteration since `stalls` reported this many."""
+    return max(
+        (float(record["microseconds"]) / 1000 for record in stalls(node)["longest"]
+         if record["iteration"] > after), default=0)
 
 
 class Meter:
@@ -100,9 +111,7 @@ class Meter:
         marks = [(stalls(node)["iterations"], loop_cpu_ms(node)) for node in nodes]
         status, body = action()
         has_elected = self._settle() != term
-        stall_ms = max(
-            (record["microseconds"] / 1000 for node, (mark, _) in zip(nodes, marks)
-             for record in stalls(node)["longest"] if record["iteration"] > mark), default=0)
+        stall_ms = max(longest_stall_ms(node, mark) for node, (mark, _) in zip(nodes, marks))
         cpu_ms = max(loop_cpu_ms(node) - before for node, (_, before) in zip(nodes, marks))
         print(f"{name:20}{label:46}{status:7}{stall_ms:10.1f}{cpu_ms:8.0f}{self.peak_mib:6}",
               flush=True)

@@ -48,7 +48,7 @@ struct Plan: Decodable {
     var spacing: Double
     var windows: [Window]
     var end: Double
-    /// Added to user IDs, update IDs and idempotency keys, for a second run on the same cluster.
+    /// Added to user IDs, update IDs and idempotency keys, for a cluster with earlier updates.
     var idOffset: Int?
 }
 
