@@ -17,6 +17,7 @@ SWIFT_PATHS := Package.swift Sources Tests chaos
 .PHONY: help run build check test lagging sim mutations failover chaos bench scale catchup crowd
 .PHONY: bench-console bench-desk bench-reports limits upgrade-test fuzz lint format clean venv
 .PHONY: bench-compare bench-program bench-broadcast soak sizing test-long release-check
+.PHONY: bench-instructions bench-sustained
 .PHONY: install uninstall package package-test tarball-test kubernetes-test
 
 define HELP
@@ -45,11 +46,14 @@ Test under faults
 
 Benchmark (see docs/internals/benchmarks.md)
   make bench-compare    look for a slowdown since the last release, or AGAINST=<release or commit>
+  make bench-instructions
+                        the same by counting instructions, to 1%; PROFILES=<folder> keeps profiles
   make bench            compare with etcd, nginx and a small bot
+  make bench-sustained  find the webhook rate at which search and reports keep up for five minutes
   make bench-desk       measure replies and live updates with 200 agents, against the last release
   make bench-reports    time reports with SESSIONS=1000000 sessions and with a tenth
   make bench-program    compare a bot program through Roundhouse with a direct one
-  make bench-broadcast  measure broadcasts to 5,000 and 100,000 customers beside live traffic
+  make bench-broadcast  send a broadcast to 5,000 customers beside live traffic, and one to 100,000
   make bench-console    compare the console with release 0.1.0: first load and script time
   make scale            compare erasure, restart and memory at SESSIONS=1000000 and at a tenth
   make sizing           the same with a catch-up, for the table of the sizing guide
@@ -163,6 +167,16 @@ bench-compare:
 	@cluster/prepare bench-compare
 	@baseline=$$(cluster/build-previous '$(AGAINST)') && cluster/build roundhouse desk-load && \
 	    python3 Tests/Benchmarks/compare.py --minutes $(MINUTES) "$$baseline"
+
+bench-instructions:
+	@cluster/prepare bench-instructions
+	@baseline=$$(cluster/build-previous '$(AGAINST)') && cluster/build roundhouse && \
+	    python3 Tests/Benchmarks/instructions.py "$$baseline" \
+	        $(if $(PROFILES),--profiles '$(PROFILES)')
+
+bench-sustained: build
+	@$(PROBES) webhook-load
+	@python3 Tests/Benchmarks/sustained.py
 
 bench-desk: build
 	@cluster/prepare bench-desk
