@@ -42,7 +42,9 @@ struct PushWatch {
         }
         for (device, old) in before {
             guard state.routing.pushDevice(device.id) != nil else {
-                if command.of(PushCommand.self) != nil || signedOut.contains(device.agent) { continue }
+                if command.of(PushCommand.self) != nil || signedOut.contains(device.agent) {
+                    continue
+                }
                 if device.expiresAt <= time { continue }
                 throw Violation("at \(entry.index) device \(device.id) ends without a reason")
             }

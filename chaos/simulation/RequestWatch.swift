@@ -91,7 +91,9 @@ struct RequestWatch {
         var update: InboundUpdate?
         if case .done = outcome {
             if case .update(let inbound) = command { update = inbound }
-            if case .update(let inbound, _, _)? = command.of(ProgramCommand.self) { update = inbound }
+            if case .update(let inbound, _, _)? = command.of(ProgramCommand.self) {
+                update = inbound
+            }
             if case .resend(let id, _) = command, let session = state.routing.outbox(id)?.session {
                 debts[session]?.hasReply = true
             }

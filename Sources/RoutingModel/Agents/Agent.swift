@@ -72,7 +72,10 @@ public struct SignIn: Hashable, Sendable {
     /// The browser or program; nil for a sign-in from before level 3.
     public package(set) var client: SignInClient?
 
-    package init(id: Int64, agent: AgentID, tokenHash: [UInt8], at: LogTime, lastUsed: LogTime, idleMilliseconds: Int64, endsAt: LogTime, client: SignInClient? = nil) {
+    package init(
+        id: Int64, agent: AgentID, tokenHash: [UInt8], at: LogTime, lastUsed: LogTime,
+        idleMilliseconds: Int64, endsAt: LogTime, client: SignInClient? = nil
+    ) {
         (self.id, self.agent, self.tokenHash, self.at) = (id, agent, tokenHash, at)
         (self.lastUsed, self.idleMilliseconds, self.endsAt) = (lastUsed, idleMilliseconds, endsAt)
         self.client = client
@@ -100,7 +103,9 @@ public struct SignInClient: Hashable, Sendable {
         self.address = address
     }
 
-    package var isWithinLimits: Bool { max(userAgent.utf8.count, address.utf8.count) <= Self.maxBytes }
+    package var isWithinLimits: Bool {
+        max(userAgent.utf8.count, address.utf8.count) <= Self.maxBytes
+    }
 }
 
 extension SignInClient: Coded {

@@ -78,7 +78,12 @@ public struct Decision: Hashable, Sendable {
     /// The customer tag that chose the pool or the preferred agents (level 4).
     public var customerTag: RoutingTag?
 
-    package init(cause: Cause, mode: Mode, way: Way, isOverride: Bool, rosterVersion: UInt64, candidates: [Candidate], chosen: AgentID? = nil, cursorBefore: AgentID? = nil, cursorAfter: AgentID? = nil, pool: PoolID? = nil, tier: UInt8? = nil, customerTag: RoutingTag? = nil) {
+    package init(
+        cause: Cause, mode: Mode, way: Way, isOverride: Bool, rosterVersion: UInt64,
+        candidates: [Candidate], chosen: AgentID? = nil, cursorBefore: AgentID? = nil,
+        cursorAfter: AgentID? = nil, pool: PoolID? = nil, tier: UInt8? = nil,
+        customerTag: RoutingTag? = nil
+    ) {
         (self.cause, self.mode, self.way, self.isOverride) = (cause, mode, way, isOverride)
         (self.rosterVersion, self.candidates, self.chosen) = (rosterVersion, candidates, chosen)
         (self.cursorBefore, self.cursorAfter, self.pool) = (cursorBefore, cursorAfter, pool)

@@ -22,7 +22,9 @@ package struct AuditFacts {
         if !value.isEmpty { list.append(AuditFact(field: field, value: value)) }
     }
     package mutating func add(_ field: Text, _ value: Bool) { add(field, value ? "yes" : "no") }
-    package mutating func add(_ field: Text, _ value: some BinaryInteger) { add(field, Text("\(value)")) }
+    package mutating func add(_ field: Text, _ value: some BinaryInteger) {
+        add(field, Text("\(value)"))
+    }
     package mutating func add(_ field: Text, seconds milliseconds: Int64?) {
         add(field, milliseconds.map { Text("\(Double($0) / 1000)") } ?? "never")
     }

@@ -172,7 +172,10 @@ public struct AuditLine: Hashable, Sendable {
     /// How many more there are.
     public var more: UInt32
 
-    package init(at: LogTime, actor: AgentID? = nil, token: APITokenID? = nil, act: Act, subject: Int64, project: ProjectID? = nil, changes: [Change], more: UInt32) {
+    package init(
+        at: LogTime, actor: AgentID? = nil, token: APITokenID? = nil, act: Act, subject: Int64,
+        project: ProjectID? = nil, changes: [Change], more: UInt32
+    ) {
         (self.at, self.actor, self.token, self.act, self.subject) = (at, actor, token, act, subject)
         (self.project, self.changes, self.more) = (project, changes, more)
     }

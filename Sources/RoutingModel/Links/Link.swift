@@ -21,7 +21,9 @@ public struct Link: Hashable, Sendable {
     /// The link's own state; see `RoutingState.effectiveLifecycle`.
     public package(set) var lifecycle = Lifecycle.active
 
-    package init(id: LinkID, createdAt: LogTime, settings: LinkSettings, terms: LinkTerms = LinkTerms()) {
+    package init(
+        id: LinkID, createdAt: LogTime, settings: LinkSettings, terms: LinkTerms = LinkTerms()
+    ) {
         (self.id, self.createdAt, self.settings, self.terms) = (id, createdAt, settings, terms)
     }
 
@@ -55,7 +57,10 @@ public struct Touch: Hashable, Sendable {
     /// The click's row has not arrived yet.
     public var isPending: Bool
 
-    package init(link: LinkID, key: ClickKey, clickedAt: LogTime, startedAt: LogTime, via: Via, isPending: Bool) {
+    package init(
+        link: LinkID, key: ClickKey, clickedAt: LogTime, startedAt: LogTime, via: Via,
+        isPending: Bool
+    ) {
         (self.link, self.key, self.clickedAt, self.startedAt) = (link, key, clickedAt, startedAt)
         (self.via, self.isPending) = (via, isPending)
     }

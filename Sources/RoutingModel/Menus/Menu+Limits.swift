@@ -175,11 +175,14 @@ extension Menu {
         try require(id.isEmpty || Self.isStepID(id), field, Self.idRule)
     }
 
-    package static func require(_ count: Int, atMost limit: Int, _ field: String) throws(Violation) {
+    package static func require(_ count: Int, atMost limit: Int, _ field: String) throws(Violation)
+    {
         try require(count <= limit, field, "must have at most \(limit) entries", .count)
     }
 
-    package static func require(_ text: Localized, atMost limit: Int, _ field: String) throws(Violation) {
+    package static func require(_ text: Localized, atMost limit: Int, _ field: String)
+        throws(Violation)
+    {
         try require(
             text.texts.allSatisfy { $0.utf8.count { $0 & 0xc0 != 0x80 } <= limit }, field,
             "must have at most \(limit) characters", .length)

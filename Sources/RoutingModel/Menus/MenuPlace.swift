@@ -46,7 +46,12 @@ public struct MenuPlace: Hashable, Sendable {
     /// The handover that the customer reached outside business hours.
     package var requested: Menu.Destination?
 
-    package init(version: Int64, path: [UInt32] = [], prompt: Int64 = 0, message: OutboxID? = nil, delivery: Delivery = Delivery.normal, repeats: UInt8 = 0, hadInvalidAnswer: Bool = false, hasAsked: Bool = false, hasContactButton: Bool = false, album: Text = "", due: LogTime? = nil, press: MenuPress? = nil) {
+    package init(
+        version: Int64, path: [UInt32] = [], prompt: Int64 = 0, message: OutboxID? = nil,
+        delivery: Delivery = Delivery.normal, repeats: UInt8 = 0, hadInvalidAnswer: Bool = false,
+        hasAsked: Bool = false, hasContactButton: Bool = false, album: Text = "",
+        due: LogTime? = nil, press: MenuPress? = nil
+    ) {
         (self.version, self.path, self.prompt, self.message) = (version, path, prompt, message)
         (self.delivery, self.repeats, self.hadInvalidAnswer) = (delivery, repeats, hadInvalidAnswer)
         (self.hasAsked, self.hasContactButton, self.album) = (hasAsked, hasContactButton, album)

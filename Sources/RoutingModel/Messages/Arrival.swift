@@ -15,7 +15,10 @@ package struct Arrival {
     /// The button of a broadcast that it stands for.
     package var choice: BroadcastChoice?
 
-    package init(message: InboundMessage, verdict: Verdict?, update: Int64, isPayment: Bool, reading: MenuReading?) {
+    package init(
+        message: InboundMessage, verdict: Verdict?, update: Int64, isPayment: Bool,
+        reading: MenuReading?
+    ) {
         (self.message, self.verdict, self.update) = (message, verdict, update)
         (self.isPayment, self.reading) = (isPayment, reading)
     }

@@ -5,7 +5,9 @@ extension HistoryItem {
     public func encoded() -> [UInt8] { Self.encoded(index: index, at: at, what, decision) }
 
     /// The row of an item with these parts, which need not be copied into one.
-    package static func encoded(index: Int64, at: LogTime, _ what: What, _ decision: Decision?) -> [UInt8] {
+    package static func encoded(index: Int64, at: LogTime, _ what: What, _ decision: Decision?)
+        -> [UInt8]
+    {
         var writer = ByteWriter(capacity: 320)
         writer.put(index)
         writer.put(at)

@@ -125,7 +125,10 @@ public struct HistoryItem: Hashable, Sendable {
         /// How the text looks, and what is told of the attachment.
         public var extras = MessageExtras()
 
-        package init(opening: Opening, messageID: Int64, kind: Text, text: Text, fileID: Text, touch: Touch? = nil, payload: Text, extras: MessageExtras = MessageExtras()) {
+        package init(
+            opening: Opening, messageID: Int64, kind: Text, text: Text, fileID: Text,
+            touch: Touch? = nil, payload: Text, extras: MessageExtras = MessageExtras()
+        ) {
             (self.opening, self.messageID, self.kind, self.text) = (opening, messageID, kind, text)
             (self.fileID, self.touch, self.payload, self.extras) = (fileID, touch, payload, extras)
         }
@@ -143,7 +146,10 @@ public struct HistoryItem: Hashable, Sendable {
         /// How the text looks, and what goes along with it.
         public var extras = MessageExtras()
 
-        package init(messageID: Int64, text: Text, kind: Text = "text", fileID: Text = "", extras: MessageExtras = MessageExtras()) {
+        package init(
+            messageID: Int64, text: Text, kind: Text = "text", fileID: Text = "",
+            extras: MessageExtras = MessageExtras()
+        ) {
             (self.messageID, self.text, self.kind, self.fileID) = (messageID, text, kind, fileID)
             self.extras = extras
         }

@@ -67,7 +67,10 @@ public struct IntakeState: Hashable, Sendable {
     /// Why `getUpdates` fails.
     public package(set) var pollFailure: IntakeFailure?
 
-    package init(pendingSync: UInt64? = nil, oldSecrets: [[UInt8]] = [], keepsPolling: Bool = false, syncFailure: IntakeFailure? = nil, pollFailure: IntakeFailure? = nil) {
+    package init(
+        pendingSync: UInt64? = nil, oldSecrets: [[UInt8]] = [], keepsPolling: Bool = false,
+        syncFailure: IntakeFailure? = nil, pollFailure: IntakeFailure? = nil
+    ) {
         (self.pendingSync, self.oldSecrets) = (pendingSync, oldSecrets)
         (self.keepsPolling, self.syncFailure) = (keepsPolling, syncFailure)
         self.pollFailure = pollFailure

@@ -19,7 +19,10 @@ public struct Project: Hashable, Sendable {
     /// Who archived the project. Its open sessions are completed in this agent's name.
     package var archivedBy: AgentID?
 
-    package init(id: ProjectID, createdAt: LogTime, settings: ProjectSettings, members: [Member], rosterVersion: UInt64) {
+    package init(
+        id: ProjectID, createdAt: LogTime, settings: ProjectSettings, members: [Member],
+        rosterVersion: UInt64
+    ) {
         (self.id, self.createdAt, self.settings, self.members) = (id, createdAt, settings, members)
         self.rosterVersion = rosterVersion
     }

@@ -46,7 +46,10 @@ public struct RatingItem: Hashable, Sendable {
     /// Whether a moderation rule keeps the comment out of lists and events.
     public var isWithheld = false
 
-    package init(step: Step, agent: AgentID, score: UInt8? = nil, isPoor: Bool = false, link: LinkID? = nil, comment: Text = "", isWithheld: Bool = false) {
+    package init(
+        step: Step, agent: AgentID, score: UInt8? = nil, isPoor: Bool = false, link: LinkID? = nil,
+        comment: Text = "", isWithheld: Bool = false
+    ) {
         (self.step, self.agent, self.score, self.isPoor) = (step, agent, score, isPoor)
         (self.link, self.comment, self.isWithheld) = (link, comment, isWithheld)
     }
@@ -168,7 +171,10 @@ package struct SessionRating: Hashable, Sendable {
     /// Only valid in the customer's latest session.
     package var request: RatingRequest?
 
-    package init(repliedBy: AgentID? = nil, dueAt: LogTime? = nil, questions: Int64 = 0, request: RatingRequest? = nil) {
+    package init(
+        repliedBy: AgentID? = nil, dueAt: LogTime? = nil, questions: Int64 = 0,
+        request: RatingRequest? = nil
+    ) {
         (self.repliedBy, self.dueAt, self.questions) = (repliedBy, dueAt, questions)
         self.request = request
     }

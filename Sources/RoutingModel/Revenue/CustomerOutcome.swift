@@ -82,7 +82,10 @@ public struct CustomerOutcome: Hashable, Sendable {
     /// event ID that platforms already know.
     package var isNamedByTransaction = false
 
-    package init(id: OutcomeID, at: LogTime, source: Source, type: UInt32, kind: OutcomeType.Kind, amount: Money? = nil, transactionID: Text = "", recordedBy: AgentID? = nil) {
+    package init(
+        id: OutcomeID, at: LogTime, source: Source, type: UInt32, kind: OutcomeType.Kind,
+        amount: Money? = nil, transactionID: Text = "", recordedBy: AgentID? = nil
+    ) {
         (self.id, self.at, self.source, self.type, self.kind) = (id, at, source, type, kind)
         (self.amount, self.transactionID, self.recordedBy) = (amount, transactionID, recordedBy)
     }
@@ -98,7 +101,9 @@ public struct CustomerOutcome: Hashable, Sendable {
         }
     }
 
-    package var asRecorded: Original { original ?? Original(type: type, kind: kind, amount: amount) }
+    package var asRecorded: Original {
+        original ?? Original(type: type, kind: kind, amount: amount)
+    }
 
     /// The form for history items and events, which then hold no customer data.
     package var withoutTransaction: CustomerOutcome {

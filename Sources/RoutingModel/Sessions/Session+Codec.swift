@@ -363,7 +363,9 @@ extension Session {
     }
 
     /// `state` and `lastOwner` of a row.
-    package static func standing(in row: [UInt8]) throws(WireError) -> (state: State, agent: AgentID?) {
+    package static func standing(in row: [UInt8]) throws(WireError) -> (
+        state: State, agent: AgentID?
+    ) {
         var reader = ByteReader(row)
         let fields = Fields(rawValue: try reader.u8())
         let (state, _, _) = try takeState(from: &reader)

@@ -190,7 +190,14 @@ public struct Session: Hashable, Sendable {
     /// The log index of the customer's last message or edit; 0 if there was none since level 5.
     public package(set) var writtenIndex: Int64 = 0
 
-    package init(id: SessionID, project: ProjectID, user: TelegramID, name: Text, username: Text, language: Text, state: State = .unassigned, owner: AgentID? = nil, lastOwner: AgentID? = nil, version: UInt64 = 1, openedAt: LogTime, place: LogTime, unread: UInt32 = 0, pool: PoolID? = nil, isAlerted: Bool = false, previous: SessionID? = nil, wokeAt: LogTime? = nil, editedAt: LogTime? = nil, undelivered: UndeliveredReplies? = nil) {
+    package init(
+        id: SessionID, project: ProjectID, user: TelegramID, name: Text, username: Text,
+        language: Text, state: State = .unassigned, owner: AgentID? = nil,
+        lastOwner: AgentID? = nil, version: UInt64 = 1, openedAt: LogTime, place: LogTime,
+        unread: UInt32 = 0, pool: PoolID? = nil, isAlerted: Bool = false,
+        previous: SessionID? = nil, wokeAt: LogTime? = nil, editedAt: LogTime? = nil,
+        undelivered: UndeliveredReplies? = nil
+    ) {
         (self.id, self.project, self.user, self.name) = (id, project, user, name)
         (self.username, self.language, self.state, self.owner) = (username, language, state, owner)
         (self.lastOwner, self.version, self.openedAt) = (lastOwner, version, openedAt)

@@ -184,7 +184,9 @@ extension Hours {
     }
 
     /// The lowest feature level that supports these hours.
-    package var level: FeatureLevel { hasDates || week.contains(where: \.endsNextDay) ? .third : .second }
+    package var level: FeatureLevel {
+        hasDates || week.contains(where: \.endsNextDay) ? .third : .second
+    }
 
     private var hasDates: Bool { !holidays.isEmpty || !closures.isEmpty }
 

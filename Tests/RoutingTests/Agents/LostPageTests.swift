@@ -153,8 +153,7 @@ private struct Shift {
 
     @Test(
         arguments: [Notice.message, .mention, .edited, .woke], [true, false])
-    func `A lost console is notified like a closed one`(kind: Notice, isLost: Bool) throws
-    {
+    func `A lost console is notified like a closed one`(kind: Notice, isLost: Bool) throws {
         var shift = Shift()
         let (session, ana) = (shift.seenSession(), shift.ana)
         shift.world.done(.reply(session, by: ana, text: "Hello"))

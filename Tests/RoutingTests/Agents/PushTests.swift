@@ -126,7 +126,9 @@ private struct Team {
         team.world.done(team.register(team.wei, browser: 5, replacing: anas))
         #expect(team.due(team.ana) == [.assigned])
         team.world.done(team.register(team.wei, browser: 0))
-        #expect(!team.world.state.hasPushDevice(team.ana) && team.world.state.features.push.queues.isEmpty)
+        #expect(
+            !team.world.state.hasPushDevice(team.ana)
+                && team.world.state.features.push.queues.isEmpty)
         try team.check()
     }
 

@@ -33,7 +33,8 @@ import Wire
         }
 
         var waiting: [Conversion] {
-            (world.state.features.revenue.queues[id]?.all ?? [:]).sorted { $0.key < $1.key }.map(\.value)
+            (world.state.features.revenue.queues[id]?.all ?? [:]).sorted { $0.key < $1.key }.map(
+                \.value)
         }
         var triggers: [ConversionRule.Trigger?] { waiting.map(\.subject?.trigger) }
         var destination: ConversionDestination { world.state.conversionDestination(id)! }

@@ -119,7 +119,8 @@ import Wire
         #expect(!world.state.session(session)!.isAnswered)
         let stranger = world.agent("wei")
         #expect(
-            world.apply(.moderation(.refuseReply(session, by: stranger, Self.block))) == .refused(.notFound))
+            world.apply(.moderation(.refuseReply(session, by: stranger, Self.block)))
+                == .refused(.notFound))
     }
 
     @Test func `Managers write the rules, whose version is the index of their change`() throws {
@@ -135,8 +136,9 @@ import Wire
         #expect(world.state.moderation(of: project).version == version, "nothing changed")
         #expect(
             world.apply(
-                .moderation(.set(
-                    project, by: nil, [ModerationRule("*", .pattern, .both, .block)])))
+                .moderation(
+                    .set(
+                        project, by: nil, [ModerationRule("*", .pattern, .both, .block)])))
                 == .refused(.invalid("rules")))
         let many = [ModerationRule](
             repeating: ModerationRule("x", .word, .both, .flag), count: Moderation.limit)

@@ -102,7 +102,8 @@ import Wire
     func `A blocked text has its own outcome from level 4 on`(level: FeatureLevel) {
         var desk = Desk(at: level)
         let verdict = Verdict(.block, version: 1, rule: "r")
-        let outcome = desk.world.apply(.moderation(.refuseReply(desk.session, by: desk.agent, verdict)))
+        let outcome = desk.world.apply(
+            .moderation(.refuseReply(desk.session, by: desk.agent, verdict)))
         #expect(outcome == (level == .fourth ? .blocked : .done(id: desk.session.rawValue)))
         #expect(desk.world.history(desk.session).last?.what == .moderated(by: desk.agent, verdict))
         #expect(desk.world.due().isEmpty)

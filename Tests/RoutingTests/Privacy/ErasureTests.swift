@@ -257,14 +257,16 @@ extension World {
         // Who writes meanwhile is somebody new, of whom everything may be said.
         let third = desk.world.write(desk.project, user: 4711, "hello again")
         desk.world.done(.addRemark(third, by: desk.ana, text: "x"))
-        #expect(desk.world.apply(.moderation(.refuseReply(third, by: desk.ana, verdict))) == .blocked)
+        #expect(
+            desk.world.apply(.moderation(.refuseReply(third, by: desk.ana, verdict))) == .blocked)
         let item = desk.world.history(first)[0].withoutWords
         #expect(
             desk.world.apply(.erasure(.eraseSession(erasure, first, from: .max, [item])))
                 == .refused(.invalid("items")))
         desk.world.forgetErased()
         #expect(
-            desk.world.apply(.moderation(.refuseReply(first, by: desk.ana, verdict))) == .refused(.wrongState))
+            desk.world.apply(.moderation(.refuseReply(first, by: desk.ana, verdict)))
+                == .refused(.wrongState))
         #expect(try desk.world.rebuilt() == desk.world.state)
     }
 

@@ -107,7 +107,8 @@ import Wire
             fields: Array(#""message_reaction":{"user":\#(Self.person)}"#.utf8))
         let queued = QueuedUpdate(
             id: 1, at: LogTime(milliseconds: 0), awaitsAnswer: false, update: own)
-        let redaction = UpdateRedaction(of: TelegramID(Self.user), nil, seenIn: [queued.update.fields])
+        let redaction = UpdateRedaction(
+            of: TelegramID(Self.user), nil, seenIn: [queued.update.fields])
         let forward = #""message":{"message_id":1,"forward_origin":{"sender_user_name":"Ada L"}}"#
         #expect(Text(redaction.redacted(Array(forward.utf8)) ?? []).string.contains("[erased]"))
         let fields = redaction.redacted(Array(#""message":{"text":"@customer"}"#.utf8))

@@ -123,8 +123,9 @@ import Wire
             .setDeskBook($0.project, by: $0.chief, Samples.book)
         },
         Kind(act: .changedModeration, tag: nil, fields: ["rule casino"]) {
-            .moderation(.set(
-                $0.project, by: $0.chief, [ModerationRule("casino", .word, .both, .flag)]))
+            .moderation(
+                .set(
+                    $0.project, by: $0.chief, [ModerationRule("casino", .word, .both, .flag)]))
         },
         Kind(
             act: .changedCustomerSchema, tag: nil,

@@ -260,7 +260,8 @@ import Wire
             shop.world.done(
                 .lifecycle(.setLifecycle(.project(shop.project), by: nil, state, handOver: nil)))
         }
-        #expect(shop.world.state.features.programs.all.isEmpty && shop.poll() == .refused(.notFound))
+        #expect(
+            shop.world.state.features.programs.all.isEmpty && shop.poll() == .refused(.notFound))
         try shop.check()
     }
 

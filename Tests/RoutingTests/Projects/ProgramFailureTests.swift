@@ -213,7 +213,10 @@ extension ProgramBacklogTests.Shop {
 
     @Test func `The journal keeps only the language of a press`() throws {
         var shop = Shop()
-        guard case .receive(let kept, _)? = shop.pressAsGreta("support").forJournal.of(BotCommand.self) else {
+        guard
+            case .receive(let kept, _)? = shop.pressAsGreta("support").forJournal.of(
+                BotCommand.self)
+        else {
             Issue.record("the journal has no press")
             return
         }

@@ -41,8 +41,9 @@ import Wire
                 .updateProject(project, by: chief, settings),
                 .setMembers(project, by: chief, [Member(agent: ana, permissions: .all)]),
                 .setDeskBook(project, by: chief, Samples.book),
-                .moderation(.set(
-                    project, by: chief, [ModerationRule("casino", .word, .both, .flag)])),
+                .moderation(
+                    .set(
+                        project, by: chief, [ModerationRule("casino", .word, .both, .flag)])),
                 .updateLink(link, by: chief, world.state.link(link)!.settings),
                 .updateAgent(ana, by: chief, change),
                 .hooks(

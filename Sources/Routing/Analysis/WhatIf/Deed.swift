@@ -91,7 +91,9 @@ struct Owners: Sendable {
 extension Command {
     /// The same with another session at its present version, done by another agent.
     func done(with session: Session, by agent: AgentID) -> Command {
-        if let snooze = of(SnoozeCommand.self) { return .snoozing(snooze.done(with: session, by: agent)) }
+        if let snooze = of(SnoozeCommand.self) {
+            return .snoozing(snooze.done(with: session, by: agent))
+        }
         let (id, version) = (session.id, session.version)
         if isOpened { return .phone(.opened(id, by: agent)) }
         if isReturnToBot { return .bot(.returnToBot(id, by: agent, version: version)) }

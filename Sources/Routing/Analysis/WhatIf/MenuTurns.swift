@@ -25,7 +25,8 @@ struct MenuTurns: Sendable {
     /// Looks at a session that an entry changed.
     mutating func note(_ session: Session, after entry: JournalEntry) {
         guard let state = session.menuPlace?.delivery, state != .normal else { return }
-        deliveries[entry.index, default: []].append(ReplayedPrompt(chat: session.chat, state: state))
+        deliveries[entry.index, default: []].append(
+            ReplayedPrompt(chat: session.chat, state: state))
     }
 
     /// An entry's command for a rehearsal. Under other rules an agent may return a session to the

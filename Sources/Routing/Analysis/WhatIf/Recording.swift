@@ -155,7 +155,9 @@ extension Command {
         }
     }
 
-    var isReturnToBot: Bool { if case .returnToBot? = unconditional.of(BotCommand.self) { true } else { false } }
+    var isReturnToBot: Bool {
+        if case .returnToBot? = unconditional.of(BotCommand.self) { true } else { false }
+    }
 
     /// The customer's update in a command of the journal.
     fileprivate var journalUpdate: InboundUpdate? {

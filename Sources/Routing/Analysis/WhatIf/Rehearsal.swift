@@ -155,7 +155,8 @@ struct Rehearsal: Sendable {
             // The customer has written again: it goes on.
             let isOver = (paces[deed.chat]?.messages ?? 0) == deed.messages
             return isOver ? deed.command.done(with: session, by: session.owner!) : nil
-        case (.assigned, .family) where deed.command.of(SnoozeCommand.self) != nil || deed.command.isOpened:
+        case (.assigned, .family)
+        where deed.command.of(SnoozeCommand.self) != nil || deed.command.isOpened:
             return deed.command.done(with: session, by: session.owner!)
         case (.assigned, _):
             // Somebody's own reason to hand it on is not another's.
@@ -172,7 +173,8 @@ struct Rehearsal: Sendable {
             noteNotRepeated(in: chat)
             return _ = apply(.advance, at: entry.place)
         }
-        let command = (entry.command.of(SeenCommand.self)?.action ?? entry.command).done(with: session, by: by)
+        let command = (entry.command.of(SeenCommand.self)?.action ?? entry.command).done(
+            with: session, by: by)
         if !apply(command, at: entry.place).isDone { noteNotRepeated(in: chat) }
         look(at: chat)
     }

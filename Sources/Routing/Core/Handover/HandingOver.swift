@@ -82,7 +82,8 @@ extension RoutingState {
 
     /// Takes a session from the bot, and assigns or queues it like a new one.
     mutating func route(_ session: inout Session, _ handover: Handover, in slot: Int) {
-        let isFirst = session.isBotOnly && session.earlierOwner == nil && !botGreets(session.project)
+        let isFirst =
+            session.isBotOnly && session.earlierOwner == nil && !botGreets(session.project)
         beginHandover(&session, handover.cause, in: slot)
         let decision = arrive(
             &session, cause: .handover, lastOwner: session.lastOwner ?? session.earlierOwner,

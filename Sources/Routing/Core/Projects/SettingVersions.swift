@@ -3,7 +3,11 @@ import Wire
 extension Command {
     /// The command without the condition that it has.
     var unconditional: Command {
-        if case .ifUnchanged(_, let command) = self { command } else { of(SeenCommand.self)?.action ?? self }
+        if case .ifUnchanged(_, let command) = self {
+            command
+        } else {
+            of(SeenCommand.self)?.action ?? self
+        }
     }
 
     /// Whether a version can be asked for before it: once, and inside a token's.
@@ -67,7 +71,8 @@ extension RoutingState {
     /// routing journal, which keeps no names, must come to the same versions.
     mutating func noteChange(by command: Command) {
         guard let setting = command.setting else { return }
-        let isGone = setting.kind == .pool ? pool(PoolID(setting.number)) == nil : isRemoved(setting)
+        let isGone =
+            setting.kind == .pool ? pool(PoolID(setting.number)) == nil : isRemoved(setting)
         settingVersions[setting] = isGone ? nil : now.index
         draft.applied.write(
             .settingVersion, setting.number, Int64(setting.kind.rawValue),

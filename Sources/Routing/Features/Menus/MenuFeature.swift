@@ -18,9 +18,11 @@ struct MenuFeature: Feature {
             state.features.menus.all[ProjectID(row.major), default: ProjectMenu()].head =
                 try ProjectMenu.Head(alone: row.value)
         },
-        .menuVersion: .loaded(.majorAndMinor, journal: .redact(JournalBase.menuVersion), customerData: false)
-        { state, row throws(WireError) in
-            state.features.menus.all[ProjectID(row.major), default: ProjectMenu()].versions[row.minor] =
+        .menuVersion: .loaded(
+            .majorAndMinor, journal: .redact(JournalBase.menuVersion), customerData: false
+        ) { state, row throws(WireError) in
+            state.features.menus.all[ProjectID(row.major), default: ProjectMenu()].versions[
+                row.minor] =
                 try Menu(alone: row.value)
         },
     ]

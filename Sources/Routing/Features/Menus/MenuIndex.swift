@@ -20,7 +20,9 @@ extension RoutingState {
         features.menus.all[project]!.conversations[version]! -= 1
         guard features.menus.all[project]!.conversations[version] == 0 else { return }
         features.menus.all[project]!.conversations[version] = nil
-        if version != features.menus.all[project]!.version, features.menus.all[project]!.versions[version] != nil {
+        if version != features.menus.all[project]!.version,
+            features.menus.all[project]!.versions[version] != nil
+        {
             setMenu(nil, version: version, of: project)
             updateFileUse(in: project)
         }
@@ -29,9 +31,11 @@ extension RoutingState {
     /// Adds a session to the index if it is in a menu.
     mutating func listInMenu(_ session: Session) {
         guard let place = session.menuPlace else { return }
-        features.menus.all[session.project, default: ProjectMenu()].conversations[place.version, default: 0] += 1
+        features.menus.all[session.project, default: ProjectMenu()].conversations[
+            place.version, default: 0] += 1
         guard let due = place.due else { return }
-        features.menus.all[session.project]!.dues.insert(QueuePlace(since: due, session: session.id))
+        features.menus.all[session.project]!.dues.insert(
+            QueuePlace(since: due, session: session.id))
         scheduleMenu(of: session.project)
     }
 
@@ -53,7 +57,9 @@ extension RoutingState {
         var budget = Limits.requeuesPerEntry
         for slot in features.menus.due {
             let project = rooms[slot].project.id
-            while budget > 0, let first = features.menus.all[project]?.dues.first, first.since <= now.time {
+            while budget > 0, let first = features.menus.all[project]?.dues.first,
+                first.since <= now.time
+            {
                 budget -= decisionCost(in: slot)
                 var session = sessions[first.session]!
                 if rooms[slot].project.lifecycle == .active {
@@ -84,7 +90,9 @@ extension RoutingState {
 
     /// Restarts the timeout of a session that `resetTime` left in the future.
     mutating func resetMenuTime(of session: inout Session) {
-        let menu = session.menuPlace.flatMap { features.menus.all[session.project]?.versions[$0.version] }
+        let menu = session.menuPlace.flatMap {
+            features.menus.all[session.project]?.versions[$0.version]
+        }
         let timeout = menu?.timeoutSeconds ?? 0
         limitMenuDue(of: &session, to: now.time.adding(milliseconds: Int64(timeout) * 1000))
     }

@@ -75,7 +75,8 @@ extension RoutingState {
             place.hasUnreadMessage = old.hasUnreadMessage || old.holdsMessages
             place.requested = old.requested
         }
-        return MenuRun(menu: features.menus.all[session.project]!.versions[version]!, place: place, slot: slot)
+        return MenuRun(
+            menu: features.menus.all[session.project]!.versions[version]!, place: place, slot: slot)
     }
 
     /// A message has joined a session in the state `bot`, in a project with a menu.

@@ -76,7 +76,8 @@ extension RoutingState {
         guard level >= .fifth, case .callback(_, let data) = update.content,
             let press = ButtonPress(data: data), press.feature == .menu
         else { return false }
-        return [2, 4].contains(press.numbers.count) && features.menus.all[update.project]?.published != nil
+        return [2, 4].contains(press.numbers.count)
+            && features.menus.all[update.project]?.published != nil
     }
 
     /// The session in the state `bot` that a press continues or begins; the caller stores it.

@@ -46,7 +46,9 @@ extension ProjectMenu.Head: Coded {
 
 extension RoutingState {
     /// A project's menus; empty if none was ever saved.
-    public func menu(of project: ProjectID) -> ProjectMenu { features.menus.all[project] ?? ProjectMenu() }
+    public func menu(of project: ProjectID) -> ProjectMenu {
+        features.menus.all[project] ?? ProjectMenu()
+    }
 
     /// The menu that new conversations get; nil while there is none.
     public func activeMenu(of project: ProjectID) -> Menu? {
@@ -86,7 +88,9 @@ extension RoutingState {
     mutating func publishMenu(of project: ProjectID, by: AgentID?) -> Outcome {
         if let refusal = refusalToEditMenu(of: project, by: by) { return .refused(refusal) }
         guard !hasProgram(project) else { return .refused(.invalid(MenuCommand.conflict)) }
-        guard let menu = features.menus.all[project]?.draft, !menu.problems.contains(where: \.isBlocking) else {
+        guard let menu = features.menus.all[project]?.draft,
+            !menu.problems.contains(where: \.isBlocking)
+        else {
             return .refused(.invalid("draft"))
         }
         let version = features.menus.all[project]!.version + 1
@@ -127,7 +131,8 @@ extension RoutingState {
         of project: ProjectID, _ change: (inout ProjectMenu.Head) -> Void
     ) {
         change(&features.menus.all[project, default: ProjectMenu()].head)
-        draft.applied.write(.menu, project.rawValue, as: features.menus.all[project]!.head.encodedAlone())
+        draft.applied.write(
+            .menu, project.rawValue, as: features.menus.all[project]!.head.encodedAlone())
         updateFileUse(in: project)
     }
 

@@ -7,9 +7,10 @@ struct ModerationFeature: Feature {
 
     static let commands: [any CommandFamily.Type] = [ModerationCommand.self]
     static let tables: [RowTable: TableDefinition] = [
-        .moderation: .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+        .moderation: .loaded(.major, journal: .omit, customerData: false) {
+            state, row throws(WireError) in
             state.features.moderation.all[ProjectID(row.major)] = try Moderation(alone: row.value)
-        },
+        }
     ]
 
     static func hasData(of chat: Chat, in state: RoutingState) -> Bool { false }

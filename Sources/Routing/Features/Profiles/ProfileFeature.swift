@@ -10,11 +10,15 @@ struct ProfileFeature: Feature {
 
     static let commands: [any CommandFamily.Type] = [ProfileCommand.self, SegmentCommand.self]
     static let tables: [RowTable: TableDefinition] = [
-        .customerSchema: .loaded(.major, journal: .redact(JournalBase.customerSchema), customerData: false) {
+        .customerSchema: .loaded(
+            .major, journal: .redact(JournalBase.customerSchema), customerData: false
+        ) {
             state, row throws(WireError) in
-            state.features.profiles.schemas[ProjectID(row.major)] = try CustomerSchema(row: row.value)
+            state.features.profiles.schemas[ProjectID(row.major)] = try CustomerSchema(
+                row: row.value)
         },
-        .segment: .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+        .segment: .loaded(.major, journal: .omit, customerData: false) {
+            state, row throws(WireError) in
             let id = SegmentID(row.major)
             state.features.profiles.segments[id] = try Segment(id: id, value: row.value)
         },

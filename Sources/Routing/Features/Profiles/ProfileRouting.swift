@@ -23,7 +23,8 @@ extension RoutingState {
             (session.pool, session.prefer, session.routingTag) = (nil, MemberRule(), nil)
         }
         guard session.hasProfile, session.pool == nil, session.prefer.isEmpty,
-            let tag = features.profiles.schemas[session.project]?.routingTag(of: session.profile, in: self)
+            let tag = features.profiles.schemas[session.project]?.routingTag(
+                of: session.profile, in: self)
         else { return }
         (session.pool, session.prefer, session.routingTag) = (tag.pool, tag.prefer, tag.number)
     }

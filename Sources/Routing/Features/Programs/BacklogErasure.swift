@@ -3,7 +3,9 @@ import Wire
 extension RoutingState {
     /// Whether somebody else's update in a backlog names a person who has no session.
     public func isNamedInBacklog(_ chat: Chat) -> Bool {
-        guard level >= .fifth, let backlog = features.programs.all[chat.project]?.backlog else { return false }
+        guard level >= .fifth, let backlog = features.programs.all[chat.project]?.backlog else {
+            return false
+        }
         let redaction = UpdateRedaction(of: chat.user, nil)
         return backlog.page().contains { redaction.redacted($0.update.fields) != nil }
     }

@@ -80,7 +80,9 @@ extension ProgramWebhook: Coded {
 
 extension RoutingState {
     /// A project's program. It has only default values until the setting is first used.
-    public func program(of project: ProjectID) -> Program { features.programs.all[project] ?? Program() }
+    public func program(of project: ProjectID) -> Program {
+        features.programs.all[project] ?? Program()
+    }
 
     /// The projects that have or had a program, ascending.
     public var programProjects: [ProjectID] { features.programs.all.keys.sorted() }
@@ -105,7 +107,8 @@ extension RoutingState {
 
     mutating func loadProgram(of project: ProjectID, value: [UInt8]) throws(WireError) {
         var reader = ByteReader(value)
-        try Program.fields.decode(into: &features.programs.all[project, default: Program()], from: &reader)
+        try Program.fields.decode(
+            into: &features.programs.all[project, default: Program()], from: &reader)
         try reader.expectEnd()
     }
 

@@ -50,7 +50,8 @@ extension RoutingState {
         }
         // The program is back, and the customer can press again.
         forgetLapsedPresses(of: project)
-        let claims = report.ticket != 0 && features.programs.all[project]?.poller == report.replacing
+        let claims =
+            report.ticket != 0 && features.programs.all[project]?.poller == report.replacing
         changeProgram(of: project) { program in
             program.isPolling = true
             program.takenThrough = max(program.takenThrough, min(report.taken, program.lastID))
@@ -71,7 +72,9 @@ extension RoutingState {
             forgetLapsedPresses(of: project)
             for queued in program(of: project).backlog.page() { dropUpdate(queued.id, of: project) }
         }
-        if webhook != features.programs.all[project]?.webhook { replaceWebhook(of: project, with: webhook) }
+        if webhook != features.programs.all[project]?.webhook {
+            replaceWebhook(of: project, with: webhook)
+        }
         return .done(id: 0)
     }
 
@@ -101,7 +104,9 @@ extension RoutingState {
         guard features.programs.all[project]?.webhook != nil else { return .refused(.wrongState) }
         let timeout = rooms[slot].project.settings.botProgram.unreachableMilliseconds
         for id in ids {
-            guard var queued = features.programs.all[project]?.backlog[id], !queued.isOverdue else { continue }
+            guard var queued = features.programs.all[project]?.backlog[id], !queued.isOverdue else {
+                continue
+            }
             if let since = queued.failingSince {
                 guard since.adding(milliseconds: timeout) <= now.time else { continue }
                 queued.isOverdue = true

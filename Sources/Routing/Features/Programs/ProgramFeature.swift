@@ -9,13 +9,15 @@ struct ProgramFeature: Feature {
 
     static let commands: [any CommandFamily.Type] = [BotCallCommand.self, ProgramCommand.self]
     static let tables: [RowTable: TableDefinition] = [
-        .program: .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+        .program: .loaded(.major, journal: .omit, customerData: false) {
+            state, row throws(WireError) in
             try state.loadProgram(of: ProjectID(row.major), value: row.value)
         },
         .programUpdate: .loaded(.majorAndMinor, journal: .omit, customerData: true) {
             state, row throws(WireError) in
             let queued = try QueuedUpdate(id: row.minor, value: row.value)
-            state.features.programs.all[ProjectID(row.major), default: Program()].backlog.put(queued)
+            state.features.programs.all[ProjectID(row.major), default: Program()].backlog.put(
+                queued)
         },
     ]
 

@@ -52,7 +52,9 @@ extension RoutingState {
     /// Takes a customer's messages out of the backlog when a person gets the conversation. Their
     /// payments and presses stay.
     mutating func withholdBacklog(_ chat: Chat) {
-        for var queued in features.programs.all[chat.project]?.backlog.updates(in: chat.user.rawValue) ?? [] {
+        for var queued in features.programs.all[chat.project]?.backlog.updates(
+            in: chat.user.rawValue) ?? []
+        {
             if queued.update.isConversation || queued.isLapsed {
                 removeUpdate(queued.id, of: chat.project)
             } else if queued.awaitsAnswer {
@@ -110,7 +112,8 @@ extension RoutingState {
         while var queued = features.programs.all[project]?.backlog.outdated(at: now.time) {
             count += 1
             draft.applied.events.append(.programChanged(project, lane: queued.update.queue))
-            if queued.awaitsAnswer, features.programs.all[project]?.backlog.hasRoomForLapsed == true {
+            if queued.awaitsAnswer, features.programs.all[project]?.backlog.hasRoomForLapsed == true
+            {
                 queued.update.fields = []
                 store(queued, of: project)
             } else {

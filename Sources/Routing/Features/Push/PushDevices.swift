@@ -55,7 +55,8 @@ extension RoutingState {
         let replaced = pushDevices(of: agent).first { $0.id == replaced && $0.id != own?.id }
         if own == nil, replaced == nil {
             guard isPushAvailable(to: agent) else { return .refused(.wrongState) }
-            guard features.push.ofAgent[agent, default: []].count < PushDevice.Limits.perAgent else {
+            guard features.push.ofAgent[agent, default: []].count < PushDevice.Limits.perAgent
+            else {
                 return .refused(PushDevice.Limits.tooMany)
             }
         }
@@ -139,16 +140,19 @@ extension RoutingState {
     /// Traps if the devices, their index and their queues disagree. For tests.
     func checkPush() {
         precondition(level >= .fourth || features.push == PushFeature())
-        precondition(features.push.devices.count == features.push.ofAgent.values.reduce(0) { $0 + $1.count })
         precondition(
-            Set(features.push.devices.values.map(\.registration.endpointHash)).count == features.push.devices.count)
+            features.push.devices.count == features.push.ofAgent.values.reduce(0) { $0 + $1.count })
+        precondition(
+            Set(features.push.devices.values.map(\.registration.endpointHash)).count
+                == features.push.devices.count)
         for (agent, ids) in features.push.ofAgent {
             precondition(desks[deskSlots[agent]!].account.isActive && ids == ids.sorted())
             precondition((1...PushDevice.Limits.perAgent).contains(ids.count))
             precondition(ids.allSatisfy { features.push.devices[$0]!.agent == agent })
         }
         for (id, queue) in features.push.queues {
-            precondition(features.push.devices[id] != nil && queue.notices.count <= PushQueue.Limits.notices)
+            precondition(
+                features.push.devices[id] != nil && queue.notices.count <= PushQueue.Limits.notices)
             for notice in queue.notices {
                 precondition(notice.kind.level <= level)
                 precondition(

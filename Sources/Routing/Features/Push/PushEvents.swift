@@ -24,7 +24,9 @@ extension RoutingState {
     /// Notifies a project's managers that a session missed its reply target or first reply.
     mutating func pushToManagers(overdue session: Session) {
         guard sendsPush(session.project) else { return }
-        for agent in features.push.ofAgent.keys.filter({ isManager($0, of: session.project) }).sorted() {
+        for agent in features.push.ofAgent.keys.filter({ isManager($0, of: session.project) })
+            .sorted()
+        {
             push(.overdue, to: agent, in: session)
         }
     }
@@ -52,7 +54,8 @@ extension RoutingState {
     private mutating func queuePush(
         _ kind: Notice, _ session: SessionID?, for id: PushDeviceID
     ) {
-        features.push.queues[id, default: PushQueue()].add(kind, session, at: now.time, level: level)
+        features.push.queues[id, default: PushQueue()].add(
+            kind, session, at: now.time, level: level)
         features.push.changed.note(id)
     }
 
@@ -73,7 +76,9 @@ extension RoutingState {
     }
 
     /// A device's waiting notifications, backoff and last result.
-    public func pushQueue(of id: PushDeviceID) -> PushQueue { features.push.queues[id] ?? PushQueue() }
+    public func pushQueue(of id: PushDeviceID) -> PushQueue {
+        features.push.queues[id] ?? PushQueue()
+    }
 
     /// Whether a waiting notification is still worth sending, and its agent may still receive it.
     public func isDue(_ notice: PushNotice, for agent: AgentID, at time: LogTime) -> Bool {
@@ -105,7 +110,9 @@ extension RoutingState {
 
     /// The sessions that a waiting or held notification reads when it is sent.
     var sessionsWithPendingPushes: Set<SessionID> {
-        let waiting = features.push.queues.values.flatMap(\.notices).filter { now.time < $0.expiresAt }
+        let waiting = features.push.queues.values.flatMap(\.notices).filter {
+            now.time < $0.expiresAt
+        }
         return Set(waiting.compactMap(\.session))
             .union(features.push.held.values.joined().compactMap(\.session))
     }
@@ -115,7 +122,8 @@ extension RoutingState {
         for report in reports where features.push.devices[report.device] != nil {
             if report.endsDevice {
                 endPushDevice(report.device)
-            } else if features.push.queues[report.device]?.count(report, at: now.time, level: level) == true
+            } else if features.push.queues[report.device]?.count(report, at: now.time, level: level)
+                == true
             {
                 features.push.changed.note(report.device)
             }

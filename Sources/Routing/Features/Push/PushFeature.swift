@@ -16,7 +16,8 @@ struct PushFeature: Feature {
 
     static let commands: [any CommandFamily.Type] = [PushCommand.self]
     static let tables: [RowTable: TableDefinition] = [
-        .pushKey: .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+        .pushKey: .loaded(.major, journal: .omit, customerData: false) {
+            state, row throws(WireError) in
             state.features.push.sealedKey = try Text(alone: row.value).utf8
         },
         .pushDevice: .owned(.major, journal: .redact(JournalBase.pushDevice), customerData: false) {
@@ -25,7 +26,8 @@ struct PushFeature: Feature {
             _ = try state.slot(ofOwner: device.agent)
             state.load(device)
         },
-        .pushQueue: .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+        .pushQueue: .loaded(.major, journal: .omit, customerData: false) {
+            state, row throws(WireError) in
             try state.loadPushQueue(row)
         },
     ]

@@ -61,8 +61,10 @@ extension ConversionCommand: CommandFamily {
         case .test(_, let by): CommandTraits(.fourth, by: by)
         case .finish: CommandTraits(.fourth, isIdempotent: true)
         case .recordExport(let id, let by, let from, let to):
-            CommandTraits(.fourth, by: by, audit: (.exportedConversions, .destination(id, isChanged: false)))
-                .adding([AuditFact(field: "from", value: from), AuditFact(field: "to", value: to)])
+            CommandTraits(
+                .fourth, by: by, audit: (.exportedConversions, .destination(id, isChanged: false))
+            )
+            .adding([AuditFact(field: "from", value: from), AuditFact(field: "to", value: to)])
         }
     }
 
@@ -145,7 +147,9 @@ extension AuditSubject {
     {
         .feature(id?.rawValue, project: { $0.conversionDestination(.init($1))?.project }) {
             state, id, facts in
-            guard isChanged, let destination = state.conversionDestination(.init(id)) else { return }
+            guard isChanged, let destination = state.conversionDestination(.init(id)) else {
+                return
+            }
             let settings = destination.settings
             let rules = settings.events.map { rule in
                 guard case .outcome(let key) = rule.trigger else {

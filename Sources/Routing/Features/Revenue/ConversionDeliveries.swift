@@ -84,7 +84,9 @@ extension RoutingState {
         var changed: [ConversionDestinationID] = []
         for report in reports {
             let (id, attempt) = (report.destination, report.attempt)
-            guard var conversion = features.revenue.queues[id]?.all[attempt.sequence] else { continue }
+            guard var conversion = features.revenue.queues[id]?.all[attempt.sequence] else {
+                continue
+            }
             conversion.retry = retryState(of: conversion, for: id)
             conversion.edition = features.revenue.destinations[id]!.edition
             guard conversion.retry.count(attempt, at: now.time, policy: Hook.retryPolicy) else {

@@ -66,7 +66,9 @@ extension RoutingState {
 
     /// Applies `ConversionCommand.test`.
     mutating func testDestination(_ id: ConversionDestinationID, by: AgentID?) -> Outcome {
-        guard let destination = features.revenue.destinations[id] else { return .refused(.notFound) }
+        guard let destination = features.revenue.destinations[id] else {
+            return .refused(.notFound)
+        }
         guard isManager(by, of: destination.project) else { return .refused(.forbidden) }
         guard destination.settings.kind != .google, !destination.sealedSecret.isEmpty else {
             return .refused(.wrongState)
@@ -88,7 +90,8 @@ extension RoutingState {
             features.revenue.queuedCount < HookDelivery.perEntry
         else { return nil }
         let conversion = Conversion(
-            sequence: now.index * HookDelivery.perEntry + features.revenue.queuedCount, at: now.time,
+            sequence: now.index * HookDelivery.perEntry + features.revenue.queuedCount,
+            at: now.time,
             subject: subject)
         features.revenue.queuedCount += 1
         store(conversion, for: id)

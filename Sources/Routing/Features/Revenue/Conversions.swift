@@ -66,7 +66,9 @@ extension RoutingState {
         }
         features.revenue.destinations[id] = nil
         features.revenue.ofProject[project]!.removeAll { $0 == id }
-        if features.revenue.ofProject[project]!.isEmpty { features.revenue.ofProject[project] = nil }
+        if features.revenue.ofProject[project]!.isEmpty {
+            features.revenue.ofProject[project] = nil
+        }
         writeDestination(id)
         draft.applied.events.append(.projectChanged(project))
         return .done(id: id.rawValue)
@@ -116,7 +118,8 @@ extension RoutingState {
         precondition(features.revenue.converting.isEmpty && features.revenue.queuedCount == 0)
         precondition(
             features.revenue.destinations.count == features.revenue.ofProject.values.joined().count)
-        precondition(features.revenue.histories.keys.allSatisfy { features.revenue.destinations[$0] != nil })
+        precondition(
+            features.revenue.histories.keys.allSatisfy { features.revenue.destinations[$0] != nil })
         for (id, queue) in features.revenue.queues {
             precondition(features.revenue.destinations[id]!.settings.kind != .google)
             let tests = queue.lanes[Conversion.testLane]?.count ?? 0

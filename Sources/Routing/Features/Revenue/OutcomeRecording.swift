@@ -136,7 +136,8 @@ extension RoutingState {
         credit.lastTouch = credited(session.customersLastTouch)
         credit.agent = agent
         credit.broadcast = session.broadcastMark.receipt.flatMap {
-            now.time <= $0.at.adding(milliseconds: types.attributionMilliseconds) ? $0.broadcast : nil
+            now.time <= $0.at.adding(milliseconds: types.attributionMilliseconds)
+                ? $0.broadcast : nil
         }
         return credit
     }

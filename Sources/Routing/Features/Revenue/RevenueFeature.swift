@@ -27,15 +27,18 @@ struct RevenueFeature: Feature {
 
     static let commands: [any CommandFamily.Type] = [ConversionCommand.self, OutcomeCommand.self]
     static let tables: [RowTable: TableDefinition] = [
-        .outcomeTypes: .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
-            state.features.revenue.outcomeTypes[ProjectID(row.major)] = try OutcomeTypes(row: row.value)
+        .outcomeTypes: .loaded(.major, journal: .omit, customerData: false) {
+            state, row throws(WireError) in
+            state.features.revenue.outcomeTypes[ProjectID(row.major)] = try OutcomeTypes(
+                row: row.value)
         },
         .transactionIndex: .loaded(.majorAndMinor, journal: .omit, customerData: false) {
             state, row throws(WireError) in
             try state.features.revenue.transactions[ProjectID(row.major), default: PackedPairs()]
                 .load(firstKey: row.minor, bytes: row.value)
         },
-        .conversionDestination: .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+        .conversionDestination: .loaded(.major, journal: .omit, customerData: false) {
+            state, row throws(WireError) in
             let id = ConversionDestinationID(row.major)
             state.features.revenue.add(try ConversionDestination(id: id, value: row.value))
         },
@@ -44,7 +47,8 @@ struct RevenueFeature: Feature {
             state.features.revenue.queues[ConversionDestinationID(row.major), default: .init()]
                 .put(try Conversion(sequence: row.minor, value: row.value))
         },
-        .conversionHistory: .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+        .conversionHistory: .loaded(.major, journal: .omit, customerData: false) {
+            state, row throws(WireError) in
             state.features.revenue.histories[ConversionDestinationID(row.major)] =
                 try DeliveryHistory(alone: row.value)
         },

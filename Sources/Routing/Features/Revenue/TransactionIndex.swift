@@ -41,7 +41,8 @@ extension RoutingState {
 
     /// Removes a session from the index without knowing its transaction IDs. Reads the whole index.
     mutating func unindexLostTransactions(of session: Session) {
-        let hashes = features.revenue.transactions[session.project]?.keys(of: session.id.rawValue) ?? []
+        let hashes =
+            features.revenue.transactions[session.project]?.keys(of: session.id.rawValue) ?? []
         changeIndex(of: session, hashes: hashes) { $0.remove($1, changed: $2) }
     }
 
@@ -66,7 +67,8 @@ extension RoutingState {
         of session: Session, hashes: [Int64],
         _ change: (inout PackedPairs, PackedPairs.Pair, PackedPairs.Change) -> Void
     ) {
-        var index = features.revenue.transactions.removeValue(forKey: session.project) ?? PackedPairs()
+        var index =
+            features.revenue.transactions.removeValue(forKey: session.project) ?? PackedPairs()
         var pages: [Int64: [UInt8]?] = [:]
         for hash in hashes {
             change(&index, (hash, session.id.rawValue)) {

@@ -7,11 +7,13 @@ struct TranslationFeature: Feature {
 
     static let commands: [any CommandFamily.Type] = [TranslationCommand.self]
     static let tables: [RowTable: TableDefinition] = [
-        .translationSettings: .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+        .translationSettings: .loaded(.major, journal: .omit, customerData: false) {
+            state, row throws(WireError) in
             try state.features.translation.all[ProjectID(row.major), default: ProjectTranslation()]
                 .load(configurationRow: row.value)
         },
-        .translationUsage: .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+        .translationUsage: .loaded(.major, journal: .omit, customerData: false) {
+            state, row throws(WireError) in
             state.features.translation.all[ProjectID(row.major), default: ProjectTranslation()]
                 .usage = try TranslationUsage(alone: row.value)
         },

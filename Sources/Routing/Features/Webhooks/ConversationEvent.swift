@@ -184,7 +184,9 @@ extension RoutingState {
     }
 
     private func hasSubscriber(to kind: HookDelivery.Kind, in project: ProjectID) -> Bool {
-        guard !features.hooks.ofProject.isEmpty, let ids = features.hooks.ofProject[project] else { return false }
+        guard !features.hooks.ofProject.isEmpty, let ids = features.hooks.ofProject[project] else {
+            return false
+        }
         return ids.contains { features.hooks.all[$0]!.settings.subscribes(to: kind) }
     }
 }

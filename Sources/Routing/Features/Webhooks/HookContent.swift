@@ -117,7 +117,9 @@ extension RoutingState {
             for delivery in features.hooks.queues[id]?.waiting ?? []
             where delivery.what.kind == .customerUpdated {
                 let sequence = delivery.sequence
-                guard let known = features.hooks.queues[id]?.contents.all[sequence] else { continue }
+                guard let known = features.hooks.queues[id]?.contents.all[sequence] else {
+                    continue
+                }
                 var content = known
                 content.tagsBefore.removeAll { !names.contains($0) }
                 content.tags.removeAll { !names.contains($0) }

@@ -5,13 +5,15 @@ import Wire
 extension RoutingState {
     /// A session became an agent's.
     mutating func tellHooks(assigned session: Session, to agent: AgentID) {
-        guard !features.hooks.ofProject.isEmpty, let ids = features.hooks.ofProject[session.project] else { return }
+        guard !features.hooks.ofProject.isEmpty, let ids = features.hooks.ofProject[session.project]
+        else { return }
         tell(ids, .assigned(session.id, to: agent, version: session.version))
     }
 
     /// A session ended.
     mutating func tellHooks(completed session: Session) {
-        guard !features.hooks.ofProject.isEmpty, let ids = features.hooks.ofProject[session.project] else { return }
+        guard !features.hooks.ofProject.isEmpty, let ids = features.hooks.ofProject[session.project]
+        else { return }
         tell(
             ids,
             .completed(session.id, lastOwner: session.lastOwner, version: session.version))
@@ -25,7 +27,9 @@ extension RoutingState {
 
     /// A person clicked on a link.
     mutating func tellHooks(of click: Click, on link: Link) {
-        guard !features.hooks.ofProject.isEmpty, let ids = features.hooks.ofProject[link.settings.project] else {
+        guard !features.hooks.ofProject.isEmpty,
+            let ids = features.hooks.ofProject[link.settings.project]
+        else {
             return
         }
         tell(ids, .clicked(link.id, click.key, at: click.at))

@@ -25,7 +25,8 @@ extension RoutingState {
     mutating func recordAttempt(_ report: HookReport, of delivery: HookDelivery) {
         let hook = features.hooks.all[report.hook]!
         let isRetried =
-            hook.settings.isEnabled && features.hooks.queues[hook.id]?.contains(delivery.sequence) == true
+            hook.settings.isEnabled
+            && features.hooks.queues[hook.id]?.contains(delivery.sequence) == true
         features.hooks.histories[hook.id, default: DeliveryHistory()].record(
             report.attempt, kind: delivery.what.kind.rawValue, at: now.time,
             retryAt: isRetried ? hook.notBefore : nil)
@@ -34,6 +35,7 @@ extension RoutingState {
     /// Writes the row of a hook's history, or deletes it if the history was removed.
     mutating func writeHistory(ofHook id: HookID) {
         draft.applied.write(
-            .hookDelivery, id.rawValue, WebhookFeature.historyKey, as: features.hooks.histories[id]?.encodedAlone())
+            .hookDelivery, id.rawValue, WebhookFeature.historyKey,
+            as: features.hooks.histories[id]?.encodedAlone())
     }
 }

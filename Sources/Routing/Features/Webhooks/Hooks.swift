@@ -24,7 +24,9 @@ extension RoutingState {
     }
     /// What all hooks add up to: waiting, given up, dropped.
     public var hookTotals: (waiting: Int, givenUp: UInt64, dropped: UInt64) {
-        features.hooks.all.values.reduce((features.hooks.queues.values.reduce(0) { $0 + $1.count }, 0, 0)) {
+        features.hooks.all.values.reduce(
+            (features.hooks.queues.values.reduce(0) { $0 + $1.count }, 0, 0)
+        ) {
             ($0.0, $0.1 + $1.givenUp, $0.2 + $1.dropped)
         }
     }
@@ -82,7 +84,9 @@ extension RoutingState {
         if features.hooks.histories.removeValue(forKey: id) != nil { writeHistory(ofHook: id) }
         features.hooks.all[id] = nil
         features.hooks.ofProject[hook.project]!.removeAll { $0 == id }
-        if features.hooks.ofProject[hook.project]!.isEmpty { features.hooks.ofProject[hook.project] = nil }
+        if features.hooks.ofProject[hook.project]!.isEmpty {
+            features.hooks.ofProject[hook.project] = nil
+        }
         features.hooks.changed.note(id)
         return .done(id: id.rawValue)
     }
@@ -111,11 +115,15 @@ extension RoutingState {
 
     /// Traps if the hooks, their queues and their histories disagree. For tests.
     func checkHooks() {
-        precondition(features.hooks.changed.isEmpty && features.hooks.woken.isEmpty && features.hooks.queuedCount == 0)
-        precondition(features.hooks.all.count == features.hooks.ofProject.values.reduce(0) { $0 + $1.count })
+        precondition(
+            features.hooks.changed.isEmpty && features.hooks.woken.isEmpty
+                && features.hooks.queuedCount == 0)
+        precondition(
+            features.hooks.all.count == features.hooks.ofProject.values.reduce(0) { $0 + $1.count })
         precondition(features.hooks.histories.keys.allSatisfy { features.hooks.all[$0] != nil })
         for (id, queue) in features.hooks.queues {
-            precondition(features.hooks.all[id] != nil && (1...Hook.Limits.pending).contains(queue.count))
+            precondition(
+                features.hooks.all[id] != nil && (1...Hook.Limits.pending).contains(queue.count))
             let numbers = queue.waiting.map(\.sequence)
             precondition(zip(numbers, numbers.dropFirst()).allSatisfy { $0 < $1 })
             precondition(queue.excess(at: level) == nil)
@@ -128,7 +136,8 @@ extension RoutingState {
 
     /// Ends the backoffs that `resetTime` left in the future.
     mutating func resetHookTimes() {
-        for id in features.hooks.all.keys.sorted() where features.hooks.all[id]!.notBefore ?? now.time > now.time {
+        for id in features.hooks.all.keys.sorted()
+        where features.hooks.all[id]!.notBefore ?? now.time > now.time {
             features.hooks.all[id]!.retry.notBefore = nil
             features.hooks.changed.note(id)
         }

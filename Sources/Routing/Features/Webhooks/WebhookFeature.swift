@@ -21,7 +21,8 @@ struct WebhookFeature: Feature {
 
     static let commands: [any CommandFamily.Type] = [HookCommand.self]
     static let tables: [RowTable: TableDefinition] = [
-        .hook: .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+        .hook: .loaded(.major, journal: .omit, customerData: false) {
+            state, row throws(WireError) in
             state.features.hooks.add(try Hook(id: HookID(row.major), value: row.value))
         },
         .hookDelivery: .loaded(.majorAndMinor, journal: .omit, customerData: false) {
