@@ -17,14 +17,12 @@ struct ModerationHandlers: Handlers {
         let id = try call.managedProject().id
         let body = try call.body(API.ModerationBody.self)
         let (rules, agent) = (try body.checked(), call.caller.agent)
-        var command = Command.setModeration(id, by: agent, rules)
-        // Below level 4 the wallet rule is always off, so turning it off needs no new command.
-        if let wallets = try body.wallets?.checked(),
-            wallets != WalletRule() || node.level >= .fourth
-        {
-            command = .moderation(.set(id, by: agent, rules, wallets))
+        var wallets = try body.wallets?.checked()
+        // Below level 4 the wallet rule is always off, so turning it off needs no newer command.
+        if wallets == WalletRule(), node.level < .fourth { wallets = nil }
+        call.submit(.moderation(.set(id, by: agent, rules, wallets))) { _ in
+            respondModeration(id, call)
         }
-        call.submit(command) { _ in respondModeration(id, call) }
     }
 
     private func respondModeration(_ id: ProjectID, _ call: APICall) {

@@ -47,7 +47,8 @@ final class TextModeration {
             guard let verdict = count(found) else { return accepted(nil) }
             switch verdict.action {
             // A retry gets the outbox ID of a first attempt that preceded the rule.
-            case .block: call.queue(.refuseReply(id, by: call.caller.agent, verdict), in: id)
+            case .block:
+                call.queue(.moderation(.refuseReply(id, by: call.caller.agent, verdict)), in: id)
             case .confirm where !isConfirmed:
                 try askToConfirm(verdict, call) { accepted(verdict) }
             case .flag, .confirm: accepted(verdict)
@@ -130,8 +131,8 @@ final class TextModeration {
 extension Problem {
     /// A rule blocks the text of a request, or did at its first attempt.
     static func textBlocked(_ command: Command) -> Problem {
-        let verdict: Verdict? =
-            if case .refuseReply(_, _, let verdict) = command { verdict } else { nil }
+        var verdict: Verdict?
+        if case .refuseReply(_, _, let own)? = command.of(ModerationCommand.self) { verdict = own }
         return Problem(
             422, "text_blocked", "Message blocked",
             detail: verdict?.walletFinding
