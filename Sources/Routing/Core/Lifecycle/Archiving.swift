@@ -117,4 +117,11 @@ extension RoutingState {
             draft.applied.write(.preferences, account.id.rawValue, as: nil)
         }
     }
+
+    /// Why an agent cannot add to a project's configuration; nil if they can.
+    func refusalToConfigure(_ project: ProjectID, by agent: AgentID?) -> Refusal? {
+        guard let state = lifecycle(of: .project(project)) else { return .notFound }
+        guard isManager(agent, of: project) else { return .forbidden }
+        return state == .deleted ? .invalid("deleted") : nil
+    }
 }

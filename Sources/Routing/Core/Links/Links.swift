@@ -5,11 +5,7 @@ extension RoutingState {
     mutating func createLink(
         by: AgentID?, _ settings: LinkSettings, _ terms: LinkTerms = LinkTerms()
     ) -> Outcome {
-        guard roomSlots[settings.project] != nil else { return .refused(.notFound) }
-        guard isManager(by, of: settings.project) else { return .refused(.forbidden) }
-        guard lifecycle(of: .project(settings.project)) != .deleted else {
-            return .refused(.invalid("deleted"))
-        }
+        if let refusal = refusalToConfigure(settings.project, by: by) { return .refused(refusal) }
         if let why = settings.refusal { return .refused(.invalid(why)) }
         guard isOfItsProject(settings) else { return .refused(.invalid("pool")) }
         if let why = refusal(of: terms, by: by, besides: []) { return .refused(why) }

@@ -65,16 +65,10 @@ extension RoutingState {
         !features.menus.all.isEmpty && features.menus.all[project]?.head.isEnabled == true
     }
 
-    private func refusalToEditMenu(of project: ProjectID, by: AgentID?) -> Refusal? {
-        guard let state = lifecycle(of: .project(project)) else { return .notFound }
-        guard isManager(by, of: project) else { return .forbidden }
-        return state == .deleted ? .invalid("deleted") : nil
-    }
-
     /// Applies `MenuCommand.saveDraft`. A picture that the project does not have is left out and
     /// not refused, because a replay of the journal has no files and must have the same outcome.
     mutating func saveDraft(_ menu: Menu, of project: ProjectID, by: AgentID?) -> Outcome {
-        if let refusal = refusalToEditMenu(of: project, by: by) { return .refused(refusal) }
+        if let refusal = refusalToConfigure(project, by: by) { return .refused(refusal) }
         if let violation = menu.violation { return .refused(.invalid(Text(violation.field))) }
         var menu = menu
         for (number, step) in menu.steps.enumerated() {
@@ -86,7 +80,7 @@ extension RoutingState {
 
     /// Applies `MenuCommand.publish`.
     mutating func publishMenu(of project: ProjectID, by: AgentID?) -> Outcome {
-        if let refusal = refusalToEditMenu(of: project, by: by) { return .refused(refusal) }
+        if let refusal = refusalToConfigure(project, by: by) { return .refused(refusal) }
         guard !hasProgram(project) else { return .refused(.invalid(MenuCommand.conflict)) }
         guard let menu = features.menus.all[project]?.draft,
             !menu.problems.contains(where: \.isBlocking)
@@ -106,7 +100,7 @@ extension RoutingState {
 
     /// Applies `MenuCommand.unpublish`.
     mutating func unpublishMenu(of project: ProjectID, by: AgentID?) -> Outcome {
-        if let refusal = refusalToEditMenu(of: project, by: by) { return .refused(refusal) }
+        if let refusal = refusalToConfigure(project, by: by) { return .refused(refusal) }
         if hasMenu(project) {
             changeMenu(of: project) { $0.isEnabled = false }
             noteMenuSwitch(project)

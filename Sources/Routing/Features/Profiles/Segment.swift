@@ -62,9 +62,7 @@ extension RoutingState {
     mutating func saveSegment(
         _ id: SegmentID?, in project: ProjectID, by: AgentID?, name: Text, _ filter: CustomerFilter
     ) -> Outcome {
-        guard let state = lifecycle(of: .project(project)) else { return .refused(.notFound) }
-        guard isManager(by, of: project) else { return .refused(.forbidden) }
-        guard state != .deleted else { return .refused(.invalid("deleted")) }
+        if let refusal = refusalToConfigure(project, by: by) { return .refused(refusal) }
         if let id, segment(id, of: project) == nil { return .refused(.notFound) }
         guard Segment.nameBytes.contains(name.utf8.count) else { return .refused(.invalid("name")) }
         guard filter.isWithinLimits else { return .refused(.invalid("filter")) }

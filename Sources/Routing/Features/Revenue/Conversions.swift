@@ -16,9 +16,7 @@ extension RoutingState {
     mutating func createDestination(
         in project: ProjectID, by: AgentID?, _ settings: ConversionSettings, _ secret: [UInt8]
     ) -> Outcome {
-        guard let state = lifecycle(of: .project(project)) else { return .refused(.notFound) }
-        guard isManager(by, of: project) else { return .refused(.forbidden) }
-        guard state != .deleted else { return .refused(.invalid("deleted")) }
+        if let refusal = refusalToConfigure(project, by: by) { return .refused(refusal) }
         let destination = ConversionDestination(
             id: ConversionDestinationID(now.index), project: project, createdAt: now.time,
             settings: settings, sealedSecret: secret)

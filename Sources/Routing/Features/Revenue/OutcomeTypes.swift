@@ -15,9 +15,7 @@ extension RoutingState {
     /// Applies `OutcomeCommand.setTypes`.
     mutating func setOutcomeTypes(_ id: ProjectID, by: AgentID?, _ wanted: OutcomeTypes) -> Outcome
     {
-        guard let lifecycle = lifecycle(of: .project(id)) else { return .refused(.notFound) }
-        guard isManager(by, of: id) else { return .refused(.forbidden) }
-        guard lifecycle != .deleted else { return .refused(.invalid("deleted")) }
+        if let refusal = refusalToConfigure(id, by: by) { return .refused(refusal) }
         if let field = wanted.refusal { return .refused(.invalid(field)) }
         let old = outcomeTypes(of: id)
         let new = wanted.numbered(after: old)

@@ -34,11 +34,7 @@ extension RoutingState {
     mutating func createHook(
         by: AgentID?, _ project: ProjectID, _ settings: HookSettings, _ secret: [UInt8]
     ) -> Outcome {
-        guard roomSlots[project] != nil else { return .refused(.notFound) }
-        guard isManager(by, of: project) else { return .refused(.forbidden) }
-        guard lifecycle(of: .project(project)) != .deleted else {
-            return .refused(.invalid("deleted"))
-        }
+        if let refusal = refusalToConfigure(project, by: by) { return .refused(refusal) }
         if let why = settings.refusal { return .refused(.invalid(why)) }
         guard !secret.isEmpty, secret.count <= Hook.Limits.secret else {
             return .refused(.invalid("secret"))
