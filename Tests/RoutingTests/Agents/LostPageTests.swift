@@ -207,7 +207,7 @@ private struct Shift {
         #expect(shift.world.state.features.push.held[shift.ana]?.count == HeldNotice.limit)
         try shift.check()
         shift.world.done(.push(.remove(shift.device, by: shift.ana)))
-        #expect(shift.world.state.push == PushState())
+        #expect(shift.world.state.features.push == PushFeature())
         try shift.check()
     }
 

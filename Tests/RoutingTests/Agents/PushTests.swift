@@ -78,7 +78,7 @@ private struct Team {
         #expect(team.world.state.pushDevices.map(\.agent) == [team.ana])
         try team.check()
         team.world.pass(milliseconds: 20 * day)
-        #expect(team.world.state.push == PushState())
+        #expect(team.world.state.features.push == PushFeature())
     }
 
     @Test(arguments: 0..<8)

@@ -229,7 +229,9 @@ import Wire
         for state in [Lifecycle.archived, .deleted] {
             shop.world.done(.lifecycle(.setLifecycle(.project(shop.project), by: nil, state)))
         }
-        #expect(shop.world.state.conversions == Conversions())
+        let revenue = shop.world.state.features.revenue
+        #expect(revenue.destinations.isEmpty && revenue.ofProject.isEmpty)
+        #expect(revenue.queues.isEmpty && revenue.histories.isEmpty)
         try shop.check()
     }
 

@@ -100,7 +100,7 @@ import Wire
     @Test func `An agent's text that is confirmed goes out and is recorded`() {
         var (world, ana, project) = desk()
         let session = world.write(project, user: 1)
-        world.done(.moderatedReply(session, by: ana, text: "The price is 5", Self.confirm))
+        world.done(.replyWithVerdict(session, by: ana, text: "The price is 5", Self.confirm))
         let chat = Chat(project: project, user: TelegramID(1))
         #expect(world.state.outbox(of: chat).map(\.text) == ["The price is 5"])
         #expect(world.history(session).last?.what == .moderated(by: ana, Self.confirm))
@@ -110,7 +110,7 @@ import Wire
         var (world, ana, project) = desk()
         let session = world.write(project, user: 1)
         let refused = world.apply(
-            .moderatedReply(session, by: ana, text: "t.me/me", Self.block))
+            .replyWithVerdict(session, by: ana, text: "t.me/me", Self.block))
         #expect(refused == .refused(.invalid("text")))
         #expect(world.apply(.moderation(.refuseReply(session, by: ana, Self.block))) == .blocked)
         let chat = Chat(project: project, user: TelegramID(1))

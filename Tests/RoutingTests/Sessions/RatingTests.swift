@@ -327,7 +327,7 @@ import Wire
         var team = Team { $0.ratings.delaySeconds = 5 }
         team.complete(team.answered())
         team.world.done(.erasure(.eraseCustomer(TelegramID(7), of: team.project, by: team.boss)))
-        #expect(team.world.state.ratingsDue.isEmpty)
+        #expect(team.world.state.features.ratings.due.isEmpty)
         let item = RatingItem(step: .commented, agent: team.ana, score: 1, comment: "secret")
         let erased = HistoryItem(index: 1, at: team.world.time, what: .rating(item)).withoutWords
         #expect(erased.what == .rating(RatingItem(step: .commented, agent: team.ana, score: 1)))

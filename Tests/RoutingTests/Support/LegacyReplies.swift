@@ -5,10 +5,10 @@ import Wire
 
 /// The reply commands of feature levels 2 and 3, each with its own fields.
 extension Command {
-    static func moderatedReply(
+    static func replyWithVerdict(
         _ id: SessionID, by agent: AgentID, text: Text, _ verdict: Verdict
     ) -> Command {
-        legacy(.moderatedReply, OutgoingMessage(id, by: agent, text: text), verdict)
+        legacy(.replyWithVerdict, OutgoingMessage(id, by: agent, text: text), verdict)
     }
 
     static func formattedReply(

@@ -423,7 +423,7 @@ enum Samples {
                         ModerationRule("t.me/*", .pattern, .inbound, .block),
                     ])),
             moderated(.message(message(nil))), moderated(.edit(message(nil))),
-            .moderatedReply(SessionID(40), by: AgentID(2), text: "The price", verdict),
+            .replyWithVerdict(SessionID(40), by: AgentID(2), text: "The price", verdict),
             .moderation(.refuseReply(SessionID(40), by: AgentID(2), verdict)),
         ]
     }
