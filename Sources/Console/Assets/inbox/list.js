@@ -2,7 +2,7 @@
 
 import { countOf, refreshCounts } from '../state/counts.js';
 import { deferred } from '../state/deferred.js';
-import { h, icon, reconcile } from '../lib/dom.js';
+import { h, icon, iconButton, reconcile } from '../lib/dom.js';
 import { number } from '../lib/format.js';
 import { locale, t } from '../lib/i18n.js';
 import { queued } from '../lib/modules.js';
@@ -47,14 +47,10 @@ export function openList({ onOpened }) {
         placeholder: t('search.placeholder'), 'aria-label': t('search.label'),
         oninput: () => withSearch(() => search.update()),
     });
-    const filters = h('button.bare', {
-        type: 'button', 'aria-label': t('search.filters'), title: t('search.filters'),
-        'aria-expanded': 'false', onclick: () => withSearch(() => search.toggleFilters()),
-    }, icon('tools'));
-    const select = h('button.bare', {
-        type: 'button', 'aria-label': t('list.select'), title: t('list.select'),
-        'aria-pressed': 'false', onclick: () => withSelection(() => selection.toggle()),
-    }, icon('select'));
+    const filters = iconButton('tools', t('search.filters'),
+        () => withSearch(() => search.toggleFilters()), { 'aria-expanded': 'false' });
+    const select = iconButton('select', t('list.select'),
+        () => withSelection(() => selection.toggle()), { 'aria-pressed': 'false' });
     const heading = h('h1.unseen', t('list.sessions'));
     const foot = h('div.foot');
     const rows = openRows(foot, redraw);

@@ -18,25 +18,15 @@ function put(node, part) {
     if (part === null || part === undefined || part === false) return;
     if (Array.isArray(part)) part.forEach((each) => put(node, each));
     else if (part instanceof Node) node.append(part);
-    else if (typeof part === 'object') setAll(node, part);
+    else if (typeof part === 'object') set(node, part);
     else node.append(String(part));
 }
 
-function setAll(node, attributes) {
+/** Sets or removes attributes. A function, such as `onclick`, is added as an event listener. */
+export function set(node, attributes) {
     for (const [name, value] of Object.entries(attributes)) {
         if (typeof value === 'function') node.addEventListener(name.slice(2), value);
         else if (PROPERTIES.has(name)) node[name] = value;
-        else if (value === true) node.setAttribute(name, '');
-        else if (value !== null && value !== undefined && value !== false) {
-            node.setAttribute(name, value);
-        }
-    }
-}
-
-/** Sets or removes attributes on an element that stays. */
-export function set(node, attributes) {
-    for (const [name, value] of Object.entries(attributes)) {
-        if (PROPERTIES.has(name)) node[name] = value;
         else if (value === null || value === undefined || value === false) {
             node.removeAttribute(name);
         } else node.setAttribute(name, value === true ? '' : value);
@@ -197,18 +187,22 @@ const PATHS = {
     clear: 'M3 3h9M7.8 3 5.5 13M10 9.5l4 4M14 9.5l-4 4',
 };
 
+/** An SVG element with attributes and children. */
+export function svg(tag, attributes, ...children) {
+    const node = set(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes);
+    node.append(...children.flat());
+    return node;
+}
+
 /** A 16-pixel line icon; decoration, so hidden from assistive technology. */
 export function icon(name) {
-    const space = 'http://www.w3.org/2000/svg';
-    const svg = document.createElementNS(space, 'svg');
-    svg.setAttribute('viewBox', '0 0 16 16');
-    svg.setAttribute('class', 'icon');
-    svg.setAttribute('aria-hidden', 'true');
-    const path = document.createElementNS(space, 'path');
-    path.setAttribute('d', PATHS[name]);
-    svg.append(path);
-    return svg;
+    return svg('svg', { viewBox: '0 0 16 16', class: 'icon', 'aria-hidden': 'true' },
+        svg('path', { d: PATHS[name] }));
 }
+
+/** A button that shows only an icon. */
+export const iconButton = (name, label, onclick, attributes) => h('button.bare',
+    { type: 'button', 'aria-label': label, title: label, onclick }, attributes, icon(name));
 
 /** A round mark with initials; its colour follows the name, so a person keeps it. */
 export function face(name, key = name) {
@@ -231,9 +225,9 @@ export function loadStyles(href) {
 /** How long the browser gets to start a download, in milliseconds. */
 const DOWNLOAD = 60_000;
 
-/** Lets the browser save a text as a file. */
-export function saveFile(name, type, text) {
-    const href = URL.createObjectURL(new Blob([text], { type }));
+/** Lets the browser save a text or a Blob as a file. */
+export function saveFile(name, type, content) {
+    const href = URL.createObjectURL(new Blob([content], { type }));
     h('a', { href, download: name }).click();
     setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD);
 }

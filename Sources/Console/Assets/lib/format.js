@@ -1,6 +1,6 @@
 // Dates, durations and numbers in the page's language.
 
-import { h } from './dom.js';
+import { h, setText } from './dom.js';
 import { locale, t } from './i18n.js';
 
 /** How often the texts of `since` are brought up to date, in milliseconds. */
@@ -70,8 +70,7 @@ export function since(at) {
 
 setInterval(() => {
     for (const node of document.querySelectorAll('time[data-since]')) {
-        const text = sinceText(node.dataset.since);
-        if (node.textContent !== text) node.textContent = text;
+        setText(node, sinceText(node.dataset.since));
     }
 }, REFRESH);
 

@@ -2,7 +2,7 @@
 // load the URLs that still name the page's own node.
 
 import { Problem } from '../lib/api.js';
-import { h } from '../lib/dom.js';
+import { saveFile } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { credentials, currentTicket, guestAt, nodeURL } from '../lib/node.js';
 import { alertOf } from '../lib/notice.js';
@@ -12,7 +12,6 @@ import { startWorker, workers } from './serviceworker.js';
 const CONSENT_TIMEOUT = 3_000;
 /** A draining node waits 3 seconds for its consoles. */
 const RELAY_TIMEOUT = 2_000;
-const DOWNLOAD_START = 60_000;
 
 /** Whether a node serves this page as its guest. Releases before 0.3.0 do not. */
 export const acceptsGuest = (url) => fetch(`${url}/api/v1/me`, {
@@ -57,9 +56,8 @@ async function download(event) {
             headers: credentials(),
         });
         if (!response.ok) throw new Problem(response.status, await response.json());
-        const href = URL.createObjectURL(await response.blob());
-        h('a', { href, download: link.download || 'file' }).click();
-        setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_START);
+        const blob = await response.blob();
+        saveFile(link.download || 'file', blob.type, blob);
     } catch (problem) {
         alertOf(problem instanceof Problem ? problem : new Problem(0, { code: 'unreachable' }));
     }

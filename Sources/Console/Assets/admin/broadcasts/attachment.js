@@ -1,15 +1,14 @@
 // The picture or file of a draft. A chosen file is uploaded at once; saving the draft keeps it.
 
 import { Problem } from '../../lib/api.js';
-import { h, icon } from '../../lib/dom.js';
+import { h, icon, iconButton } from '../../lib/dom.js';
 import { sizeText } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { alertOf } from '../../lib/notice.js';
 import { storeFile } from '../../state/upload.js';
 import { MAX_BYTES, PICTURE_TYPES } from '../menus/picture.js';
-import { iconButton } from '../projects/controls.js';
 
-await loadTexts('broadcast');
+await Promise.all([loadTexts('broadcast'), loadTexts('projects')]);
 
 export function attachmentControl(editor) {
     const { draft } = editor;

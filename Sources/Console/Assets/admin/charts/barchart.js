@@ -1,10 +1,9 @@
 // Horizontal bars and funnels. Every bar is labelled with its value.
 
-import { h } from '../../lib/dom.js';
+import { h, svg } from '../../lib/dom.js';
 import { number } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { figure } from './figure.js';
-import { svg } from './svg.js';
 import { COUNT, SHARE, shown } from './units.js';
 
 const MAX_BARS = 7;

@@ -1,10 +1,9 @@
 // Bars and lines over hours or days.
 
-import { h, set } from '../../lib/dom.js';
+import { h, set, svg } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { figure } from './figure.js';
 import { periodName, periodTicks } from './periods.js';
-import { svg } from './svg.js';
 import { shown } from './units.js';
 
 /** The styles of series, from back to front. */

@@ -2,9 +2,8 @@
 // `data-field` is the control's path in the API's document, by which problems find it.
 
 import { select } from '../../lib/dialog.js';
-import { h, icon } from '../../lib/dom.js';
+import { h, icon, iconButton } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { iconButton } from '../projects/controls.js';
 import { reorderable } from '../projects/reorder.js';
 import { DEFAULT, LIMITS, addStep, textIn } from './model.js';
 import { excerpt } from './words.js';

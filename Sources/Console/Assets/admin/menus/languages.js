@@ -1,11 +1,11 @@
 // The choice of the language version that is edited and previewed.
 
 import { ask, field, formDialog } from '../../lib/dialog.js';
-import { h, icon } from '../../lib/dom.js';
+import { h, icon, iconButton } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { isLanguage } from '../../lib/rules.js';
 import { plain } from '../../lib/typed.js';
-import { iconButton, line } from '../projects/controls.js';
+import { line } from '../projects/controls.js';
 import { validate } from '../projects/validation.js';
 import { DEFAULT, LIMITS, languagesOf } from './model.js';
 import { languageName } from './words.js';

@@ -1,11 +1,10 @@
 // The picture of a step. A chosen file is uploaded at once; saving the draft keeps it.
 
 import { Problem } from '../../lib/api.js';
-import { h, icon } from '../../lib/dom.js';
+import { h, icon, iconButton } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { alertOf } from '../../lib/notice.js';
 import { storeFile } from '../../state/upload.js';
-import { iconButton } from '../projects/controls.js';
 
 await loadTexts('menu');
 

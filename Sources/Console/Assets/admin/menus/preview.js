@@ -1,9 +1,8 @@
 // A chat like Telegram's, in which the menu can be tried while it is edited.
 
-import { face, h, icon, reconcile } from '../../lib/dom.js';
+import { face, h, icon, iconButton, reconcile } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { inform } from '../../lib/notice.js';
-import { iconButton } from '../projects/controls.js';
 import { DEFAULT, stepDocument, textIn } from './model.js';
 import { pictureOf } from './picture.js';
 import { Walk, backFrom } from './walk.js';

@@ -1,10 +1,9 @@
 // The Report tab: how many conversations reach each step of the menu, and where they go from it.
 
 import { get } from '../../lib/api.js';
-import { h, icon } from '../../lib/dom.js';
+import { h, icon, svg } from '../../lib/dom.js';
 import { number, percent } from '../../lib/format.js';
 import { language, t } from '../../lib/i18n.js';
-import { svg } from '../charts/svg.js';
 import { empty, table, tiles } from '../page.js';
 import { reportView } from '../reports/view.js';
 import { ICONS, fromDocument, treeOf } from './model.js';

@@ -1,7 +1,7 @@
 // The controls of settings forms. Each is { node, input, value() }; `input` takes the label.
 
 import { select } from '../../lib/dialog.js';
-import { h, icon, set } from '../../lib/dom.js';
+import { h, icon, iconButton, set } from '../../lib/dom.js';
 import { duration } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { isWebURL } from '../../lib/rules.js';
@@ -87,10 +87,6 @@ export function period(seconds, { max, off, step = 1, min = off?.[0] === 0 ? ste
     show();
     return { node: h('div.ps-inline', amount, unit), input: amount, unit, value };
 }
-
-/** A button that shows only an icon. */
-export const iconButton = (name, label, onclick) => h('button.bare',
-    { type: 'button', 'aria-label': label, title: label, onclick }, icon(name));
 
 /**
  * Rows that can be added and removed. `make` turns an entry into { node, value() }, and `fresh`

@@ -2,12 +2,12 @@
 
 import { again, pill, table } from '../page.js';
 import { get, post, put } from '../../lib/api.js';
-import { h, icon } from '../../lib/dom.js';
+import { h, icon, iconButton } from '../../lib/dom.js';
 import { duration } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { tell } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
-import { DAY, iconButton, line, period, tagsError, tagsIn } from './controls.js';
+import { DAY, line, period, tagsError, tagsIn } from './controls.js';
 import { deleteDialog, section, settingsDialog } from './form.js';
 import { reject, textError } from './validation.js';
 

@@ -2,13 +2,13 @@
 
 import { get } from '../../lib/api.js';
 import { ask, copy } from '../../lib/dialog.js';
-import { h } from '../../lib/dom.js';
+import { h, iconButton } from '../../lib/dom.js';
 import { full, sizeText } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { isCommand } from '../../lib/rules.js';
 import { pill } from '../page.js';
 import { refreshing, updateChildren } from '../refresh.js';
-import { DAY, choice, iconButton, line, period, toggle } from './controls.js';
+import { DAY, choice, line, period, toggle } from './controls.js';
 import { facts, row, section } from './form.js';
 import { options, projectForm, saveSettings } from './projectform.js';
 

@@ -1,12 +1,12 @@
 // The files of one canned reply. A chosen file is uploaded at once; saving the form attaches it.
 
 import { Problem, remove } from '../../lib/api.js';
-import { h, icon } from '../../lib/dom.js';
+import { h, icon, iconButton } from '../../lib/dom.js';
 import { sizeText } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { alertOf } from '../../lib/notice.js';
 import { storeFile } from '../../state/upload.js';
-import { announceEdit, iconButton } from './controls.js';
+import { announceEdit } from './controls.js';
 import { checked } from './validation.js';
 
 const MAX_FILES = 10;

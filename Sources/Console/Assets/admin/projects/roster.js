@@ -1,10 +1,10 @@
 // The editor of a project's ordered member list.
 
 import { empty, pill } from '../page.js';
-import { face, h, icon, set, setText } from '../../lib/dom.js';
+import { face, h, icon, iconButton, set, setText } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { isLanguage } from '../../lib/rules.js';
-import { announceEdit, iconButton, line, tagsError, tagsIn } from './controls.js';
+import { announceEdit, line, tagsError, tagsIn } from './controls.js';
 import { facts } from './form.js';
 import { reorderable, step } from './reorder.js';
 

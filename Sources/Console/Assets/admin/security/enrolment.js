@@ -4,13 +4,12 @@
 import { get, post } from '../../lib/api.js';
 import { codeInput } from '../../lib/code.js';
 import { copy, field } from '../../lib/dialog.js';
-import { h, icon, loadStyles, set, saveFile } from '../../lib/dom.js';
+import { h, icon, loadStyles, saveFile, svg } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { alertOf, explain } from '../../lib/notice.js';
 
 await loadStyles('/assets/admin/security/security.css');
 
-const SVG = 'http://www.w3.org/2000/svg';
 /** The light margin around a QR code, in modules. */
 const MARGIN = 4;
 
@@ -18,12 +17,10 @@ function qrCode(rows) {
     const side = rows.length + 2 * MARGIN;
     const runs = rows.flatMap((row, y) => [...row.matchAll(/1+/g)]
         .map((run) => `M${run.index} ${y}h${run[0].length}v1H${run.index}z`));
-    const svg = set(document.createElementNS(SVG, 'svg'), {
+    return svg('svg', {
         class: 'security-qr', viewBox: `${-MARGIN} ${-MARGIN} ${side} ${side}`, role: 'img',
         'aria-label': t('twoFactor.qr'),
-    });
-    svg.append(set(document.createElementNS(SVG, 'path'), { d: runs.join('') }));
-    return svg;
+    }, svg('path', { d: runs.join('') }));
 }
 
 /** An input for the signed-in agent's password. */

@@ -1,7 +1,7 @@
 // Selecting several sessions in a list, and the bar with the actions for them.
 
 import { completeAll, tagAll, transferAll } from './dialogs.js';
-import { h, icon, loadStyles, setText } from '../../lib/dom.js';
+import { h, iconButton, loadStyles, setText } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import {
     isWritable, listChanged, listed, orderOf, session, shownCount, state,
@@ -33,9 +33,7 @@ export function openSelection(rows, toggle) {
         type: 'button', onclick: () => open([...state.selection.values()], finished),
     }, name));
     const node = h('div.bulk', { role: 'group', 'aria-label': t('bulk.label'), onkeydown: keyed },
-        h('div', count, all, h('button.bare', {
-            type: 'button', 'aria-label': t('bulk.stop'), title: t('bulk.stop'), onclick: leave,
-        }, icon('close'))),
+        h('div', count, all, iconButton('close', t('bulk.stop'), leave)),
         h('div.bulk-actions', actions));
 
     rows.addEventListener('keydown', keyed);

@@ -2,7 +2,7 @@
 // Each is a row of a strip. The text that is being written is the caption of the first.
 
 import { newKey, Problem } from '../../lib/api.js';
-import { h, icon, reconcile } from '../../lib/dom.js';
+import { h, icon, iconButton, reconcile } from '../../lib/dom.js';
 import { sizeText } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { queued } from '../../lib/modules.js';
@@ -35,10 +35,8 @@ export function openAttachments({ onChanged }) {
         onclick: () => picker.click(),
     }, icon('clip'));
     const strip = h('ul.attached', { 'aria-label': t('file.attached') });
-    const microphone = h('button.bare', {
-        type: 'button', title: t('file.record'), 'aria-label': t('file.record'),
-        onclick: () => { if (!recording) recorded = record(); },
-    }, icon('mic'));
+    const microphone = iconButton('mic', t('file.record'),
+        () => { if (!recording) recorded = record(); });
     const node = h('div', strip, picker);
     /** Aborted to end the recording in progress, which is then attached. */
     let recording = null;

@@ -2,7 +2,7 @@
 
 import { act, actionsFor } from '../actions.js';
 import { cannotTakeText, openComposer } from './composer.js';
-import { face, h, icon, reconcile, setText } from '../../lib/dom.js';
+import { face, h, icon, iconButton, reconcile, setText } from '../../lib/dom.js';
 import { parts, t } from '../../lib/i18n.js';
 import { dayAndTime, labelled, since } from '../../lib/format.js';
 import { earlierRows, hasEarlier, loadEarlier, showEarlier } from './earlier.js';
@@ -226,10 +226,7 @@ export function openConversation({ togglePanel }) {
                 onclick: () => startRecording(session(state.route.id)),
             }, icon('banknote'));
         }
-        return h('button.bare', {
-            type: 'button', onclick: togglePanel, 'aria-label': t('talk.details'),
-            title: t('talk.details'),
-        }, icon('panel'));
+        return iconButton('panel', t('talk.details'), togglePanel);
     }
 
     function drawNote(one, each, isWaiting) {

@@ -1,7 +1,7 @@
 // Records a voice message in a format that Telegram plays as one.
 
 import { Problem } from '../../lib/api.js';
-import { h, icon, setText } from '../../lib/dom.js';
+import { h, icon, iconButton, setText } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { webmToOgg } from './oggopus.js';
 
@@ -58,13 +58,10 @@ async function capture(recorder, parent, signal) {
     const stopButton = h('button', { type: 'button', onclick: stop }, t('voice.stop'));
     const bar = h('div.recording', { 'data-unsaved': true },
         icon('mic'), h('span', { role: 'status' }, t('voice.recording')), clock, stopButton,
-        h('button.bare', {
-            type: 'button', title: t('voice.discard'), 'aria-label': t('voice.discard'),
-            onclick: () => {
-                isDiscarded = true;
-                stop();
-            },
-        }, icon('close')));
+        iconButton('close', t('voice.discard'), () => {
+            isDiscarded = true;
+            stop();
+        }));
     const stopped = new Promise((done) => { recorder.onstop = done; });
     recorder.ondataavailable = ({ data }) => chunks.push(data);
     recorder.start();

@@ -1,7 +1,7 @@
 // The photo viewer: one of a conversation's photos at full size, with next, previous and zoom.
 
 import { dialog } from '../../lib/dialog.js';
-import { h, icon, loadStyles, set } from '../../lib/dom.js';
+import { h, iconButton, loadStyles, set } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { openZoom } from './zoom.js';
 
@@ -15,12 +15,10 @@ const ARROWS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], Arrow
 /** Opens the photo at `start` of `photos`: [{ name, address, thumbnail, caption, saveLink }]. */
 export function openViewer(photos, start) {
     let at = start;
-    const tool = (mark, label, onclick) => h('button.bare',
-        { type: 'button', 'aria-label': label, title: label, onclick }, icon(mark));
-    const previous = tool('left', t('viewer.previous'), () => show(at - 1));
-    const next = tool('right', t('viewer.next'), () => show(at + 1));
-    const smaller = tool('minus', t('viewer.zoomOut'), () => view.zoom(1 / ZOOM_STEP));
-    const larger = tool('plus', t('viewer.zoomIn'), () => view.zoom(ZOOM_STEP));
+    const previous = iconButton('left', t('viewer.previous'), () => show(at - 1));
+    const next = iconButton('right', t('viewer.next'), () => show(at + 1));
+    const smaller = iconButton('minus', t('viewer.zoomOut'), () => view.zoom(1 / ZOOM_STEP));
+    const larger = iconButton('plus', t('viewer.zoomIn'), () => view.zoom(ZOOM_STEP));
     const count = h('span', { role: 'status' });
     const percent = h('span.percent');
     const status = h('p', { role: 'status' });

@@ -1,7 +1,7 @@
 // The translation of an agent's text, which the agent checks and may edit before it is sent.
 
 import { call, Problem } from '../../lib/api.js';
-import { h, icon, reconcile } from '../../lib/dom.js';
+import { h, iconButton, reconcile } from '../../lib/dom.js';
 import { languageName } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { languageCode, readLanguages } from '../../lib/languages.js';
@@ -109,10 +109,7 @@ export function openPreview({ submit, untranslated }) {
             h('div.heading', h('p.title', title),
                 h('button.quiet.untranslated', { type: 'button', onclick: untranslated.run },
                     untranslated.name),
-                h('button.bare', {
-                    type: 'button', 'aria-label': t('translation.preview.discard'),
-                    title: t('translation.preview.discard'), onclick: discard,
-                }, icon('close'))),
+                iconButton('close', t('translation.preview.discard'), discard)),
             content(preview));
     }
 
