@@ -5,7 +5,7 @@ import { listConflictsWith } from '../lib/conflict.js';
 import { h, loadStyles } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { queued } from '../lib/modules.js';
-import { trouble } from '../lib/notice.js';
+import { loadingNote, trouble } from '../lib/notice.js';
 import { reloadPage } from '../state/move.js';
 import { state, watch } from '../state/store.js';
 import { PAGES } from './pages.js';
@@ -40,9 +40,8 @@ export function openAdmin(main) {
         leave?.();
         leave = null;
         isAllowed = current()?.may();
-        const page = h('div.pagebody', isAllowed
-            ? h('p.quiet', { role: 'status' }, t('common.loading'))
-            : refusal(current() ? 'denied' : 'missing'));
+        const page = h('div.pagebody',
+            isAllowed ? loadingNote() : refusal(current() ? 'denied' : 'missing'));
         content.replaceChildren(page);
         if (!isAllowed) return;
         const open = await current().load().catch((error) => { console.error(error); });

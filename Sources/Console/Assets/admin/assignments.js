@@ -5,7 +5,7 @@ import { dialog, field, select } from '../lib/dialog.js';
 import { h, loadStyles } from '../lib/dom.js';
 import { labelled } from '../lib/format.js';
 import { loadTexts, t } from '../lib/i18n.js';
-import { trouble } from '../lib/notice.js';
+import { loadingNote, trouble } from '../lib/notice.js';
 import { causeText, reasonTexts } from '../lib/words.js';
 import { project as projectOf } from '../state/store.js';
 import {
@@ -111,7 +111,7 @@ function row(record) {
 function explain(record) {
     const body = h('div.recorddetails', { tabindex: '0' });
     async function load() {
-        body.replaceChildren(h('p.quiet', { role: 'status' }, t('common.loading')));
+        body.replaceChildren(loadingNote());
         try {
             const { data } = await get(
                 `/sessions/${record.session}/history?limit=1&before=${Number(record.ordinal) + 1}`);

@@ -5,7 +5,7 @@ import { post, remove } from '../lib/api.js';
 import { field, formDialog, select } from '../lib/dialog.js';
 import { h } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
-import { alertOf, tell } from '../lib/notice.js';
+import { reportResult, tell } from '../lib/notice.js';
 import { mayLeave } from '../lib/unsaved.js';
 
 const STATUSES = ['active', 'archived', 'deleted'];
@@ -50,12 +50,8 @@ function archive(kind, { id, name, openSessions }, done) {
 }
 
 async function restore(kind, { id, name }, done) {
-    try {
-        await post(`/${kind}s/${id}/restore`);
-        tell(t('lifecycle.restored', { name }));
-    } catch (problem) {
-        alertOf(problem, t('lifecycle.notRestored', { name }));
-    }
+    await reportResult(post(`/${kind}s/${id}/restore`),
+        t('lifecycle.restored', { name }), t('lifecycle.notRestored', { name }));
     done();
 }
 

@@ -3,7 +3,7 @@
 import { get } from '../lib/api.js';
 import { h, icon } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
-import { alertOf, trouble } from '../lib/notice.js';
+import { alertOf, loadingNote, trouble } from '../lib/notice.js';
 import { drawEach } from '../lib/placeholder.js';
 import { table } from './page.js';
 import { csvAddress } from './zone.js';
@@ -51,7 +51,7 @@ export function pagedTable({ label, columns, row, whenEmpty, source, filename, l
         list = mine;
         download.href = csvAddress(mine.path, mine.query);
         more.hidden = true;
-        body.replaceChildren(h('p.quiet', { role: 'status' }, t('common.loading')));
+        body.replaceChildren(loadingNote());
         try {
             await load(mine);
         } catch (problem) {

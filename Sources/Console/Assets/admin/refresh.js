@@ -3,7 +3,7 @@
 import { h, reconcile, setText } from '../lib/dom.js';
 import { clock } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
-import { trouble } from '../lib/notice.js';
+import { loadingNote, trouble } from '../lib/notice.js';
 import { updateGuarded } from '../lib/placeholder.js';
 
 /** The pause between two requests, in milliseconds. */
@@ -60,7 +60,7 @@ export function refreshing(content, load, show) {
     }
 
     function reset() {
-        cover(h('p.quiet', { role: 'status' }, t('common.loading')));
+        cover(loadingNote());
         now();
     }
 

@@ -5,7 +5,7 @@ import { ask, field, formDialog, secretDialog, select } from '../lib/dialog.js';
 import { h, icon } from '../lib/dom.js';
 import { full } from '../lib/format.js';
 import { loadTexts, t } from '../lib/i18n.js';
-import { alertOf, tell } from '../lib/notice.js';
+import { alertOf, reportResult } from '../lib/notice.js';
 import { drawEach } from '../lib/placeholder.js';
 import { state } from '../state/store.js';
 import { again, pageHead, pill, table } from './page.js';
@@ -99,11 +99,7 @@ async function create(reload) {
 async function revoke({ id, name }, reload) {
     const title = t('tokens.revokeTitle', { name });
     if (!await ask(title, t('tokens.revokeText'), t('tokens.revoke'))) return;
-    try {
-        await remove(`/tokens/${id}`);
-        tell(t('tokens.revoked', { name }));
-    } catch (problem) {
-        alertOf(problem, t('tokens.notRevoked', { name }));
-    }
+    await reportResult(remove(`/tokens/${id}`),
+        t('tokens.revoked', { name }), t('tokens.notRevoked', { name }));
     reload();
 }

@@ -6,7 +6,7 @@ import { h, icon, iconButton, reconcile } from '../lib/dom.js';
 import { number } from '../lib/format.js';
 import { locale, t } from '../lib/i18n.js';
 import { queued } from '../lib/modules.js';
-import { alertNotLoaded, inform, trouble } from '../lib/notice.js';
+import { alertNotLoaded, inform, loadingNote, trouble } from '../lib/notice.js';
 import { openRows } from './rows.js';
 import { loadList, loadRestOfMine } from '../state/sessions.js';
 import {
@@ -232,7 +232,7 @@ function footModel(area, total) {
 
 function footer({ area, isLoaded, next, problem, shown, total }) {
     if (problem) return trouble(problem, () => loadMore(area));
-    if (!isLoaded) return h('p.quiet', { role: 'status' }, t('common.loading'));
+    if (!isLoaded) return loadingNote();
     if (next) {
         return h('p.quiet', total > shown
             ? t('list.loadingMore', { shown, total }) : t('common.loading'));

@@ -65,6 +65,10 @@ export function alertOf(problem, what, name) {
     show('bad', about(name, title ?? problem.title), explain(problem, Boolean(title)));
 }
 
+/** Awaits a request, and shows the notice `done`, or its problem under the title `failed`. */
+export const reportResult = (request, done, failed) => request.then(
+    () => tell(done), (problem) => alertOf(problem, failed));
+
 /** Reports a module that did not load. A guest must not reload, because its own node is away. */
 export function alertNotLoaded() {
     show('bad', t('failure.import.title'),
@@ -86,3 +90,10 @@ export function trouble(problem, retry) {
         h('p', explain(problem, false)),
         retry && h('button', { type: 'button', onclick: retry }, t('common.retry')));
 }
+
+/** A small button beside the text of a failure. */
+export const retryButton = (onclick) => h('button.quiet', { type: 'button', onclick },
+    t('common.retry'));
+
+/** Takes the place of content that is being loaded. */
+export const loadingNote = () => h('p.quiet', { role: 'status' }, t('common.loading'));

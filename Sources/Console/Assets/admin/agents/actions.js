@@ -7,7 +7,7 @@ import { post, put } from '../../lib/api.js';
 import { ask, field, formDialog, select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { alertOf, tell } from '../../lib/notice.js';
+import { reportResult, tell } from '../../lib/notice.js';
 import { state } from '../../state/store.js';
 
 /** The highest rate that the API accepts. */
@@ -68,12 +68,7 @@ async function newLink(agent, done) {
 }
 
 async function change(agent, request, message, done) {
-    try {
-        await request;
-        tell(message);
-    } catch (problem) {
-        alertOf(problem, t('agents.notChanged', { name: agent.name }));
-    }
+    await reportResult(request, message, t('agents.notChanged', { name: agent.name }));
     done();
 }
 

@@ -3,7 +3,7 @@
 import { get } from '../../lib/api.js';
 import { h, icon, loadStyles } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { inform, trouble } from '../../lib/notice.js';
+import { inform, loadingNote, trouble } from '../../lib/notice.js';
 import { broadcastProjects } from '../../state/store.js';
 import { listAll } from '../agents/accounts.js';
 import { empty, pageHead, parameter, projectFilter, setParameters } from '../page.js';
@@ -77,7 +77,7 @@ function showOne(page, project, item) {
         const mine = ++turn;
         if (!page.isConnected) return;
         stop?.();
-        body.replaceChildren(h('p.quiet', { role: 'status' }, t('common.loading')));
+        body.replaceChildren(loadingNote());
         try {
             const make = await load(id);
             if (mine !== turn) return;

@@ -4,7 +4,7 @@ import { get } from '../../lib/api.js';
 import { field } from '../../lib/dialog.js';
 import { h, icon, loadStyles } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
-import { inform, trouble } from '../../lib/notice.js';
+import { inform, loadingNote, trouble } from '../../lib/notice.js';
 import { listAll } from '../agents/accounts.js';
 import {
     empty, managedProjects, pageHead, parameter, projectFilter, setParameters,
@@ -35,7 +35,7 @@ export async function openCustomers(page) {
         stop?.();
         setParameters(parameters);
         for (const part of [actions, controls]) part.replaceChildren();
-        content.replaceChildren(h('p.quiet', { role: 'status' }, t('common.loading')));
+        content.replaceChildren(loadingNote());
         try {
             const project = await loadProject(projects.id());
             if (mine !== turn || !page.isConnected) return;

@@ -3,7 +3,7 @@
 import { get } from '../../lib/api.js';
 import { h, icon, loadStyles } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { trouble } from '../../lib/notice.js';
+import { loadingNote, trouble } from '../../lib/notice.js';
 import { mayLeave } from '../../lib/unsaved.js';
 import { listAll } from '../agents/accounts.js';
 import {
@@ -75,7 +75,7 @@ function editorView(project) {
     async function draw() {
         stop();
         const mine = turn;
-        body.replaceChildren(h('p.quiet', { role: 'status' }, t('common.loading')));
+        body.replaceChildren(loadingNote());
         try {
             const [stored, context] = await load(project());
             if (mine !== turn) return;

@@ -6,7 +6,7 @@ import { get } from '../../lib/api.js';
 import { h, icon } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { queued } from '../../lib/modules.js';
-import { trouble } from '../../lib/notice.js';
+import { loadingNote, trouble } from '../../lib/notice.js';
 import { isInUse, state } from '../../state/store.js';
 
 await loadTexts('projects');
@@ -59,7 +59,7 @@ export async function openProject(page, id, name) {
     const tab = names.includes(name) ? name : 'general';
     const reopen = () => again(() => openProject(page, id, tab));
     const head = h('div.ps-head');
-    const panel = h('div.ps-panel', h('p.quiet', { role: 'status' }, t('common.loading')));
+    const panel = h('div.ps-panel', loadingNote());
     const nav = tabs(t('projects.tabs'), names.map((each) =>
         [`#/admin/projects/${id}/${each}`, t(`projects.tab.${each}`), each === tab]));
     const view = {

@@ -5,7 +5,7 @@ import { field, select } from '../../lib/dialog.js';
 import { h, icon, set } from '../../lib/dom.js';
 import { percent } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
-import { trouble } from '../../lib/notice.js';
+import { loadingNote, retryButton, trouble } from '../../lib/notice.js';
 import { SHARE, shown } from '../charts/units.js';
 import { empty, parameter, setParameters } from '../page.js';
 import { rangeFilter } from '../range.js';
@@ -41,7 +41,7 @@ export function reportView(load) {
             draw();
         },
     });
-    const body = h('div.report-body', h('p.quiet', { role: 'status' }, t('common.loading')));
+    const body = h('div.report-body', loadingNote());
     let turn = 0;
 
     /** Sets the interval for the range, and returns whether hours were wanted in vain. */
@@ -77,7 +77,7 @@ export function reportView(load) {
         });
         return () => [
             !isWhole && h('p.report-note', { role: 'alert' }, t('report.incomplete'), ' ',
-                h('button.quiet', { type: 'button', onclick: draw }, t('common.retry'))),
+                retryButton(draw)),
             isCoarser && h('p.report-note', { role: 'status' },
                 t('report.daysInstead', { count: MAX_HOURLY_DAYS })),
             make(),

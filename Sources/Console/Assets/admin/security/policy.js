@@ -4,7 +4,7 @@ import { get, put, remove } from '../../lib/api.js';
 import { ask } from '../../lib/dialog.js';
 import { h, icon, loadStyles } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
-import { alertOf, tell, trouble } from '../../lib/notice.js';
+import { alertOf, reportResult, tell, trouble } from '../../lib/notice.js';
 import { card, pill } from '../page.js';
 
 await Promise.all([
@@ -18,12 +18,8 @@ async function reset(agent, done) {
     const { name } = agent;
     if (!await ask(t('twoFactor.reset.title', { name }), t('twoFactor.reset.text'),
         t('twoFactor.reset.action'))) return;
-    try {
-        await remove(`/agents/${agent.id}/two-factor`);
-        tell(t('twoFactor.reset.done', { name }));
-    } catch (problem) {
-        alertOf(problem, t('agents.notChanged', { name }));
-    }
+    await reportResult(remove(`/agents/${agent.id}/two-factor`),
+        t('twoFactor.reset.done', { name }), t('agents.notChanged', { name }));
     done();
 }
 

@@ -4,7 +4,7 @@ import { get, remove } from '../../lib/api.js';
 import { h, loadStyles } from '../../lib/dom.js';
 import { full } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
-import { alertOf, tell, trouble } from '../../lib/notice.js';
+import { reportResult, trouble } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
 import { card, pill } from '../page.js';
 
@@ -37,12 +37,7 @@ export function signInCard(onLoad) {
     const node = card(t('signIns.title'), h('p.hint', t('signIns.intro')), body);
 
     async function end(path, message) {
-        try {
-            await remove(path);
-            tell(message);
-        } catch (problem) {
-            alertOf(problem, t('signIns.notEnded'));
-        }
+        await reportResult(remove(path), message, t('signIns.notEnded'));
         await load();
         body.querySelector('button')?.focus();
     }

@@ -9,7 +9,7 @@ import { earlierRows, hasEarlier, loadEarlier, showEarlier } from './earlier.js'
 import { nameOf } from './events.js';
 import { releaseFiles } from './files.js';
 import { loadOlder, loadTalk } from '../../state/load.js';
-import { explain, trouble } from '../../lib/notice.js';
+import { explain, retryButton, trouble } from '../../lib/notice.js';
 import { guarded, updateGuarded } from '../../lib/placeholder.js';
 import { mayRecord } from '../outcomes/permissions.js';
 import { startRecording } from '../outcomes/record.js';
@@ -323,9 +323,7 @@ function noteFor({ one, each, isWaiting }) {
     }
     if (one.problem) {
         return each
-            ? h('p.said', explain(one.problem), ' ', h('button.quiet', {
-                type: 'button', onclick: () => loadTalk(one.id),
-            }, t('common.retry')))
+            ? h('p.said', explain(one.problem), ' ', retryButton(() => loadTalk(one.id)))
             : trouble(one.problem, () => loadTalk(one.id));
     }
     if (isWaiting) {

@@ -5,6 +5,7 @@ import { face, h } from '../../lib/dom.js';
 import { full, labelled, languageName } from '../../lib/format.js';
 import { locale, t } from '../../lib/i18n.js';
 import { inlineLines } from '../../lib/lines.js';
+import { retryButton } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
 import { erasureProgress, followErasures, privacyButtons } from '../../lib/privacy.js';
 import { reachOf, said } from '../../lib/words.js';
@@ -103,8 +104,7 @@ function earlier(context) {
 }
 
 function failure(retry) {
-    return h('section.card', h('p.hint', t('panel.contextFailed')),
-        h('button.quiet', { type: 'button', onclick: retry }, t('common.retry')));
+    return h('section.card', h('p.hint', t('panel.contextFailed')), retryButton(retry));
 }
 
 function privacy(each) {

@@ -2,14 +2,14 @@
 
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { retryButton } from '../../lib/notice.js';
 import { isErased, talk } from '../../state/store.js';
 import { outcomesFeature, profileFeature } from '../features.js';
 
 /** Returns { row(session), stop() } for one session. `open(module, session)` makes the card. */
 function featureRow(key, feature, failure, open) {
     let card = null;
-    const notLoaded = (retry) => h('section.card', h('p.hint', failure),
-        h('button.quiet', { type: 'button', onclick: retry }, t('common.retry')));
+    const notLoaded = (retry) => h('section.card', h('p.hint', failure), retryButton(retry));
 
     function stop() {
         card?.stop?.();

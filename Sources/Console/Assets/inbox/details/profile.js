@@ -4,6 +4,7 @@
 import { Problem, call, get } from '../../lib/api.js';
 import { h, loadStyles, reconcile, set, setText } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
+import { retryButton } from '../../lib/notice.js';
 import { storedValue } from '../../lib/profiles.js';
 import { conclusively } from '../../state/outcome.js';
 import {
@@ -77,7 +78,7 @@ export function profileCard({ id, project: projectID, customer }) {
     const rows = new Map();
     const status = h('span.profile-status', { role: 'status' });
     const failure = h('p.profile-failure', { hidden: true }, t('profile.notLoaded'), ' ',
-        h('button.quiet', { type: 'button', onclick: load }, t('common.retry')));
+        retryButton(load));
     const tags = tagEditor(save);
     const list = h('div.profile-fields');
     const more = h('button.profile-more', {

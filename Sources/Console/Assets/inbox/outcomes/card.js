@@ -5,6 +5,7 @@ import { h, icon, reconcile, set, setText } from '../../lib/dom.js';
 import { full, labelled } from '../../lib/format.js';
 import { loadTexts, locale, t } from '../../lib/i18n.js';
 import { moneyText } from '../../lib/money.js';
+import { retryButton } from '../../lib/notice.js';
 import { updateGuarded } from '../../lib/placeholder.js';
 import { changed, isWritable, itemsOf, state, talk } from '../../state/store.js';
 import { changes, correctOutcome, recordOutcome, toggleVoided } from './dialogs.js';
@@ -68,8 +69,7 @@ export function outcomesCard({ id, project: projectID, customer }) {
     const add = h('button.quiet', {
         type: 'button', onclick: () => recordOutcome(current.session, current.types),
     }, icon('plus'), t('talk.recordOutcome'));
-    const failure = h('p.said', t('panel.outcomesNotLoaded'), ' ',
-        h('button.quiet', { type: 'button', onclick: load }, t('common.retry')));
+    const failure = h('p.said', t('panel.outcomesNotLoaded'), ' ', retryButton(load));
     const none = h('p.hint', t('sales.none'));
     const list = h('ul');
     const more = h('button.quiet', {

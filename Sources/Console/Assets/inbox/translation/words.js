@@ -4,6 +4,7 @@ import { h, icon } from '../../lib/dom.js';
 import { languageName } from '../../lib/format.js';
 import { has, loadTexts, parts, t } from '../../lib/i18n.js';
 import { isAmong, languageCode, readLanguages } from '../../lib/languages.js';
+import { retryButton } from '../../lib/notice.js';
 import { state } from '../../state/store.js';
 import { paragraph } from '../conversation/format.js';
 
@@ -30,8 +31,7 @@ export function translatedWords(translated, original) {
     if (!text) {
         const key = `translation.problem.${problem}`;
         return [original, h('p.translation-failure',
-            t(has(key) ? key : 'translation.problem.translation_failed'), ' ',
-            h('button.quiet', { type: 'button', onclick: retry }, t('common.retry')))];
+            t(has(key) ? key : 'translation.problem.translation_failed'), ' ', retryButton(retry))];
     }
     const source = languageCode(sourceLanguage);
     const label = source
