@@ -4,7 +4,7 @@ import { get } from '../lib/api.js';
 import { field, select } from '../lib/dialog.js';
 import { h, loadStyles } from '../lib/dom.js';
 import { labelled } from '../lib/format.js';
-import { has, t } from '../lib/i18n.js';
+import { t, textOr } from '../lib/i18n.js';
 import { changeList } from './auditfields.js';
 import { managedProjects, pageHead, parameter, setParameters } from './page.js';
 import { pagedTable } from './paged.js';
@@ -53,7 +53,7 @@ function row({ at, actor, token, act, subject, changes, more }, names) {
         h('time.recordtime', { datetime: at }, zoned(at)),
         [actor ? labelled(actor) : t('audit.system'),
             token && h('p.hint', t('audit.viaToken', { name: token.name }))],
-        has(`audit.act.${act}`) ? t(`audit.act.${act}`, { ...subject, name }) : `${act} ${name}`,
+        textOr(`audit.act.${act}`, `${act} ${name}`, { ...subject, name }),
         changes.length <= SHOWN_FIELDS ? list
             : h('details', h('summary', t('audit.fields', { count: changes.length + more })), list),
     ];

@@ -2,18 +2,18 @@
 
 import { h } from '../lib/dom.js';
 import { duration, languageName } from '../lib/format.js';
-import { has, loadTexts, locale, parts, t } from '../lib/i18n.js';
+import { has, loadTexts, locale, parts, t, textOr } from '../lib/i18n.js';
 import { state } from '../state/store.js';
+import { DAYS, timeOf } from './projects/week.js';
 import { zoned } from './zone.js';
 
 await loadTexts('audit');
 
 const LIST = new Intl.ListFormat(locale, { type: 'conjunction', style: 'narrow' });
 const WEEKDAY = new Intl.DateTimeFormat(locale, { weekday: 'short', timeZone: 'UTC' });
-const DAYS = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'];
 const PERMISSIONS = ['view', 'reply', 'transfer', 'manage', 'broadcast', 'inScope'];
 
-const word = (value) => (has(`audit.value.${value}`) ? t(`audit.value.${value}`) : value);
+const word = (value) => textOr(`audit.value.${value}`, value);
 const isNumber = (value) => /^\d+(\.\d+)?$/.test(value);
 const seconds = (value) => (isNumber(value) ? duration(Number(value)) : word(value));
 const moment = (value) => (isNumber(value) ? zoned(Number(value)) : word(value));
@@ -24,12 +24,10 @@ const flags = (words) => (value) => LIST.format(
 
 /** Older entries number the days and give times in minutes. */
 function hours(value) {
-    const time = (minutes) => [Math.floor(minutes / 60), minutes % 60]
-        .map((part) => String(part).padStart(2, '0')).join(':');
     const day = (at) => WEEKDAY.format(Date.UTC(2024, 0, 1 + at));
     const named = (name) => (DAYS.includes(name) ? day(DAYS.indexOf(name)) : name);
     return LIST.format(value.split(', ').map((part) => word(part)
-        .replace(/^([1-7]) (\d+)-(\d+)$/, (_, n, a, b) => `${day(n - 1)} ${time(a)}-${time(b)}`)
+        .replace(/^([1-7]) (\d+)-(\d+)$/, (_, n, a, b) => `${day(n - 1)} ${timeOf(a)}-${timeOf(b)}`)
         .replace(/^[a-z]{3}(?= )/, named)));
 }
 

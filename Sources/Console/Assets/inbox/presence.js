@@ -2,10 +2,10 @@
 
 import { get, put } from '../lib/api.js';
 import { h, set, setText } from '../lib/dom.js';
-import { clock, full, isToday } from '../lib/format.js';
 import { has, t } from '../lib/i18n.js';
 import { queued } from '../lib/modules.js';
 import { alertNotLoaded, alertOf } from '../lib/notice.js';
+import { moment } from '../lib/words.js';
 import { absorbAgent, isWritable, listed, project, state } from '../state/store.js';
 
 /** Changes of a project's settings are not pushed, so the status is also read at intervals. */
@@ -17,13 +17,12 @@ const READ_PAUSE = 300;
 const ORDER = ['cannotReply', 'overSeat', 'notInScope', 'linkRestricted', 'claimOnly',
     'outsideHours', 'atCapacity', 'rateLimited', 'unopened', 'notReceiving', 'onPhone'];
 
-const moment = (at) => at && (isToday(at) ? clock(at) : full(at));
-
 /** The short name of a reason, and its explanation. */
 function words(code, figures = {}) {
     const { open, openLimit: count, opensAt, rateLimitedUntil } = figures;
     const known = has(`presence.name.${code}`) ? code : 'other';
-    const time = moment(code === 'outsideHours' ? opensAt : rateLimitedUntil);
+    const end = code === 'outsideHours' ? opensAt : rateLimitedUntil;
+    const time = end && moment(end);
     const why = code === 'outsideHours' && !time ? t('presence.closed')
         : t(`presence.why.${known}`, { open, count, time });
     return { name: t(`presence.name.${known}`), why };

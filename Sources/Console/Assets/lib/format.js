@@ -25,6 +25,9 @@ export const clock = dateFormat({ hour: '2-digit', minute: '2-digit' });
 /** Date and time in full, for tooltips and details. */
 export const full = dateFormat({ dateStyle: 'medium', timeStyle: 'medium' });
 
+/** "28 Dec 2026". */
+export const calendarDate = dateFormat({ dateStyle: 'medium' });
+
 /** "Mon 28 Dec, 09:00". */
 export const dayAndTime = dateFormat({
     weekday: 'short', day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit',
@@ -44,6 +47,12 @@ export function day(at) {
     const distance = new Date().setHours(0, 0, 0, 0) - new Date(at).setHours(0, 0, 0, 0);
     if (distance <= 0) return t('time.today');
     return distance <= 90_000_000 ? t('time.yesterday') : weekday(at);
+}
+
+/** A moment as the value of a `datetime-local` input, in the browser's time zone. */
+export function localValue(at) {
+    const date = new Date(at);
+    return new Date(date - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
 }
 
 /** "45 s", "12 min", "1.5 h" or "3 d" for a number of seconds. */

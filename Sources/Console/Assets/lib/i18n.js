@@ -71,3 +71,6 @@ export function parts(key, values = {}) {
 
 /** A text as a string; see `parts`. */
 export const t = (key, values) => parts(key, values).join('');
+
+/** The text of a key, or the fallback for a code that only a newer server knows. */
+export const textOr = (key, fallback, values) => (has(key) ? t(key, values) : fallback);

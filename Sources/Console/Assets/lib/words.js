@@ -1,10 +1,7 @@
 // Texts for the API's codes: reasons, causes, modes, presence and kinds of messages.
 
 import { clock, full, isToday } from './format.js';
-import { has, t } from './i18n.js';
-
-/** The text of a key, or the fallback for a code that only a newer server knows. */
-const known = (key, fallback, values) => (has(key) ? t(key, values) : fallback);
+import { has, t, textOr } from './i18n.js';
 
 /** The time of a moment, with its date unless that is today. */
 export const moment = (at) => (isToday(at) ? clock(at) : full(at));
@@ -16,21 +13,21 @@ export function ruleName(rule = '') {
 }
 
 /** The name of a routing mode. */
-export const modeName = (mode) => known(`why.mode.${mode}`, mode);
+export const modeName = (mode) => textOr(`why.mode.${mode}`, mode);
 
 /** What triggered a decision. */
-export const causeText = ({ cause }) => known(`why.cause.${cause}`, cause);
+export const causeText = ({ cause }) => textOr(`why.cause.${cause}`, cause);
 
 /** Why an agent is not eligible, one text per reason. A reason may be a bare code. */
 export function reasonTexts(reasons) {
     return reasons.map((reason) => {
         const { code, text, count, limit, since, until } = typeof reason === 'string'
             ? { code: reason } : reason;
-        const general = known(`why.reason.${code}`, text || code);
+        const general = textOr(`why.reason.${code}`, text || code);
         const at = since ?? until;
         const isComplete = code === 'rateLimited' ? limit && at : limit ?? at;
         return isComplete
-            ? known(`why.reasonDetail.${code}`, general, { count, limit, time: at && moment(at) })
+            ? textOr(`why.reasonDetail.${code}`, general, { count, limit, time: at && moment(at) })
             : general;
     });
 }
@@ -51,14 +48,14 @@ export function said(message) {
     if (message.text) return message.text;
     const kind = message.kind ?? message.messageKind ?? 'message';
     if (kind === 'text') return t('words.emptyMessage');
-    return known(`words.kind.${kind}`, t('words.unsupported', { kind }));
+    return textOr(`words.kind.${kind}`, t('words.unsupported', { kind }));
 }
 
 /** "Video note" for video_note. */
 export function kindName(kind) {
     const words = kind.replace(/_/g, ' ');
-    return known(`words.kind.${kind}`,
-        known(`words.summaryKind.${kind}`, words.charAt(0).toUpperCase() + words.slice(1)));
+    return textOr(`words.kind.${kind}`,
+        textOr(`words.summaryKind.${kind}`, words.charAt(0).toUpperCase() + words.slice(1)));
 }
 
 /**

@@ -4,7 +4,7 @@ import { empty, pill } from '../page.js';
 import { get, post, put } from '../../lib/api.js';
 import { h, icon, loadStyles } from '../../lib/dom.js';
 import { full } from '../../lib/format.js';
-import { has, loadTexts, t } from '../../lib/i18n.js';
+import { loadTexts, t, textOr } from '../../lib/i18n.js';
 import { alertOf } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
 import { line } from '../projects/controls.js';
@@ -20,7 +20,7 @@ await Promise.all([loadTexts('ads'), loadStyles('/assets/admin/ads/ads.css')]);
 
 const MAX_DESTINATIONS = 8;
 
-const eventName = (event) => (has(`ads.trigger.${event}`) ? t(`ads.trigger.${event}`) : event);
+const eventName = (event) => textOr(`ads.trigger.${event}`, event);
 
 function destinationFacts(destination, types) {
     const { type, events, lastDelivered, lastError, lastFailed } = destination;

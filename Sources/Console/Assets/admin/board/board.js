@@ -3,7 +3,7 @@
 import { get } from '../../lib/api.js';
 import { h, loadStyles, setText } from '../../lib/dom.js';
 import { number } from '../../lib/format.js';
-import { has, t } from '../../lib/i18n.js';
+import { t, textOr } from '../../lib/i18n.js';
 import {
     activeProjects, empty, pageHead, parameter, projectFilter, setParameters, tiles,
 } from '../page.js';
@@ -81,7 +81,7 @@ export function openBoard(page) {
         }
         latest = board;
         updateChildren(figures, ...tiles(keyFigures(board)).children);
-        setText(rule, has(`board.rule.${board.rule}`) ? t(`board.rule.${board.rule}`) : '');
+        setText(rule, textOr(`board.rule.${board.rule}`, ''));
         team.update(board, chosen, project.id());
         panel.update(board, member, limit < MANY);
         undelivered.update(board);

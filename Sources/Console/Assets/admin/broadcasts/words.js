@@ -1,7 +1,7 @@
 // The addresses of broadcasts, and their state and progress in words.
 
 import { h } from '../../lib/dom.js';
-import { has, loadTexts, t } from '../../lib/i18n.js';
+import { loadTexts, t, textOr } from '../../lib/i18n.js';
 import { moneyText } from '../../lib/money.js';
 import { project as projectOf } from '../../state/store.js';
 import { pill } from '../page.js';
@@ -32,7 +32,7 @@ export function statePill(broadcast) {
 export function problemNote({ problem, warning }) {
     const key = `broadcast.problem.${problem}`;
     if (problem === 'backupRestored') return warning && h('p.alarm', t(key));
-    return problem && h('p.alarm', t('broadcast.stopped', { reason: has(key) ? t(key) : problem }));
+    return problem && h('p.alarm', t('broadcast.stopped', { reason: textOr(key, problem) }));
 }
 
 /** The number of recipients whose message has a result. */

@@ -2,7 +2,7 @@
 
 import { get } from '../../lib/api.js';
 import { h } from '../../lib/dom.js';
-import { has, t } from '../../lib/i18n.js';
+import { t, textOr } from '../../lib/i18n.js';
 import { alertOf } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
 import { table } from '../page.js';
@@ -46,7 +46,7 @@ export async function clickList(link) {
 
 function row(click) {
     return [
-        zoned(click.at), has(`link.kind.${click.kind}`) ? t(`link.kind.${click.kind}`) : click.kind,
+        zoned(click.at), textOr(`link.kind.${click.kind}`, click.kind),
         click.utm.source, click.utm.campaign, click.referrer,
         [...new Set([click.device, click.system, click.browser].map(deviceName))].join(' · '),
         click.language, click.address, click.query, click.node === '0' ? '' : click.node,

@@ -4,6 +4,7 @@ import { get, itemsIn, put } from '../../lib/api.js';
 import { saving } from '../../lib/conflict.js';
 import { field, select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
+import { localValue } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { tell } from '../../lib/notice.js';
 import { guardEdits } from '../../lib/unsaved.js';
@@ -128,8 +129,4 @@ function momentOf(value, before) {
 }
 
 /** A moment as the local date-and-time field wants it. */
-function local(at) {
-    if (!at) return '';
-    const date = new Date(at);
-    return new Date(date - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
-}
+const local = (at) => (at ? localValue(at) : '');

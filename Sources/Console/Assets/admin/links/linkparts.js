@@ -2,7 +2,7 @@
 
 import { Problem } from '../../lib/api.js';
 import { h } from '../../lib/dom.js';
-import { has, loadTexts, t } from '../../lib/i18n.js';
+import { loadTexts, t, textOr } from '../../lib/i18n.js';
 import { statusPill } from '../lifecycle.js';
 import { pill } from '../page.js';
 
@@ -37,5 +37,4 @@ export function explainTakenCode(problem) {
 }
 
 /** The name of a device class, browser or system, of which the API reports some as words. */
-export const deviceName = (value) =>
-    (has(`link.device.${value}`) ? t(`link.device.${value}`) : value);
+export const deviceName = (value) => textOr(`link.device.${value}`, value);

@@ -2,7 +2,7 @@
 
 import { post } from '../../lib/api.js';
 import { h, icon, set } from '../../lib/dom.js';
-import { has, t } from '../../lib/i18n.js';
+import { has, t, textOr } from '../../lib/i18n.js';
 import { explain } from '../../lib/notice.js';
 import { toDocument } from './model.js';
 import { wayName } from './words.js';
@@ -69,7 +69,7 @@ export class Problems {
         try {
             const { data } = await post(`/projects/${project}/menu/check`, toDocument(menu));
             found = data.problems.map(({ code, field, text, blocking }) => located(
-                field, has(`menu.problem.${code}`) ? t(`menu.problem.${code}`) : text, blocking));
+                field, textOr(`menu.problem.${code}`, text), blocking));
         } catch (problem) {
             if (problem.code !== 'invalid') failure = problem;
             // The server checks nothing else while a value is invalid.

@@ -3,7 +3,7 @@
 import { call, get } from '../../lib/api.js';
 import { h, icon, loadStyles, set } from '../../lib/dom.js';
 import { duration, full } from '../../lib/format.js';
-import { has, loadTexts, parts, t } from '../../lib/i18n.js';
+import { has, loadTexts, parts, t, textOr } from '../../lib/i18n.js';
 import { alertOf, trouble } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
 import { pill } from '../page.js';
@@ -73,13 +73,12 @@ export function openCheckup(id) {
 function row(check, project, register) {
     const verdict = Object.hasOwn(VERDICTS, check.verdict) ? check.verdict : 'unknown';
     const [tone, mark] = VERDICTS[verdict];
-    const title = `checkup.check.${check.id}`;
     const open = check.evidence.filter((each) => each.verdict !== 'ok' && each.code !== 'more');
     const fixes = new Set(open.map((each) => fixText(each) ?? check.fix).filter(Boolean));
     const tabs = new Set(open.map(({ code, link }) => (
         FINDING_TABS[code] ?? (!link && CHECK_TABS[check.id]))).filter(Boolean));
     return h('li', { 'data-check': check.id, 'data-verdict': verdict },
-        h('h3', icon(mark), has(title) ? t(title) : check.title,
+        h('h3', icon(mark), textOr(`checkup.check.${check.id}`, check.title),
             pill(t(`checkup.verdict.${verdict}`), tone)),
         h('ul', check.evidence.map((each) => h('li', { 'data-verdict': each.verdict },
             findingText(each), each.values?.reason && h('code', each.values.reason)))),
@@ -108,5 +107,5 @@ function findingText({ code, values, text, agent, link, pool, session }) {
 
 function fixText({ code, values }) {
     const key = values?.cause ? `checkup.cause.${values.cause}` : `checkup.fix.${code}`;
-    return has(key) ? t(key) : null;
+    return textOr(key, null);
 }

@@ -5,7 +5,7 @@ import { get } from '../../lib/api.js';
 import { dialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { full, number } from '../../lib/format.js';
-import { has, loadTexts, t } from '../../lib/i18n.js';
+import { loadTexts, t, textOr } from '../../lib/i18n.js';
 import { drawEach } from '../../lib/placeholder.js';
 
 await loadTexts('deliveries');
@@ -20,8 +20,7 @@ function outcomePill({ outcome, nextTry }) {
 /** Deliveries go out in order, so only the newest attempt's retry can still be due. */
 function attemptRow(attempt, isNewest, { eventName, explainsStatus }) {
     const { at, status, reason, nextTry, durationMilliseconds: time } = attempt;
-    const error = has(`deliveries.reason.${reason}`)
-        ? t(`deliveries.reason.${reason}`) : attempt.error;
+    const error = textOr(`deliveries.reason.${reason}`, attempt.error);
     const details = [
         !reason && t('deliveries.attempt', attempt),
         status !== null && `HTTP ${status}`,

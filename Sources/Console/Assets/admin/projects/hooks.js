@@ -5,7 +5,7 @@ import { get, post, put, remove } from '../../lib/api.js';
 import { ask } from '../../lib/dialog.js';
 import { h, icon } from '../../lib/dom.js';
 import { full, number } from '../../lib/format.js';
-import { has, t } from '../../lib/i18n.js';
+import { t, textOr } from '../../lib/i18n.js';
 import { alertOf, tell } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
 import { facts, section } from './form.js';
@@ -18,8 +18,7 @@ const MAX_HOOKS = 8;
 const PAGE = 10;
 const MAX_SHOWN = 1000;
 
-const eventName = (event) => (has(`projects.event.${event}`)
-    ? t(`projects.event.${event}`) : event);
+const eventName = (event) => textOr(`projects.event.${event}`, event);
 
 const hookFacts = (hook) => facts([
     [t('projects.hooks.events'), hook.events.map((each) => [pill(eventName(each)), ' '])],

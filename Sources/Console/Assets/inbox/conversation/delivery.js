@@ -2,7 +2,7 @@
 
 import { call } from '../../lib/api.js';
 import { h, icon } from '../../lib/dom.js';
-import { has, t } from '../../lib/i18n.js';
+import { t, textOr } from '../../lib/i18n.js';
 import { loadTalk, resend } from '../../state/load.js';
 import { hasEnded, isWritable, needsDecision, session } from '../../state/store.js';
 import { alertsAbout } from '../../state/alerts.js';
@@ -26,10 +26,9 @@ function deliveryAdvice({ delivery: outcome, kind, failure, failureCode, advice 
         return isChange ? t('delivery.uncertainChange') : t('delivery.uncertain');
     }
     const reason = failure || t('delivery.rejected');
-    const key = `delivery.advice.${failureCode}`;
     return [
         isChange ? t('delivery.failedChange', { reason }) : t('delivery.failed', { reason }), ' ',
-        has(key) ? t(key) : advice,
+        textOr(`delivery.advice.${failureCode}`, advice),
     ];
 }
 

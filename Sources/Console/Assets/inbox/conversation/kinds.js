@@ -2,7 +2,7 @@
 
 import { h } from '../../lib/dom.js';
 import { dayAndTime } from '../../lib/format.js';
-import { has, parts, t } from '../../lib/i18n.js';
+import { parts, t, textOr } from '../../lib/i18n.js';
 import { kindName, reachOf, ruleName } from '../../lib/words.js';
 import { outcomeSentence } from '../outcomes/words.js';
 import { bubble, messageContent } from './bubble.js';
@@ -106,8 +106,8 @@ function assigned(row) {
 
 function handover(row) {
     const { item } = row;
-    const key = `event.handover.${item.handover.cause}`;
-    const cause = has(key) ? t(key, { agent: actor(item) }) : t('why.cause.handover');
+    const cause = textOr(`event.handover.${item.handover.cause}`, t('why.cause.handover'),
+        { agent: actor(item) });
     const to = nameOf(item.decision?.chosen);
     const facts = [
         cause, item.added?.length && item.added.map((tag) => `+ ${tag}`).join(', '),

@@ -2,7 +2,7 @@
 
 import { field, formDialog } from '../../lib/dialog.js';
 import { h, loadStyles } from '../../lib/dom.js';
-import { dayAndTime } from '../../lib/format.js';
+import { dayAndTime, localValue } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 
 await Promise.all([loadTexts('snooze'), loadStyles('/assets/inbox/conversation/snooze.css')]);
@@ -27,10 +27,6 @@ const QUICK = {
     // The first Monday after tomorrow.
     nextWeek: () => morningIn(8 - new Date().getDay()),
 };
-
-/** The value of a `datetime-local` input. */
-const localValue = (date) => (
-    new Date(date - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 16));
 
 /** Shows the dialog. `send` takes the chosen time and the dialog, and may throw a Problem. */
 export function openSnooze(session, send, late) {

@@ -2,8 +2,8 @@
 
 import { get } from '../../lib/api.js';
 import { face, h } from '../../lib/dom.js';
-import { full, labelled, languageName } from '../../lib/format.js';
-import { locale, t } from '../../lib/i18n.js';
+import { calendarDate, full, labelled, languageName } from '../../lib/format.js';
+import { t } from '../../lib/i18n.js';
 import { inlineLines } from '../../lib/lines.js';
 import { retryButton } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
@@ -13,7 +13,6 @@ import { loadTalk } from '../../state/load.js';
 import { isErased, isMine, isWritable, manages, project } from '../../state/store.js';
 import { isStillWanted } from '../actions.js';
 
-const DATE = new Intl.DateTimeFormat(locale, { dateStyle: 'medium' });
 const UTM = ['source', 'medium', 'campaign', 'term', 'content'];
 
 /** Returns a function that gives the rows { profile, earlier, privacy } for one session. */
@@ -92,8 +91,7 @@ function sourceText(source) {
 function earlier(context) {
     const row = ({ id, openedAt, agent, lastMessage, canOpen }) => h('li',
         h(canOpen ? 'a' : 'div', { href: canOpen && `#/all/${id}` },
-            h('time', { datetime: openedAt, title: full(openedAt) },
-                DATE.format(new Date(openedAt))),
+            h('time', { datetime: openedAt, title: full(openedAt) }, calendarDate(openedAt)),
             h('span.hint', agent && labelled(agent)),
             lastMessage
                 && h('span.panel-preview', { dir: 'auto' }, inlineLines(said(lastMessage)))));

@@ -2,8 +2,8 @@
 
 import { get } from '../../lib/api.js';
 import { h, icon, reconcile, set, setText } from '../../lib/dom.js';
-import { full, labelled } from '../../lib/format.js';
-import { loadTexts, locale, t } from '../../lib/i18n.js';
+import { calendarDate, full, labelled } from '../../lib/format.js';
+import { loadTexts, t } from '../../lib/i18n.js';
 import { moneyText } from '../../lib/money.js';
 import { retryButton } from '../../lib/notice.js';
 import { updateGuarded } from '../../lib/placeholder.js';
@@ -19,7 +19,6 @@ await loadTexts('sales');
 /** Older outcomes are collapsed. */
 const ALWAYS_SHOWN = 3;
 const MORE = 20;
-const DATE = new Intl.DateTimeFormat(locale, { dateStyle: 'medium' });
 
 /** A row's buttons stay in place when it changes, so that a closing dialog returns the focus. */
 function outcomeRow(types) {
@@ -54,7 +53,7 @@ function description({ name, kind, amount, currency, at, source, agent, transact
         h('p.outcome-head', { 'data-voided': voided }, h('bdi', name), ' ',
             amount && h('span', moneyText(sign + amount, currency))),
         h('p.hint', voided && [h('span.pill', t('sales.voided')), ' '],
-            h('time', { datetime: at, title: full(at) }, DATE.format(new Date(at))),
+            h('time', { datetime: at, title: full(at) }, calendarDate(at)),
             [by, transactionId].filter(Boolean).map((each) => [' · ', h('bdi', each)])),
     ];
 }
