@@ -4,9 +4,8 @@ import { get } from '../lib/api.js';
 import { h, loadStyles } from '../lib/dom.js';
 import { full } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
-import { alertOf } from '../lib/notice.js';
 import { drawEach } from '../lib/placeholder.js';
-import { empty, pageHead } from './page.js';
+import { empty, loadMoreButton, pageHead } from './page.js';
 
 await loadStyles('/assets/admin/notes.css');
 
@@ -21,14 +20,7 @@ export async function openNotes(page) {
         type: 'search', 'aria-label': t('notes.filter'), placeholder: t('notes.filter'),
         oninput: draw,
     });
-    const more = h('button.mynotes-more', {
-        type: 'button',
-        onclick: async () => {
-            more.disabled = true;
-            await load().catch((problem) => alertOf(problem));
-            more.disabled = false;
-        },
-    }, t('common.loadMore'));
+    const more = loadMoreButton('button.mynotes-more', load);
 
     async function load() {
         const { data } = await get(`/notes?limit=${PAGE}${next ? `&cursor=${next}` : ''}`);

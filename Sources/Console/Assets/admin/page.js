@@ -36,6 +36,19 @@ export const card = (title, ...content) => h('section.card', h('h2', title), ...
 export const empty = (title, text, action) => h('div.empty', h('p.title', title), h('p', text),
     action);
 
+/** A button that loads the next page of a list, and is disabled meanwhile. */
+export function loadMoreButton(spec, load) {
+    const button = h(spec, {
+        type: 'button',
+        onclick: async () => {
+            button.disabled = true;
+            await load().catch(alertOf);
+            button.disabled = false;
+        },
+    }, t('common.loadMore'));
+    return button;
+}
+
 /** A short status. `tone` is 'good', 'warn', 'bad' or 'plain'. */
 export const pill = (text, tone = 'plain') => h(`span.pill.${tone}`, text);
 

@@ -7,6 +7,7 @@ import { duration, number } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
 import { explain, trouble } from '../lib/notice.js';
 import { empty, managedProjects, pageHead, projectFilter } from './page.js';
+import { step } from './projects/reorder.js';
 import { whatIfReport } from './whatifreport.js';
 import { fromLocal, toLocal, zone, zoneField } from './zone.js';
 
@@ -206,15 +207,7 @@ function memberRow({ agent, permissions, inScope, tags }, edited) {
     });
     const inputs = { openLimit: limit('openLimit'), newPerMinute: limit('newPerMinute') };
     const move = (label, isUp) => h('button.bare', {
-        type: 'button', 'aria-label': label,
-        onclick: () => {
-            // Moving the neighbour keeps the focus on this button.
-            const other = isUp ? node.previousElementSibling : node.nextElementSibling;
-            if (!other) return;
-            if (isUp) node.after(other);
-            else node.before(other);
-            edited();
-        },
+        type: 'button', 'aria-label': label, onclick: () => step(node, isUp ? -1 : 1) && edited(),
     }, icon(isUp ? 'up' : 'lower'));
     const node = h('li', h('label.check', takesPart, name),
         h('span.whatif-limits', Object.values(inputs)),

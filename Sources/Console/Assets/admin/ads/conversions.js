@@ -8,7 +8,7 @@ import { loadTexts, t, textOr } from '../../lib/i18n.js';
 import { alertOf } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
 import { line } from '../projects/controls.js';
-import { deleteDialog, facts, section } from '../projects/form.js';
+import { deleteDialog, facts, lastErrorFact, section } from '../projects/form.js';
 import { showHistory } from '../projects/hookhistory.js';
 import { cardButtons, liveList, statusPill } from '../projects/livelist.js';
 import { projectForm, saveSettings } from '../projects/projectform.js';
@@ -34,8 +34,7 @@ function destinationFacts(destination, types) {
             destination.sendContactDetails && t('projects.hooks.contentIncluded')],
         [t('projects.hooks.deliveries'), type !== 'google' && t('ads.counts', destination)],
         [t('projects.hooks.lastDelivered'), lastDelivered && full(lastDelivered)],
-        [t('projects.lastError'),
-            lastError && t('projects.errorAt', { error: lastError, at: full(lastFailed) })],
+        lastErrorFact(lastError, lastFailed),
     ]);
 }
 

@@ -4,7 +4,7 @@ import { field, select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { parts, t } from '../../lib/i18n.js';
 import { manages } from '../../state/store.js';
-import { choiceControl, entryList, group, textControl } from '../menus/controls.js';
+import { buttonList, choiceControl, group, textControl, urlControl } from '../menus/controls.js';
 import { builtIn } from '../menus/words.js';
 import { fromLocal, toLocal, zoneField } from '../zone.js';
 import { LIMITS, newButton } from './draft.js';
@@ -29,11 +29,7 @@ function segmentField({ draft, segments, project }) {
 
 function actionControl({ menuSteps }, button, path, name) {
     const gone = button.step && !menuSteps.includes(button.step);
-    const url = h('input', {
-        value: button.url ?? '', hidden: button.url === null, inputmode: 'url', autocomplete: 'off',
-        spellcheck: 'false', placeholder: 'https://', 'aria-label': t('menu.urlOf', { name }),
-        'data-field': `${path}.url`, oninput: () => { button.url = url.value.trim(); },
-    });
+    const url = urlControl(button, `${path}.url`, name);
     const choice = select([
         [URL_CHOICE, t('menu.openURL')], [ANSWER, t('broadcast.button.answer')],
         ...menuSteps.map((step) => [step, t('broadcast.button.step', { step })]),
@@ -51,15 +47,10 @@ function actionControl({ menuSteps }, button, path, name) {
 
 function buttonFields(editor) {
     const { buttons } = editor.draft;
-    return group(t('menu.type.buttons'), null, entryList(editor, buttons, {
-        path: 'buttons', fresh: () => newButton({ url: '' }), add: t('menu.button.add'),
-        isFull: buttons.length >= LIMITS.buttons,
-        nameOf: (number) => t('menu.button.name', { number }),
-        make: (button, path, name) => [
-            textControl(editor, button.label, `${path}.label`,
-                { label: t('menu.button.labelOf', { name }), fallback: t('menu.button.label') }),
-            actionControl(editor, button, path, name)],
-    }));
+    return buttonList(editor, buttons, {
+        fresh: () => newButton({ url: '' }), isFull: buttons.length >= LIMITS.buttons,
+        target: (button, path, name) => actionControl(editor, button, path, name),
+    });
 }
 
 /** Another zone keeps the entered date and time, and so changes the moment. */

@@ -3,9 +3,8 @@
 import { get } from '../../lib/api.js';
 import { h } from '../../lib/dom.js';
 import { t, textOr } from '../../lib/i18n.js';
-import { alertOf } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
-import { table } from '../page.js';
+import { loadMoreButton, table } from '../page.js';
 import { zone, zoned } from '../zone.js';
 import { deviceName } from './linkparts.js';
 
@@ -16,14 +15,7 @@ export async function clickList(link) {
     const body = h('div');
     const clicks = [];
     let cursor = null;
-    const more = h('button', {
-        type: 'button',
-        onclick: async () => {
-            more.disabled = true;
-            await load().catch((problem) => alertOf(problem));
-            more.disabled = false;
-        },
-    }, t('common.loadMore'));
+    const more = loadMoreButton('button', load);
 
     async function load() {
         const query = new URLSearchParams({ limit: PAGE, ...(cursor ? { cursor } : {}) });

@@ -11,7 +11,7 @@ import {
     managedProjects, parameter, projectFilter, setParameters, table, tiles,
 } from '../page.js';
 import {
-    BOT_OUTCOMES, compared, comparison, noProject, reportView, tableSection,
+    BOT_OUTCOMES, compared, comparison, noProject, reportView, showReport, tableSection,
 } from '../reports/view.js';
 import { csvAddress } from '../zone.js';
 import { deviceName } from './linkparts.js';
@@ -26,7 +26,7 @@ const UNIQUE_HOURS = { usual: 24, most: 8784 };
 /** Fills the page with `head` and a link's report. Returns a function that stops it. */
 export function linkReport(page, head, link) {
     const view = report(() => `/links/${link.id}/report`, (data) => data.items);
-    return show(page, head, view);
+    return showReport(page, head, view);
 }
 
 /** The same for all links of a project, with a table that compares them. */
@@ -38,14 +38,7 @@ export function projectReport(page, head) {
     const project = projectFilter(() => view.draw());
     const view = report(
         () => `/projects/${project.id()}/links/report`, (data) => data.groups, linkTable);
-    return show(page, head, view, project.node);
-}
-
-function show(page, head, view, filter) {
-    page.classList.add('report-page');
-    page.replaceChildren(...head, h('div.filters', filter, view.filters), view.body);
-    view.draw();
-    return view.stop;
+    return showReport(page, head, view, project.node);
 }
 
 function report(pathOf, groupsOf, footer) {

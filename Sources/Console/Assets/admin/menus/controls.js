@@ -37,6 +37,13 @@ export function choiceControl(holder, name, options, attributes) {
     });
 }
 
+/** An input for the URL that a button opens. `name` names the button for screen readers. */
+export const urlControl = (button, path, name) => h('input', {
+    value: button.url ?? '', hidden: button.url === null, inputmode: 'url', autocomplete: 'off',
+    spellcheck: 'false', placeholder: 'https://', 'aria-label': t('menu.urlOf', { name }),
+    'data-field': path, oninput: ({ target }) => { button.url = target.value.trim(); },
+});
+
 /**
  * The choice of the step in `holder[name]`, beside a button that opens that step or creates one.
  * `owner` names the row in a list, and `none` the empty choice. With `urlPath`, the target can also
@@ -55,12 +62,7 @@ export function targetControl(editor, holder, name, { path = name, owner, none, 
     });
     // The open step can be renamed while this list exists.
     const steps = new Map(menu.steps.map((step) => [step.id, step]));
-    const url = urlPath && h('input', {
-        value: holder.url ?? '', inputmode: 'url', autocomplete: 'off', spellcheck: 'false',
-        placeholder: 'https://', 'aria-label': t('menu.urlOf', { name: owner }),
-        'data-field': urlPath,
-        oninput: () => { holder.url = url.value.trim(); },
-    });
+    const url = urlPath && urlControl(holder, urlPath, owner);
     const open = iconButton('right', t('menu.openStep'), () => editor.open(holder[name], 'text'));
     const create = h('button', {
         type: 'button', disabled: menu.steps.length >= LIMITS.steps,
@@ -142,4 +144,16 @@ export function entryList(editor, entries, options) {
             editor.rebuild(`${path}[${entries.length - 1}].${Object.keys(entry)[0]}`);
         },
     }, icon('plus'), add))];
+}
+
+/** The buttons of a message. `target(button, path, name)` returns the control for an action. */
+export function buttonList(editor, buttons, { target, ...options }) {
+    return group(t('menu.type.buttons'), null, entryList(editor, buttons, {
+        ...options, path: 'buttons', add: t('menu.button.add'),
+        nameOf: (number) => t('menu.button.name', { number }),
+        make: (button, path, name) => [
+            textControl(editor, button.label, `${path}.label`,
+                { label: t('menu.button.labelOf', { name }), fallback: t('menu.button.label') }),
+            target(button, path, name)],
+    }));
 }

@@ -7,7 +7,7 @@ import { isStepID } from '../../lib/rules.js';
 import { plain } from '../../lib/typed.js';
 import { checked, validate } from '../projects/validation.js';
 import {
-    choiceControl, entryList, group, targetControl, targetField, textControl,
+    buttonList, choiceControl, group, targetControl, targetField, textControl,
 } from './controls.js';
 import { ICONS, TYPES, newButton } from './model.js';
 import { newField } from './newfield.js';
@@ -31,15 +31,11 @@ function typeChoice(editor, step) {
 }
 
 function buttonFields(editor, step) {
-    return group(t('menu.type.buttons'), null, entryList(editor, step.buttons, {
-        path: 'buttons', fresh: newButton, add: t('menu.button.add'),
-        nameOf: (number) => t('menu.button.name', { number }),
-        make: (button, path, name) => [
-            textControl(editor, button.label, `${path}.label`,
-                { label: t('menu.button.labelOf', { name }), fallback: t('menu.button.label') }),
-            targetControl(editor, button, 'step',
-                { path: `${path}.step`, urlPath: `${path}.url`, owner: name }).node],
-    }));
+    return buttonList(editor, step.buttons, {
+        fresh: newButton,
+        target: (button, path, name) => targetControl(editor, button, 'step',
+            { path: `${path}.step`, urlPath: `${path}.url`, owner: name }).node,
+    });
 }
 
 function questionFields(editor, step) {

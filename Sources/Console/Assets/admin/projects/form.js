@@ -4,6 +4,7 @@ import { call } from '../../lib/api.js';
 import { notSaved } from '../../lib/conflict.js';
 import { formDialog } from '../../lib/dialog.js';
 import { h, set } from '../../lib/dom.js';
+import { full } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { tell } from '../../lib/notice.js';
 import { guardEdits, mayLeave } from '../../lib/unsaved.js';
@@ -182,3 +183,7 @@ export function deleteDialog(title, content, { path, etag, message, refresh }) {
 /** A list of [name, value] pairs, without those that have no value. */
 export const facts = (pairs) => h('dl.ps-facts', pairs.filter(([, value]) => value)
     .map(([name, value]) => h('div', h('dt', name), h('dd', value))));
+
+/** The pair for `facts` that shows the last error of a connection, if there is one. */
+export const lastErrorFact = (error, at) => [
+    t('projects.lastError'), error && t('projects.errorAt', { error, at: full(at) })];

@@ -8,7 +8,7 @@ import { full, number } from '../../lib/format.js';
 import { t, textOr } from '../../lib/i18n.js';
 import { alertOf, tell } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
-import { facts, section } from './form.js';
+import { facts, lastErrorFact, section } from './form.js';
 import { deleteHook, editHook, renewSecret } from './hookdialogs.js';
 import { showHistory } from './hookhistory.js';
 import { cardButtons, liveList, statusPill } from './livelist.js';
@@ -25,8 +25,7 @@ const hookFacts = (hook) => facts([
     [t('projects.hooks.content'), hook.includeContent && t('projects.hooks.contentIncluded')],
     [t('projects.hooks.deliveries'), t('projects.hooks.counts', hook)],
     [t('projects.hooks.lastDelivered'), hook.lastDelivered && full(hook.lastDelivered)],
-    [t('projects.lastError'), hook.lastError
-        && t('projects.errorAt', { error: hook.lastError, at: full(hook.lastFailed) })],
+    lastErrorFact(hook.lastError, hook.lastFailed),
     [t('projects.hooks.nextTry'), hook.enabled && hook.nextTry && full(hook.nextTry)],
 ]);
 

@@ -9,7 +9,7 @@ import { isCommand } from '../../lib/rules.js';
 import { pill } from '../page.js';
 import { refreshing, updateChildren } from '../refresh.js';
 import { DAY, choice, line, period, toggle } from './controls.js';
-import { facts, row, section } from './form.js';
+import { facts, lastErrorFact, row, section } from './form.js';
 import { options, projectForm, saveSettings } from './projectform.js';
 
 await loadTexts('program');
@@ -32,8 +32,7 @@ function statusFacts(status) {
         [t('program.mode'), mode !== 'none' && t(`program.mode.${mode}`)],
         [t('program.webhookURL'), webhookUrl],
         [t('program.lastSeen'), !connected && lastSeenAt && full(lastSeenAt)],
-        [t('projects.lastError'),
-            lastError && t('projects.errorAt', { error: lastError, at: full(lastErrorAt) })],
+        lastErrorFact(lastError, lastErrorAt),
         [t('program.backlog'), updates
             ? t('program.waiting', { count: updates, size: sizeText(bytes), at: full(oldestAt) })
             : t('program.noBacklog')],

@@ -7,7 +7,7 @@ import { full, number } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { trouble } from '../../lib/notice.js';
 import { choice, line, urlError } from './controls.js';
-import { facts, section } from './form.js';
+import { facts, lastErrorFact, section } from './form.js';
 import { options, projectForm, saveSettings } from './projectform.js';
 import { reject } from './validation.js';
 
@@ -31,8 +31,7 @@ const statusFacts = (data) => facts([
     [t('projects.telegram.destination'), destination(data)],
     [t('projects.telegram.node'), data.nodes.join(', ')],
     [t('projects.telegram.pending'), data.pending !== null && number(data.pending)],
-    [t('projects.lastError'), data.lastError
-        && t('projects.errorAt', { error: data.lastError, at: full(data.lastErrorAt) })],
+    lastErrorFact(data.lastError, data.lastErrorAt),
     [t('projects.telegram.pollingError'), data.pollingError],
     [t('projects.telegram.syncError'), data.syncError],
     [t('projects.telegram.registered'),

@@ -10,7 +10,7 @@ import { COUNT, SCORE, SHARE, shown } from '../charts/units.js';
 import { empty, managedProjects, pageHead, projectFilter, table, tiles } from '../page.js';
 import { pagedTable } from '../paged.js';
 import { csvAddress, zoned } from '../zone.js';
-import { compared, comparison, noProject, reportView, tableSection } from './view.js';
+import { compared, comparison, noProject, reportView, showReport, tableSection } from './view.js';
 
 await Promise.all([loadTexts('ratings'), loadTexts('report')]);
 
@@ -49,10 +49,7 @@ export function openRatings(page) {
         ];
     }
 
-    page.classList.add('report-page');
-    page.replaceChildren(head, h('div.filters', project.node, view.filters), view.body);
-    view.draw();
-    return view.stop;
+    return showReport(page, [head], view, project.node);
 }
 
 const switchedOff = (id) => empty(t('ratings.off'), t('ratings.offHint'),

@@ -12,7 +12,7 @@ import {
 import { csvAddress } from '../zone.js';
 import { agentTable } from './agenttable.js';
 import {
-    BOT_OUTCOMES, compared, comparison, noProject, reportView, tableSection,
+    BOT_OUTCOMES, compared, comparison, noProject, reportView, showReport, tableSection,
 } from './view.js';
 
 const TIMES = ['assignment', 'firstReply', 'resolution'];
@@ -60,11 +60,7 @@ export function openReports(page) {
         };
     }
 
-    page.classList.add('report-page');
-    page.replaceChildren(head,
-        h('div.filters', project.node, field(t('common.agent'), agents), view.filters), view.body);
-    view.draw();
-    return view.stop;
+    return showReport(page, [head], view, project.node, field(t('common.agent'), agents));
 }
 
 /** The figures of the project or of one agent; undefined if the report lacks the agent. */

@@ -101,6 +101,14 @@ export function reportView(load) {
     };
 }
 
+/** Fills a page with a `reportView`, after the page's own `filters`. Returns its `stop`. */
+export function showReport(page, head, view, ...filters) {
+    page.classList.add('report-page');
+    page.replaceChildren(...head, h('div.filters', filters, view.filters), view.body);
+    view.draw();
+    return view.stop;
+}
+
 function comparable(current, previous) {
     const passed = Date.now() - Date.parse(current.from);
     if (passed <= 0 || Date.now() >= Date.parse(current.to)) return previous;
