@@ -79,7 +79,7 @@ export function openSignIn(page, { onDone, message, problem, retry }) {
 }
 
 /** The choice of language for pages that are shown before the sign-in. */
-export function languageSwitch() {
+function languageSwitch() {
     return h('select.entrylanguage', {
         'aria-label': t('account.language'),
         onchange: (event) => {

@@ -15,7 +15,7 @@ const PUNCTUATION = { Slash: '/', ArrowDown: 'j', ArrowUp: 'k' };
 const FIELDS = 'input, textarea, rich-text, select';
 
 /** The label of a shortcut, such as "Alt+E". */
-export const shortcutLabel = (key) => `${IS_APPLE ? 'Ctrl+Option' : 'Alt'}+${key.toUpperCase()}`;
+const shortcutLabel = (key) => `${IS_APPLE ? 'Ctrl+Option' : 'Alt'}+${key.toUpperCase()}`;
 
 /** The key that is pressed with Alt. Keys that type no Latin letter go by their position. */
 function altKeyOf(event) {

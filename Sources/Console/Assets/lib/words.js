@@ -38,6 +38,10 @@ const statusOf = (presence) => PRESENCES[presence] ?? 'offline';
 /** Whether an agent gets sessions only on their phone. */
 export const isOnPhone = (agent) => Boolean(agent.phoneUntil) && agent.presence !== 'receiving';
 
+/** Whether a manager can assign a session to a member despite the member's `reasons`. */
+export const isAssignable = ({ reasons }) => !reasons.some(
+    ({ code }) => ['deactivated', 'cannotReply', 'overSeat'].includes(code));
+
 /** An agent's status, such as "Online" for receiving. */
 export function presenceName(agent) {
     return isOnPhone(agent) ? t('status.onPhone') : t(`status.${statusOf(agent.presence)}`);

@@ -5,11 +5,9 @@ import { field, formDialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { inform, tell } from '../../lib/notice.js';
-import { reasonTexts } from '../../lib/words.js';
+import { isAssignable, reasonTexts } from '../../lib/words.js';
 import { loadText, statusPill } from './status.js';
 
-/** A manager cannot override these reasons. */
-const BARRING = ['deactivated', 'cannotReply', 'overSeat'];
 /** The refusals that mean that the session changed while the dialog was open. */
 const OUTDATED = ['version_conflict', 'wrong_state', 'owned'];
 
@@ -18,8 +16,7 @@ export function reassign(session, members, done) {
     const { owner, customer: { name } } = session;
     const verb = t(owner ? 'board.transfer' : 'board.assign');
     const targets = members
-        .filter(({ agent, reasons }) => agent.id !== owner?.id
-            && !reasons.some(({ code }) => BARRING.includes(code)))
+        .filter((each) => each.agent.id !== owner?.id && isAssignable(each))
         .sort((a, b) => a.reasons.length - b.reasons.length);
     const warning = h('div.confirm', { role: 'alert', hidden: true });
     const remark = h('textarea', { rows: 2, maxlength: 500 });

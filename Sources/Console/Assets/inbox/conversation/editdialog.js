@@ -7,13 +7,14 @@ import { trimmed } from './entities.js';
 import { linkError } from './formatdialogs.js';
 import { t } from '../../lib/i18n.js';
 import { revise, ruleWarning } from './sending.js';
-import { isSendKey } from './sendkey.js';
+import { submitOnSendKey } from './sendkey.js';
 import { translation } from '../translation/feature.js';
 import { alertsAbout } from '../../state/alerts.js';
 
 /** Edits a session's message at an API path, starting from its current { text, entities }. */
 export function editMessage(session, path, current) {
-    const words = h('rich-text', { 'aria-label': t('message.edit.text'), onkeydown: keyed });
+    const words = h('rich-text',
+        { 'aria-label': t('message.edit.text'), onkeydown: submitOnSendKey(submit) });
     let isConfirmed = false;
     const translator = translation?.editTranslation(session, current, { submit, setVerb });
     const editor = openEditor(words, () => {
@@ -58,12 +59,5 @@ export function editMessage(session, path, current) {
 
     function submit() {
         node.querySelector('button[type=submit]').click();
-    }
-
-    function keyed(event) {
-        if (!isSendKey(event)) return;
-        event.preventDefault();
-        // A held key must not also confirm a moderation warning.
-        if (!event.repeat) submit();
     }
 }

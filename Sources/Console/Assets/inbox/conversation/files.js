@@ -19,7 +19,7 @@ const FILMS = ['video', 'video_note', 'animation'];
 const KINDS = { __proto__: null, image: 'photo', audio: 'audio', video: 'video' };
 
 /** Where the node has the file of a message: of a session, or of an earlier one, `{ id, from }`. */
-export function fileAddress(session, ordinal, size) {
+function fileAddress(session, ordinal, size) {
     const { id = session, from } = session;
     const query = new URLSearchParams({ ...(size && { size }), ...(from && { from }) });
     const more = query.size ? `?${query}` : '';

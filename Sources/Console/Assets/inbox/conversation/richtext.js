@@ -4,7 +4,7 @@
 import { set } from '../../lib/dom.js';
 import { linesOf, pointAt, readLines } from './lines.js';
 
-export class RichText extends HTMLElement {
+class RichText extends HTMLElement {
     /** The last known selection, as [anchor, focus]. */
     #ends = [0, 0];
     #isComposing = false;

@@ -8,3 +8,10 @@ export const doesEnterSend = () => choice('enterSends') === 'yes'
 
 export const isSendKey = (event) => event.key === 'Enter' && !event.shiftKey
     && (doesEnterSend() || event.ctrlKey || event.metaKey);
+
+/** A keydown handler. It ignores a held key, which would also confirm a moderation warning. */
+export const submitOnSendKey = (submit) => (event) => {
+    if (!isSendKey(event)) return;
+    event.preventDefault();
+    if (!event.repeat) submit();
+};

@@ -5,7 +5,7 @@ import { select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { has, locale, t } from '../../lib/i18n.js';
 import { about, inform, trouble } from '../../lib/notice.js';
-import { moment, reasonTexts } from '../../lib/words.js';
+import { isAssignable, moment, reasonTexts } from '../../lib/words.js';
 import { alertsAbout, customerName } from '../../state/alerts.js';
 import { isWritable, manages, project, state, talk } from '../../state/store.js';
 import { candidates, nameOf } from '../decision.js';
@@ -17,8 +17,6 @@ const REFRESH = 10_000;
 const SHOWN = 3;
 /** The API counts no more sessions than this ahead in the queue. */
 const MAX_AHEAD = 100;
-/** Reasons that rule out a manual assignment. */
-const BARRING = ['deactivated', 'cannotReply', 'overSeat'];
 const LIST = new Intl.ListFormat(locale, { style: 'narrow' });
 const OPENING = new Intl.DateTimeFormat(locale, {
     weekday: 'long', day: 'numeric', month: 'long', hour: '2-digit', minute: '2-digit',
@@ -137,9 +135,7 @@ function directFix(detail, view) {
     const weights = { neverSignedIn: 9, offline: 4, away: 2, onPhone: -0.5 };
     const weight = ({ reasons }) => reasons
         .reduce((sum, { code }) => sum + (weights[code] ?? 1), 0);
-    const choices = detail.blockers
-        .filter(({ reasons }) => !reasons.some(({ code }) => BARRING.includes(code)))
-        .sort((a, b) => weight(a) - weight(b));
+    const choices = detail.blockers.filter(isAssignable).sort((a, b) => weight(a) - weight(b));
     if (!choices.length) {
         return h('div.why-fix',
             fixButton('button.primary', t('why.join'), view, () => joinAndTake(detail)),

@@ -8,7 +8,7 @@ import { languageCode, readLanguages } from '../../lib/languages.js';
 import { explain } from '../../lib/notice.js';
 import { changed, isWritable } from '../../state/store.js';
 import { trimmed } from '../conversation/entities.js';
-import { isSendKey } from '../conversation/sendkey.js';
+import { submitOnSendKey } from '../conversation/sendkey.js';
 import { TIMEOUT } from './incoming.js';
 import { alteredWarning } from './words.js';
 
@@ -74,12 +74,6 @@ async function translate(holder, id, words, language) {
 export function openPreview({ submit, untranslated }) {
     const node = h('div', { 'aria-live': 'polite' });
 
-    function keyed(event) {
-        if (!isSendKey(event)) return;
-        event.preventDefault();
-        if (!event.repeat) submit();
-    }
-
     function content(preview) {
         if (preview.state === 'loading') return null;
         if (preview.state === 'failed') {
@@ -90,7 +84,7 @@ export function openPreview({ submit, untranslated }) {
             alteredWarning(preview.altered),
             h('textarea', {
                 value: preview.text, rows: 3, dir: 'auto', lang: preview.language,
-                'aria-label': t('translation.preview.text'), onkeydown: keyed,
+                'aria-label': t('translation.preview.text'), onkeydown: submitOnSendKey(submit),
                 oninput: ({ target }) => { preview.text = target.value; },
             }),
             preview.isFormatted && h('p.hint', t('translation.preview.formatting')),

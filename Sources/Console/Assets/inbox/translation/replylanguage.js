@@ -27,7 +27,7 @@ export function chooseLanguage(id, value) {
 }
 
 /** The customer's language if the agent does not read it; otherwise null. */
-export function automaticLanguage(one) {
+function automaticLanguage(one) {
     const stated = languageCode(session(one.id)?.spokenLanguage);
     const detected = detectedLanguage(one);
     // Services detect "pt" and "zh" without the variant, which the session may know.
