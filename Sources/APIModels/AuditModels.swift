@@ -37,7 +37,8 @@ extension API {
             at = line.at.text(in: zone)
             actor = line.actor.map(state.named)
             token = line.token.map(state.named)
-            act = line.act.word
+            // The names of the cases are part of the API. A test compares them with openapi.yaml.
+            act = String(describing: line.act)
             subject = Subject(line, in: state)
             project = line.project.map { id in
                 Named(
@@ -147,76 +148,5 @@ extension RoutingState {
     /// A token by id; one that was revoked has no name any more.
     func named(_ id: APITokenID) -> API.Named {
         API.Named(id: "\(id)", name: apiToken(id)?.name.string ?? "token \(id)")
-    }
-}
-
-extension AuditLine.Act {
-    /// The API's word: part of the API, so never renamed.
-    var word: String {
-        switch self {
-        case .createdAgent: "createdAgent"
-        case .changedAgent: "changedAgent"
-        case .forcedOffline: "forcedOffline"
-        case .enabledTwoFactor: "enabledTwoFactor"
-        case .removedTwoFactor: "removedTwoFactor"
-        case .replacedRecoveryCodes: "replacedRecoveryCodes"
-        case .usedRecoveryCode: "usedRecoveryCode"
-        case .changedTwoFactorPolicy: "changedTwoFactorPolicy"
-        case .endedSignIns: "endedSignIns"
-        case .changedPushDevices: "changedPushDevices"
-        case .changedMenuDraft: "changedMenuDraft"
-        case .publishedMenu: "publishedMenu"
-        case .unpublishedMenu: "unpublishedMenu"
-        case .createdBroadcast: "createdBroadcast"
-        case .changedBroadcast: "changedBroadcast"
-        case .removedBroadcast: "removedBroadcast"
-        case .startedBroadcast: "startedBroadcast"
-        case .pausedBroadcast: "pausedBroadcast"
-        case .resumedBroadcast: "resumedBroadcast"
-        case .cancelledBroadcast: "cancelledBroadcast"
-        case .sentBroadcastTrial: "sentBroadcastTrial"
-        case .createdSegment: "createdSegment"
-        case .changedSegment: "changedSegment"
-        case .removedSegment: "removedSegment"
-        case .exportedCustomers: "exportedCustomers"
-        case .storedFile: "storedFile"
-        case .deletedFile: "deletedFile"
-        case .createdProject: "createdProject"
-        case .changedProject: "changedProject"
-        case .changedMembers: "changedMembers"
-        case .changedDesk: "changedDesk"
-        case .createdPool: "createdPool"
-        case .changedPool: "changedPool"
-        case .removedPool: "removedPool"
-        case .createdLink: "createdLink"
-        case .changedLink: "changedLink"
-        case .archivedProject: "archivedProject"
-        case .restoredProject: "restoredProject"
-        case .deletedProject: "deletedProject"
-        case .archivedLink: "archivedLink"
-        case .restoredLink: "restoredLink"
-        case .deletedLink: "deletedLink"
-        case .archivedAgent: "archivedAgent"
-        case .restoredAgent: "restoredAgent"
-        case .deletedAgent: "deletedAgent"
-        case .createdToken: "createdToken"
-        case .revokedToken: "revokedToken"
-        case .raisedLevel: "raisedLevel"
-        case .rotatedKey: "rotatedKey"
-        case .changedWebhook: "changedWebhook"
-        case .changedModeration: "changedModeration"
-        case .changedCustomerSchema: "changedCustomerSchema"
-        case .changedOutcomeTypes: "changedOutcomeTypes"
-        case .changedTranslation: "changedTranslation"
-        case .correctedOutcome: "correctedOutcome"
-        case .createdHook: "createdHook"
-        case .changedHook: "changedHook"
-        case .removedHook: "removedHook"
-        case .createdDestination: "createdDestination"
-        case .changedDestination: "changedDestination"
-        case .removedDestination: "removedDestination"
-        case .exportedConversions: "exportedConversions"
-        case .erasedCustomer: "erasedCustomer"
-        }
     }
 }

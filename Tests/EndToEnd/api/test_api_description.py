@@ -54,6 +54,13 @@ def test_every_rule_of_a_problem_is_listed_and_explained():
     assert re.findall(r"^- `(\w+)`: ", rule["description"], re.MULTILINE) == rule["enum"]
 
 
+def test_the_audit_acts_in_the_source_have_their_released_names():
+    listed = description()["components"]["schemas"]["AuditLine"]["properties"]["act"]["enum"]
+    source = (ROOT / "Sources" / "RoutingModel" / "Audit" / "AuditLine.swift").read_text()
+    acts = source.split("enum Act:")[1].split("\n    }\n")[0]
+    assert sorted(re.findall(r"^ +case (\w+) = ", acts, re.MULTILINE)) == sorted(listed)
+
+
 @pytest.mark.parametrize("method, path, headers, status, code", [
     ("GET", "/api/v1/me", {}, 401, "not_signed_in"),
     ("GET", "/api/v1/nothing", {}, 404, "not_found"),
