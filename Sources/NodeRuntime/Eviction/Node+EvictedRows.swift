@@ -59,12 +59,9 @@ extension Node {
         guard let flushed else {
             // The eviction may not have reached state.db yet.
             let (ids, index) = (wanted.filter(state.isEvicted), Int64(appliedIndex.rawValue))
-            let retry = LoopBound(
-                { [self] in readEvicted(ids, for: purpose, flushed: index, completion: completion)
-                },
-                loop: loop)
-            stores.state.flush(through: appliedIndex) { [loop] _ in loop.post { retry.take()() } }
-            return
+            return stores.awaitState(through: appliedIndex, on: loop) { [self] _ in
+                readEvicted(ids, for: purpose, flushed: index, completion: completion)
+            }
         }
         // The disk is not at fault if it is full, or if the session has changed during the read.
         guard read.index >= flushed, !state.hasEvictedAgain(after: flushed) else {

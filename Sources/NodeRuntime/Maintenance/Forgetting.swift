@@ -15,7 +15,7 @@ protocol ForgettingContext: StoreContext {
 /// and expired clicks, and proposes the commands that remove it. The state machine checks each
 /// command again. Every step is idempotent, so the job starts over after a failure or an election.
 /// Loop's thread only.
-final class Forgetting: Job, @unchecked Sendable {  // other threads only carry it to `loop.post`
+final class Forgetting: Job {
     /// Bounds of the work.
     enum Limits {
         /// How often it looks whether there is something to do.
@@ -114,18 +114,13 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
         then next: @escaping (Value) -> Void
     ) {
         let index = node.appliedIndex
-        let ticket = LoopBound(next, loop: node.loop)
-        node.stores.state.flush(through: index) { [loop = node.loop, weak self] _ in
-            let forgetting = self
-            loop.post {
-                let next = ticket.take()
-                guard let forgetting, !forgetting.node.isStopping else { return }
-                // On a full disk it does not wait: what is missing must not be passed over.
-                guard forgetting.node.stores.state.writtenIndex >= index else {
-                    return forgetting.fail("state.db has pending writes")
-                }
-                forgetting.query(body, next)
+        node.stores.awaitState(through: index, on: node.loop) { [weak self] _ in
+            guard let self, !node.isStopping else { return }
+            // On a full disk it does not wait: what is missing must not be passed over.
+            guard node.stores.state.writtenIndex >= index else {
+                return fail("state.db has pending writes")
             }
+            query(body, next)
         }
     }
 

@@ -41,13 +41,8 @@ struct WhatIfHandlers: Handlers {
     private func play(_ run: WhatIfRun, fits: Bool, _ zone: Zone, _ call: APICall) {
         let (journal, reader) = (stores.journal, stores.reader)
         // One is played at a time, and some wait.
-        let started = workers.whatIf.submit(on: loop) {
-            () -> Result<WhatIfRun.Result, WhatIfRun.Failure> in
-            do throws(WhatIfRun.Failure) {
-                return .success(try run.run(journal, reader))
-            } catch {
-                return .failure(error)
-            }
+        let started = workers.whatIf.attempt(on: loop) { () throws(WhatIfRun.Failure) in
+            try run.run(journal, reader)
         } completion: { result in
             // A node that has given way knows no names any more.
             guard !node.isRetired else { return call.respond(Problem.ending) }

@@ -17,11 +17,9 @@ extension APICall {
         func attempt(isLast: Bool) {
             stores.awaitReports(through: appliedIndex, on: loop) { index, isTimedOut in
                 offLoop(in: workers.reports) { () -> Result<(Value, Bool), StorageError> in
-                    do throws(StorageError) {
+                    Result { () throws(StorageError) -> (Value, Bool) in
                         let isWhole = store.includes(index)
-                        return .success((try body(store), isWhole && store.includes(index)))
-                    } catch {
-                        return .failure(error)
+                        return (try body(store), isWhole && store.includes(index))
                     }
                 } completion: { result in
                     let isLast = isLast || isTimedOut

@@ -2,16 +2,13 @@ import APIModels
 import NodeRuntime
 import Routing
 import Storage
-import Transport
 
 /// Reads of state.db.
 extension APICall {
     /// Continues once state.db holds everything applied so far. Responds to a failure.
     func whenStateIsWritten(_ proceed: @escaping () -> Void) {
-        let resume = { (isWritten: Bool) in isWritten ? proceed() : respond(Problem.overloaded) }
-        let ticket = LoopBound(resume, loop: loop)
-        stores.state.flush(through: appliedIndex) { [loop] isWritten in
-            loop.post { ticket.take()(isWritten) }
+        stores.awaitState(through: appliedIndex, on: loop) { isWritten in
+            if isWritten { proceed() } else { respond(Problem.overloaded) }
         }
     }
 
@@ -32,10 +29,8 @@ extension APICall {
         let (reader, repair) = (stores.reader, context.repair)
         let isTolerant = skipsLost && repair.isImpossible
         offLoop { () -> Result<Value, StorageError> in
-            do throws(StorageError) {
-                return .success(isTolerant ? try reader.toleratingDamage(body) : try body(reader))
-            } catch {
-                return .failure(error)
+            Result { () throws(StorageError) -> Value in
+                isTolerant ? try reader.toleratingDamage(body) : try body(reader)
             }
         } completion: { result throws(Problem) in
             switch result {

@@ -214,20 +214,15 @@ struct SearchHandlers: Handlers {
         let store = stores.search
         let (text, span, rows) = (search.text, search.filter.span, search.rows)
         let visible = searched(search.filter, by: search.call.caller.agent)
-        let started = workers.queries.submit(on: loop) { () -> Result<SearchStep?, StorageError> in
-            do throws(StorageError) {
-                let index = try store.index()
-                guard let all = try store.find(text, before: before, at: span, limit: rows) else {
-                    return .success(nil)
-                }
-                let hits = Array(
-                    all.filter { visible.contains($0.session) }.prefix(SearchLimits.hits))
-                let end = all.count == rows ? all.last : nil
-                let position = hits.count == SearchLimits.hits ? hits.last : end
-                return .success(SearchStep(hits: hits, position: position?.id, index: index))
-            } catch {
-                return .failure(error)
+        let started = workers.queries.attempt(on: loop) { () throws(StorageError) -> SearchStep? in
+            let index = try store.index()
+            guard let all = try store.find(text, before: before, at: span, limit: rows) else {
+                return nil
             }
+            let hits = Array(all.filter { visible.contains($0.session) }.prefix(SearchLimits.hits))
+            let end = all.count == rows ? all.last : nil
+            let position = hits.count == SearchLimits.hits ? hits.last : end
+            return SearchStep(hits: hits, position: position?.id, index: index)
         } completion: { result in
             guard !node.isRetired else { return search.call.respond(Problem.ending) }
             switch result {
