@@ -164,17 +164,15 @@ extension API {
         var tags: [String]?
 
         func member(before: Project) throws(Problem) -> Member {
-            guard let id = Int64(agent), id > 0 else {
-                throw .invalidField("agent", .format, "must be an agent ID.")
-            }
+            let id: AgentID = try API.checkedID(agent, "agent", "must be an agent ID.")
             guard let permissions = Permissions(words: permissions) else {
                 throw .invalidField(
                     "permissions", .choice,
                     "can contain only view, reply, transfer, manage and broadcast.")
             }
             return Member(
-                agent: AgentID(id), permissions: permissions, isInScope: inScope ?? true,
-                tags: try tags.map(checkedTags) ?? before.member(AgentID(id))?.tags ?? [])
+                agent: id, permissions: permissions, isInScope: inScope ?? true,
+                tags: try tags.map(checkedTags) ?? before.member(id)?.tags ?? [])
         }
     }
 
@@ -342,6 +340,20 @@ extension API {
                 "must be \(bytes.lowerBound) to \(bytes.upperBound) bytes long.")
         }
         return Text(text)
+    }
+    /// Checks the length of a text that may be empty.
+    package static func checkLength(_ text: String, _ field: String, most: Int) throws(Problem) {
+        guard text.utf8.count > most else { return }
+        throw .invalidField(field, .length, "must be at most \(most) bytes long.")
+    }
+    /// An identifier, which is a positive number. `predicate` is that of `Problem.invalidField`.
+    package static func checkedID<ID: Identifier>(
+        _ text: String, _ field: String, _ predicate: String = "must be an ID."
+    ) throws(Problem) -> ID {
+        guard let number = Int64(text), number > 0 else {
+            throw .invalidField(field, .format, predicate)
+        }
+        return ID(number)
     }
     /// A new account's login, without surrounding whitespace.
     package static func checkedLogin(_ text: String?) throws(Problem) -> Text {

@@ -1,5 +1,7 @@
 /// Tables for spreadsheets (RFC 4180).
 package enum CSV {
+    package static let contentType = "text/csv; charset=utf-8"
+
     /// How a CSV file begins.
     package enum Form: Sendable {
         case plain

@@ -174,11 +174,7 @@ extension API {
                     reply throws(Problem) in
                     let name = try checked(
                         reply.name, "cannedReplies.name", 1...DeskBook.Limits.name)
-                    guard reply.text.utf8.count <= DeskBook.Limits.text else {
-                        throw .invalidField(
-                            "cannedReplies.text", .length,
-                            "must be at most \(DeskBook.Limits.text) bytes long.")
-                    }
+                    try checkLength(reply.text, "cannedReplies.text", most: DeskBook.Limits.text)
                     try TelegramText.checkVisible(Text(reply.text), field: "cannedReplies.text")
                     let files =
                         try reply.fileIDs(canUse: canUse) ?? old.first { $0.name == name }?.files

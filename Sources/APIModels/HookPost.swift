@@ -210,19 +210,7 @@ extension HookDelivery.Kind {
     }
 }
 
-extension HookEvents {
-    private static let names = HookDelivery.Kind.allCases.filter { $0 != .ping }
-        .map { (HookEvents(of: $0), $0.word) }
-    /// The API's words.
-    package var words: [String] { HookEvents.names.filter { contains($0.0) }.map(\.1) }
-    /// nil: one of them is no event.
-    package init?(words: [String]) {
-        self = []
-        for word in words {
-            guard let event = HookEvents.names.first(where: { $0.1 == word })?.0 else {
-                return nil
-            }
-            insert(event)
-        }
-    }
+extension HookEvents: WordSet {
+    package static let names: [(HookEvents, String)] =
+        HookDelivery.Kind.allCases.filter { $0 != .ping }.map { (HookEvents(of: $0), $0.word) }
 }

@@ -93,4 +93,10 @@ package struct Keyring: Sendable {
         if let secret = active.open(sealed, for: purpose) { return secret }
         return signers.dropFirst().compactMap { $0.key.open(sealed, for: purpose) }.first
     }
+
+    /// A project's bot token; nil if the project or its token is missing, or cannot be decrypted.
+    package func botToken(of project: Project?) -> Text? {
+        guard let project else { return nil }
+        return open(project.settings.sealedToken, for: .botToken)
+    }
 }

@@ -59,23 +59,18 @@ extension API {
             }
             return try checkEach(of: rules, "rules") { rule throws(Problem) in
                 let language = Text(rule.language ?? "").lowercased
-                guard let project = Int64(rule.project), project > 0 else {
-                    throw .invalidField("rules.project", .format, "must be a project ID.")
-                }
+                let project: ProjectID = try API.checkedID(
+                    rule.project, "rules.project", "must be a project ID.")
                 return LinkTerms.Rule(
                     name: try API.checked(rule.name, "rules.name", 1...LinkTerms.maxBytes),
                     value: try API.checked(rule.value, "rules.value", 0...LinkTerms.maxBytes),
-                    project: ProjectID(project), pool: try checkedPool(rule.pool),
-                    language: language)
+                    project: project, pool: try checkedPool(rule.pool), language: language)
             }
         }
 
         private static func checkedPool(_ id: String?) throws(Problem) -> PoolID? {
             guard let id, !id.isEmpty else { return nil }
-            guard let number = Int64(id), number > 0 else {
-                throw .invalidField("rules.pool", .format, "must be a pool ID.")
-            }
-            return PoolID(number)
+            return try API.checkedID(id, "rules.pool", "must be a pool ID.") as PoolID
         }
     }
 }

@@ -83,7 +83,7 @@ extension API {
             for (place, entry) in (links ?? []).enumerated() {
                 menu.links.append(
                     Menu.LinkStart(
-                        link: try identifier(entry.linkId, "links[\(place)].linkId"),
+                        link: try API.checkedID(entry.linkId, "links[\(place)].linkId"),
                         step: Text(entry.step ?? "")))
             }
             for (place, step) in steps.enumerated() {
@@ -217,18 +217,11 @@ extension Problem {
     }
 }
 
-private func identifier<ID: Identifier>(_ text: String, _ field: String) throws(Problem) -> ID {
-    guard let number = Int64(text), number > 0 else {
-        throw .invalidField(field, .format, "must be an ID.")
-    }
-    return ID(number)
-}
-
 func optionalIdentifier<ID: Identifier>(_ text: String?, _ field: String) throws(Problem)
     -> ID?
 {
     guard let text, !text.isEmpty else { return nil }
-    return try identifier(text, field) as ID
+    return try API.checkedID(text, field) as ID
 }
 
 extension API.LocalizedText? {

@@ -16,10 +16,7 @@ extension API {
             try API.checkCount(agents, "agents", most: API.maxMembers)
             var rule = MemberRule(tags: try API.checkedTags(tags ?? []))
             rule.agents = try checkEach(of: agents ?? [], "agents") { agent throws(Problem) in
-                guard let id = Int64(agent), id > 0 else {
-                    throw .invalidField("agents", .format, "must contain agent IDs.")
-                }
-                return AgentID(id)
+                try API.checkedID(agent, "agents", "must contain agent IDs.") as AgentID
             }
             return rule
         }

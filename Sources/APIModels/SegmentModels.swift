@@ -87,10 +87,7 @@ extension API.FilterBody {
             outcomes, "outcomes", limit: OutcomeLimits.types, Self.outcome)
         filter.language = try API.checkedLanguage(language ?? "")
         if let link, !link.isEmpty {
-            guard let number = Int64(link), number > 0 else {
-                throw .invalidField("link", .format, "must be a link ID.")
-            }
-            filter.link = LinkID(number)
+            filter.link = try API.checkedID(link, "link", "must be a link ID.") as LinkID
         }
         filter.activeWithinDays = try Self.days(activeWithinDays, "activeWithinDays")
         filter.inactiveForDays = try Self.days(inactiveForDays, "inactiveForDays")

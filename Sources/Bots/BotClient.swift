@@ -79,9 +79,7 @@ final class BotClient {
     func probe(within timeout: Duration, completion: @escaping (String?) -> Void) -> ServiceClient {
         var limits = ServiceClient.Limits(connections: 1)
         (limits.connect, limits.answer, limits.answerBytes) = (timeout, timeout, 64 << 10)
-        var headers = HTTPHeaders()
-        headers.append("Host", service.url.authority)
-        headers.append("Connection", "close")
+        let headers: HTTPHeaders = ["Host": service.url.authority, "Connection": "close"]
         let target = Array(service.url.path.utf8) + BotMethod.getMe.target(token: "0")
         let prober = service.sibling(limits: limits)
         prober.send(HTTPRequest(method: .get, target: target, headers: headers, body: [])) {
@@ -152,12 +150,16 @@ final class BotClient {
         _ upload: BotUpload, form: [UInt8], boundary: Text, token: Text,
         completion: @escaping Completion
     ) {
-        var headers = HTTPHeaders()
-        headers.append("Host", service.url.authority)
-        headers.append("Content-Type", BotUpload.contentType(boundary: boundary))
-        let target = Array(service.url.path.utf8) + upload.target(token: token)
-        let request = HTTPRequest(method: .post, target: target, headers: headers, body: form)
+        let request = formRequest(upload.target(token: token), form, boundary: boundary)
         sendMeasured(Call(method: upload.name, request: request, completion: completion))
+    }
+
+    private func formRequest(_ target: [UInt8], _ form: [UInt8], boundary: Text) -> HTTPRequest {
+        var headers: HTTPHeaders = ["Host": service.url.authority]
+        headers.append("Content-Type", BotUpload.contentType(boundary: boundary))
+        return HTTPRequest(
+            method: .post, target: Array(service.url.path.utf8) + target, headers: headers,
+            body: form)
     }
 
     /// Calls a method of the bot with this token; `begin` is asked when the call is about to be
@@ -182,12 +184,8 @@ final class BotClient {
         let method = BotMethod.setWebhook(settings)
         guard let certificate else { return call(method, token: token, completion: completion) }
         let boundary = BotUpload.boundary(SecureRandom.uint64(), SecureRandom.uint64())
-        var headers = HTTPHeaders()
-        headers.append("Host", service.url.authority)
-        headers.append("Content-Type", BotUpload.contentType(boundary: boundary))
-        let request = HTTPRequest(
-            method: .post, target: Array(service.url.path.utf8) + method.target(token: token),
-            headers: headers, body: settings.form(certificate: certificate, boundary: boundary))
+        let form = settings.form(certificate: certificate, boundary: boundary)
+        let request = formRequest(method.target(token: token), form, boundary: boundary)
         send(Call(method: method.name, request: request, completion: completion), token: token)
     }
 
@@ -213,10 +211,8 @@ final class BotClient {
         _ path: Text, token: Text, begin: @escaping () -> Bool,
         onBody: @escaping ServiceClient.BodyReceiver, completion: @escaping Completion
     ) {
-        var headers = HTTPHeaders()
-        headers.append("Host", service.url.authority)
-        let target =
-            Array(service.url.path.utf8) + BotMethod.fileTarget(token: token, path: path)
+        let headers: HTTPHeaders = ["Host": service.url.authority]
+        let target = Array(service.url.path.utf8) + BotMethod.fileTarget(token: token, path: path)
         let request = HTTPRequest(method: .get, target: target, headers: headers, body: [])
         send(
             Call(request: request, begin: begin, onBody: onBody, completion: completion),

@@ -81,21 +81,36 @@ extension Decision.Way {
     }
 }
 
-extension Permissions {
-    private static let names: [(Permissions, String)] = [
+/// An option set that the API shows as a list of words.
+package protocol WordSet: OptionSet where Element == Self {
+    /// Each option and its word, in the order of the list.
+    static var names: [(Self, String)] { get }
+}
+
+extension WordSet {
+    package var words: [String] { Self.names.filter { contains($0.0) }.map { $0.1 } }
+
+    /// Nil if a word names no option.
+    package init?(words: [String]) {
+        self.init()
+        for word in words {
+            guard let named = Self.names.first(where: { $0.1 == word }) else { return nil }
+            formUnion(named.0)
+        }
+    }
+}
+
+extension Permissions: WordSet {
+    package static let names: [(Permissions, String)] = [
         (.view, "view"), (.reply, "reply"), (.transfer, "transfer"), (.manage, "manage"),
         (.broadcast, "broadcast"),
     ]
-    var words: [String] { Permissions.names.filter { contains($0.0) }.map(\.1) }
-    init?(words: [String]) {
-        self = []
-        for word in words {
-            guard let permission = Permissions.names.first(where: { $0.1 == word })?.0 else {
-                return nil
-            }
-            insert(permission)
-        }
-    }
+}
+
+extension TokenScopes: WordSet {
+    package static let names: [(TokenScopes, String)] = [
+        (.read, "read"), (.sessions, "sessions"), (.manage, "manage"),
+    ]
 }
 
 extension DeliveryState {

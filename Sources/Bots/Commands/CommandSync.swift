@@ -47,9 +47,7 @@ final class CommandSync: Job {
     }
 
     private func token(of id: ProjectID) -> Text? {
-        node.state.project(id).flatMap {
-            node.secrets.open($0.settings.sealedToken, for: .botToken)
-        }
+        node.secrets.botToken(of: node.state.project(id))
     }
 
     private func check(_ id: ProjectID) {

@@ -274,9 +274,7 @@ package final class FileSender: Job {
         guard contents.count == messages.count else {
             return finish(turn, message, .failed(reason: Self.notKept, unreachable: nil))
         }
-        guard let project = node.state.project(message.project),
-            let token = node.secrets.open(project.settings.sealedToken, for: .botToken)
-        else {
+        guard let token = node.secrets.botToken(of: node.state.project(message.project)) else {
             return finish(turn, message, .failed(reason: DeliveryWords.noToken, unreachable: nil))
         }
         // Telegram does not group documents with other kinds, so an album changes as a whole.

@@ -93,9 +93,9 @@ final class BroadcastLane {
             bots[project]?.probed(isUp: isUp, now: node.loop.now)
             wake(project)
         }
-        guard let sealed = node.state.project(project)?.settings.sealedToken,
-            let token = node.secrets.open(sealed, for: .botToken)
-        else { return end(true) }
+        guard let token = node.secrets.botToken(of: node.state.project(project)) else {
+            return end(true)
+        }
         client.call(.getMe, token: token) { answer in
             switch BotAnswer(answer) {
             case .ok, .failed: end(true)
@@ -109,8 +109,6 @@ extension BotAnswer {
     /// Nil without a response.
     init?(_ answer: Result<HTTPResponse, BotClient.Failure>) {
         guard case .success(let response) = answer else { return nil }
-        self = .classify(
-            status: response.status, retryAfter: response.header("Retry-After"),
-            body: response.body)
+        self = response.botAnswer
     }
 }

@@ -120,9 +120,7 @@ package final class Delivery: Job {
     }
 
     private func call(_ message: OutboxMessage, epoch: UInt64) {
-        guard let project = node.state.project(message.project),
-            let token = node.secrets.open(project.settings.sealedToken, for: .botToken)
-        else {
+        guard let token = node.secrets.botToken(of: node.state.project(message.project)) else {
             scheduler.endedCall(message, wasMade: false)
             guard message.broadcast == nil else {
                 scheduler.broadcasts.halt(message, .botUnavailable, reason: DeliveryWords.noToken)

@@ -114,7 +114,7 @@ package struct WebhookRegistrar {
         _ method: BotMethod, certificate: [UInt8]? = nil, for project: Project,
         completion: @escaping (Result<JSONValue, BotCallFailure>) -> Void
     ) {
-        guard let token = node.secrets.open(project.settings.sealedToken, for: .botToken) else {
+        guard let token = node.secrets.botToken(of: project) else {
             return completion(.failure(.noToken))
         }
         let read: BotClient.Completion = { result in

@@ -52,7 +52,7 @@ struct AssignmentHandlers: Handlers {
                 header + CSV.bytes(views.map(\.row))
             } completion: { part in
                 call.respond(
-                    part: part, contentType: "text/csv; charset=utf-8",
+                    part: part, contentType: CSV.contentType,
                     then: last.map { last in
                         { export(query.continued(from: last), asOf: index, zone, call) }
                     })
@@ -82,13 +82,7 @@ extension AssignmentRecord {
 extension APICall {
     fileprivate func assignmentQuery(of project: ProjectID) throws(Problem) -> AssignmentQuery {
         let span = try span
-        let cause = try parameter("cause").map { word throws(Problem) in
-            guard let cause = AssignmentRecord.causes.first(where: { $0.word == word }) else {
-                let words = AssignmentRecord.causes.map(\.word).joined(separator: ", ")
-                throw .invalidParameter("cause", .choice, "must be one of \(words).")
-            }
-            return cause
-        }
+        let cause = try choice("cause", of: AssignmentRecord.causes, \.word)
         let query = AssignmentQuery(of: project, agent: try agentFilter, cause: cause, in: span)
         return try positionCursor.map(query.continued) ?? query
     }

@@ -74,7 +74,7 @@ private enum AuditFormat: Sendable {
 
     var contentType: String {
         switch self {
-        case .csv: "text/csv; charset=utf-8"
+        case .csv: CSV.contentType
         case .json: "application/json"
         }
     }

@@ -23,7 +23,7 @@ struct CheckupHandlers: Handlers {
     }
 
     private func inquire(_ project: Project, _ call: APICall) {
-        guard let token = secrets.open(project.settings.sealedToken, for: .botToken) else {
+        guard let token = secrets.botToken(of: project) else {
             return respondCheckup(project.id, (bot: .noToken, webhook: .noToken), call)
         }
         botInquiries.ask(about: project.id, token: token) { respondCheckup(project.id, $0, call) }

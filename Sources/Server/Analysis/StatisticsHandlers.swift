@@ -32,7 +32,7 @@ struct StatisticsHandlers: Handlers {
                 index: "\(appliedIndex)", totals, for: query, isWhole: isWhole, gaps: gaps[0],
                 gapsBefore: gaps[1], in: state, zone: zone)
             guard let csv else { return call.respondLarge { JSON.encode(numbers) } }
-            call.respondLarge(contentType: "text/csv; charset=utf-8") { csv.prefix + numbers.csv }
+            call.respondLarge(contentType: CSV.contentType) { csv.prefix + numbers.csv }
         }
     }
 
@@ -60,7 +60,7 @@ struct StatisticsHandlers: Handlers {
                     zone: zone)
             }
             guard let csv else { return call.respondLarge { JSON.encode(series()) } }
-            call.respondLarge(contentType: "text/csv; charset=utf-8") { csv.prefix + series().csv }
+            call.respondLarge(contentType: CSV.contentType) { csv.prefix + series().csv }
         }
     }
 

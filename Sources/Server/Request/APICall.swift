@@ -57,6 +57,16 @@ struct APICall: ContextUser {
         return number
     }
 
+    /// The case whose word is in the query; nil if the parameter is absent.
+    func choice<Case>(
+        _ name: Text, of cases: [Case], _ word: (Case) -> String
+    ) throws(Problem) -> Case? {
+        guard let given = parameter(name) else { return nil }
+        if let found = cases.first(where: { word($0) == given }) { return found }
+        let words = cases.map(word).joined(separator: ", ")
+        throw .invalidParameter("\(name)", .choice, "must be one of \(words).")
+    }
+
     /// The version that a change saw, from its body or from `If-Match`.
     func version(_ inBody: Int64?) throws(Problem) -> UInt64 {
         var seen = inBody

@@ -120,7 +120,7 @@ struct CustomerListHandlers: Handlers {
                 header + export.table.rows(found, links: links)
             } completion: { part in
                 call.respond(
-                    part: part, contentType: "text/csv; charset=utf-8",
+                    part: part, contentType: CSV.contentType,
                     then: last.map { last in
                         { send(export, order.continued(after: last), after: [], call) }
                     })

@@ -60,7 +60,7 @@ struct FileHandlers: Handlers {
         _ wanted: WantedFile, of session: SessionID, _ from: SessionID, _ call: APICall
     ) {
         guard let project = (state.session(session)?.project).flatMap({ state.project($0) }),
-            let token = secrets.open(project.settings.sealedToken, for: .botToken)
+            let token = secrets.botToken(of: project)
         else { return call.respond(Problem.fileRefused(StoredReason.text(DeliveryWords.noToken))) }
         if wanted.isKnown(to: call.exchange.request) {
             let headers: HTTPHeaders = [

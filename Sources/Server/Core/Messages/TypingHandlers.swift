@@ -26,8 +26,7 @@ final class TypingHandlers: Handlers {
         }
         call.respondNothing()
         guard session.state == .assigned, !session.isOutOfReach,
-            let project = state.project(session.project),
-            let token = secrets.open(project.settings.sealedToken, for: .botToken),
+            let token = secrets.botToken(of: state.project(session.project)),
             pace.mayTell(id, now: loop.now)
         else { return }
         indicator.show(in: session.user.rawValue, topic: session.topic, token: token)

@@ -31,10 +31,7 @@ struct IntakeHandlers: Handlers {
     private func setWebhook(_ call: APICall) throws(Problem) {
         let project = try call.activeProject()
         let typed = try call.body(Body.self).url ?? configuration.publicListener.baseURL
-        guard typed.utf8.count <= Self.maxWebhookURLBytes else {
-            throw .invalidField(
-                "url", .length, "must be at most \(Self.maxWebhookURLBytes) bytes long.")
-        }
+        try API.checkLength(typed, "url", most: Self.maxWebhookURLBytes)
         guard let base = ServiceURL.normalized(typed) else {
             throw .invalidField("url", .format, "\(ServiceURL.expectation).")
         }
@@ -46,7 +43,7 @@ struct IntakeHandlers: Handlers {
                 "\(objection) Nothing was changed.", .format, field: "url",
                 hint: "Use a public HTTPS URL, or use polling, which needs no public address.")
         }
-        guard secrets.open(project.settings.sealedToken, for: .botToken) != nil,
+        guard secrets.botToken(of: project) != nil,
             secrets.open(project.settings.sealedSecret, for: .webhookSecret) != nil
         else { throw WebhookRegistrar.noToken }
         withWebhookInfo(of: project, call) { previous in
@@ -156,9 +153,7 @@ struct IntakeHandlers: Handlers {
 
     /// Programs often put the bot token in their URL, whole or only its second part.
     func withoutToken(_ url: String, of id: ProjectID) -> String {
-        let token = state.project(id).flatMap {
-            secrets.open($0.settings.sealedToken, for: .botToken)
-        }
+        let token = secrets.botToken(of: state.project(id))
         guard let secret = token?.string.split(separator: ":").last else { return url }
         return url.replacing(secret, with: "***")
     }
@@ -167,7 +162,7 @@ struct IntakeHandlers: Handlers {
     private func showWebhook(_ call: APICall) throws(Problem) {
         let project = try call.managedProject()
         var view = API.WebhookView(project, in: state)
-        guard secrets.open(project.settings.sealedToken, for: .botToken) != nil else {
+        guard secrets.botToken(of: project) != nil else {
             view.problem = WebhookRegistrar.noToken.sentence
             return call.respond(view)
         }

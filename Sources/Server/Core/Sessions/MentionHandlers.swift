@@ -31,11 +31,9 @@ struct MentionHandlers: Handlers {
         let text = try API.checked(body.text, "text", 1...PrivateNote.maxBytes)
         try API.checkCount(body.mentions, "mentions", most: Mention.maxPerNote)
         var colleagues: [AgentID] = []
-        for (place, id) in (body.mentions ?? []).enumerated() {
-            guard let number = Int64(id), number > 0 else {
-                throw .invalidField("mentions[\(place)]", .format, "must be an agent ID.")
-            }
-            if !colleagues.contains(AgentID(number)) { colleagues.append(AgentID(number)) }
+        for (place, text) in (body.mentions ?? []).enumerated() {
+            let id: AgentID = try API.checkedID(text, "mentions[\(place)]", "must be an agent ID.")
+            if !colleagues.contains(id) { colleagues.append(id) }
         }
         let author = call.caller.agent
         let command: Command =

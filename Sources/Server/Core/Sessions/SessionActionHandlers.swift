@@ -105,9 +105,7 @@ struct SessionActionHandlers: Handlers {
         }
         let version = try call.version(body.version)
         let remark = body.remark ?? ""
-        guard remark.utf8.count <= 4096 else {
-            throw .invalidField("remark", .length, "must be at most 4096 bytes long.")
-        }
+        try API.checkLength(remark, "remark", most: 4096)
         let command = Command.transfer(
             session, by: call.caller.agent, to: target, version: version,
             remark: Text(remark), confirmed: body.confirm ?? false)

@@ -104,19 +104,3 @@ extension API {
         var expiresAt: String?
     }
 }
-
-extension TokenScopes {
-    private static let names: [(TokenScopes, String)] = [
-        (.read, "read"), (.sessions, "sessions"), (.manage, "manage"),
-    ]
-    var words: [String] { TokenScopes.names.filter { contains($0.0) }.map(\.1) }
-    init?(words: [String]) {
-        self = []
-        for word in words {
-            guard let scope = TokenScopes.names.first(where: { $0.1 == word })?.0 else {
-                return nil
-            }
-            insert(scope)
-        }
-    }
-}

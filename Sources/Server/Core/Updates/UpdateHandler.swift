@@ -273,9 +273,9 @@ final class UpdateHandler {
     }
 
     private func answerCallback(_ query: Text, notice: Text?, of project: ProjectID) {
-        guard let settings = state.project(project)?.settings,
-            let token = node.secrets.open(settings.sealedToken, for: .botToken)
-        else { return node.metrics.count(.callbacksUnanswered) }
+        guard let token = node.secrets.botToken(of: state.project(project)) else {
+            return node.metrics.count(.callbacksUnanswered)
+        }
         callbackAnswers.answer(query, notice: notice, token: token) {
             [weak self] isTaken in
             self?.node.metrics.count(isTaken ? .callbacksAnswered : .callbacksUnanswered)

@@ -32,10 +32,8 @@ struct LinkHandlers: Handlers {
 
     private func createLink(_ call: APICall) throws(Problem) {
         let body = try call.body(API.LinkBody.self)
-        guard let number = body.project.flatMap({ Int64($0) }), number > 0 else {
-            throw .invalidField("project", .format, "must be a project ID.")
-        }
-        let project = ProjectID(number)
+        let project: ProjectID = try API.checkedID(
+            body.project ?? "", "project", "must be a project ID.")
         guard call.mayManage(project) else { throw .forbidden }
         var settings = LinkSettings(
             code: try body.code.map(API.checkedCode) ?? unusedCode(in: project),

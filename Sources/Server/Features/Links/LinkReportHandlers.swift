@@ -67,7 +67,7 @@ struct LinkReportHandlers: Handlers {
             guard let table = question.table else {
                 return call.respondLarge { JSON.encode(model(index, report, isWhole)) }
             }
-            call.respondLarge(contentType: "text/csv; charset=utf-8") {
+            call.respondLarge(contentType: CSV.contentType) {
                 table.form.prefix + model(index, report, isWhole).csv(table.part)
             }
         }
@@ -110,26 +110,14 @@ struct LinkQuestion {
 
     init(_ call: APICall, now: LogTime) throws(Problem) {
         asked = try call.span
-        property = try call.parameter("by").map { word throws(Problem) in
-            guard let property = ClickReport.Property(rawValue: word) else {
-                let words = ClickReport.Property.allCases.map(\.rawValue).joined(separator: ", ")
-                throw .invalidParameter("by", .choice, "must be one of \(words).")
-            }
-            return property
-        }
+        property = try call.choice("by", of: ClickReport.Property.allCases, \.rawValue)
         uniqueHours = try call.number(
             "uniqueHours", default: 24, in: 1...LinkQuery.maxUniqueHours)
         guard let touch = RevenueQuery.Touch(rawValue: call.parameter("touch") ?? "last") else {
             throw .invalidParameter("touch", .choice, "must be first or last.")
         }
         self.touch = touch
-        let part = try call.parameter("what").map { word throws(Problem) in
-            guard let part = ReportPart(rawValue: word) else {
-                let words = ReportPart.allCases.map(\.rawValue).joined(separator: ", ")
-                throw .invalidParameter("what", .choice, "must be one of \(words).")
-            }
-            return part
-        }
+        let part = try call.choice("what", of: ReportPart.allCases, \.rawValue)
         table = try call.csv.map { (part: part ?? .breakdown, form: $0) }
         zone = try call.zone
         guard call.parameter("interval") != nil || part == .periods else { return }

@@ -149,7 +149,7 @@ final class BotAPIHandler: ContextUser {
     /// An archived project still serves its program, which may have a backlog to fetch.
     private func programBot(of project: Project) -> ProgramBot? {
         guard project.lifecycle != .deleted else { return nil }
-        return secrets.open(project.settings.sealedToken, for: .botToken).map {
+        return secrets.botToken(of: project).map {
             ProgramBot(
                 project: project.id, token: $0, isEnabled: project.settings.botProgram.enabled)
         }

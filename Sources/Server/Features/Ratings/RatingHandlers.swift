@@ -39,7 +39,7 @@ struct RatingHandlers: Handlers {
                 gaps: found.1, state: state, zone: zone)
             let whole = { @Sendable in report.withPeriods(of: found.0, zone: zone) }
             guard let csv else { return call.respondLarge { JSON.encode(whole()) } }
-            call.respondLarge(contentType: "text/csv; charset=utf-8") { csv.prefix + whole().csv }
+            call.respondLarge(contentType: CSV.contentType) { csv.prefix + whole().csv }
         }
     }
 

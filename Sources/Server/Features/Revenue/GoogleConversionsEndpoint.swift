@@ -56,8 +56,7 @@ extension ConversionHandlers {
             let next = { send(scan, after: [], call) }
             guard part.isEmpty, !scan.isDone else {
                 return call.respond(
-                    part: part, contentType: "text/csv; charset=utf-8",
-                    then: scan.isDone ? nil : next)
+                    part: part, contentType: CSV.contentType, then: scan.isDone ? nil : next)
             }
             if call.exchange.isOpen { next() }
         }
