@@ -151,7 +151,7 @@ final class ChangeFeed {
                 let note = notes[Int64(clamping: index.rawValue)]
                 add(.item(key, row: rows[key] ?? [], note: note), of: id, at: index)
             case .outboxChanged(let id):
-                guard let message = node.state.outbox(id), message.isInHistory else { continue }
+                guard let message = state.outbox(id), message.isInHistory else { continue }
                 let key = ChangeStream.ItemKey(session: message.session, ordinal: message.ordinal)
                 add(.delivery(key, id), of: message.session, at: index)
             case .agentChanged(let id):

@@ -33,57 +33,60 @@ final class PushEncoder {
     init(node: Node) { self.node = node }
 
     /// The message for a console; nil if it gets none.
-    func message(_ update: PushBatch.Update, for console: LiveConsole, index: LogIndex) -> [UInt8]?
+    func message(_ update: PushBatch.Update, for console: LiveConsole, _ state: RoutingState)
+        -> [UInt8]?
     {
-        let viewer = console.agent
+        let (viewer, index) = (console.agent, console.batch.index)
         return switch update {
-        case .session(let id, let change) where hides(id, from: console):
+        case .session(let id, let change) where hides(id, from: console, state):
             // One that an agent returned to the bot has left the console's lists.
-            change.hasLeft && node.state.session(id)?.isBotOnly == false
+            change.hasLeft && state.session(id)?.isBotOnly == false
                 ? cached(.gone(id, index)) { LiveMessage.gone(id, index: index) } : nil
-        case .item(let key, _) where hides(key.session, from: console): nil
-        case .agent(let id, let changedAt): agent(id, for: viewer, changedAt: changedAt)
-        case .project(let id): project(id, for: viewer, index: index)
-        case .session(let id, let change): session(id, change, for: viewer, index: index)
-        case .item(let key, let source): item(key, source, for: viewer, index: index)
+        case .item(let key, _) where hides(key.session, from: console, state): nil
+        case .agent(let id, let changedAt): agent(id, for: viewer, changedAt: changedAt, state)
+        case .project(let id): project(id, for: viewer, index: index, state)
+        case .session(let id, let change): session(id, change, for: viewer, index: index, state)
+        case .item(let key, let source): item(key, source, for: viewer, index: index, state)
         case .watching(let showsAll): LiveMessage.watching(showsAll: showsAll)
         }
     }
 
     /// Whether a session is the bot's, needs no agent, and the console has not asked for it.
-    private func hides(_ id: SessionID, from console: LiveConsole) -> Bool {
-        node.state.isOfBot(id) && !console.filter.sendsBotSession(id)
-            && !node.state.hasUndeliveredReplies(id)
+    private func hides(_ id: SessionID, from console: LiveConsole, _ state: RoutingState) -> Bool {
+        state.isOfBot(id) && !console.filter.sendsBotSession(id)
+            && !state.hasUndeliveredReplies(id)
     }
 
-    private func agent(_ id: AgentID, for viewer: AgentID, changedAt: LogIndex) -> [UInt8]? {
-        let presence = node.state.presence(of: id, seenBy: viewer, at: node.logTime)
-        let mentions = id == viewer ? node.state.mentionIDs(of: id) : nil
-        let phoneUntil = node.state.phoneUntil(of: id, seenBy: viewer, at: node.logTime)
+    private func agent(
+        _ id: AgentID, for viewer: AgentID, changedAt: LogIndex, _ state: RoutingState
+    ) -> [UInt8]? {
+        let presence = state.presence(of: id, seenBy: viewer, at: node.logTime)
+        let mentions = id == viewer ? state.mentionIDs(of: id) : nil
+        let phoneUntil = state.phoneUntil(of: id, seenBy: viewer, at: node.logTime)
         return cached(.agent(id, presence, phoneUntil: phoneUntil, mentions: mentions, changedAt)) {
             LiveMessage.agent(
-                node.state.summary(id, presence: presence),
-                isAway: node.state.agent(id)?.isAway ?? false, phoneUntil: phoneUntil,
+                state.summary(id, presence: presence),
+                isAway: state.agent(id)?.isAway ?? false, phoneUntil: phoneUntil,
                 mentions: mentions)
         }
     }
 
-    private func project(_ id: ProjectID, for viewer: AgentID, index: LogIndex) -> [UInt8]? {
-        let permissions = node.state.permissions(of: viewer, in: id)
+    private func project(
+        _ id: ProjectID, for viewer: AgentID, index: LogIndex, _ state: RoutingState
+    ) -> [UInt8]? {
+        let permissions = state.permissions(of: viewer, in: id)
         guard !permissions.isEmpty else { return nil }
         return cached(.project(id, permissions, index)) {
-            guard let project = node.state.project(id) else { return nil }
+            guard let project = state.project(id) else { return nil }
             return LiveMessage.project(
-                node.state.view(project, for: viewer, at: node.logTime), index: index)
+                state.view(project, for: viewer, at: node.logTime), index: index)
         }
     }
 
     private func session(
-        _ id: SessionID, _ change: PushBatch.SessionChange, for viewer: AgentID, index: LogIndex
-    )
-        -> [UInt8]?
-    {
-        let state = node.state
+        _ id: SessionID, _ change: PushBatch.SessionChange, for viewer: AgentID, index: LogIndex,
+        _ state: RoutingState
+    ) -> [UInt8]? {
         guard state.canSee(viewer, id) else {
             guard change.hasLeft else { return nil }
             // A deleted session has no project any more. Only those who saw it get its departure.
@@ -103,9 +106,8 @@ final class PushEncoder {
 
     private func item(
         _ key: ChangeStream.ItemKey, _ source: PushBatch.ItemSource, for viewer: AgentID,
-        index: LogIndex
+        index: LogIndex, _ state: RoutingState
     ) -> [UInt8]? {
-        let state = node.state
         guard state.canSee(viewer, key.session) else { return nil }
         let reader = source.note == nil ? nil : viewer
         return cached(.item(key, changedAt: source.changedAt, reader: reader)) {

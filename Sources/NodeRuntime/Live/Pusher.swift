@@ -2,6 +2,7 @@ import APIModels
 import HTTPService
 import Jobs
 import Raft
+import Routing
 import Transport
 
 /// Sends consoles their backlogs: at once to a quiet console, in batches to a busy one, and within
@@ -102,11 +103,13 @@ final class Pusher {
             for console in stream.readers.values { enqueue(console) }
             if EventLoop.clock() - start > slice { break }
         }
+        // Each read of `node.state` copies it, and nothing changes it during a slice.
+        let state = node.state
         // Each console is served at most once, so its socket is flushed between two visits.
         for _ in 0..<queue.count {
             let console = queue.removeFirst()
             console.isQueued = false
-            if serve(console, until: start + slice - writes) { writes += Limits.writeCost }
+            if serve(console, state, until: start + slice - writes) { writes += Limits.writeCost }
             if EventLoop.clock() - start + writes >= slice { break }
         }
         let now = node.loop.now
@@ -118,7 +121,8 @@ final class Pusher {
     }
 
     /// Sends a console its next batch or a part of it. Returns whether it wrote to the socket.
-    private func serve(_ console: LiveConsole, until deadline: Int64) -> Bool {
+    private func serve(_ console: LiveConsole, _ state: RoutingState, until deadline: Int64) -> Bool
+    {
         guard !console.streams.isEmpty else { return false }
         if console.mustReload { return sendRefresh(to: console) }
         let now = node.loop.now
@@ -147,11 +151,11 @@ final class Pusher {
         }
         var hasWritten = false
         while let update = console.batch.updates.popFirst() {
-            if let message = encoder.message(update, for: console, index: console.batch.index) {
+            if let message = encoder.message(update, for: console, state) {
                 send(message, to: console)
                 hasWritten = true
-            } else if case .session(let id, _) = update, node.state.isEvicted(id),
-                node.state.canSee(console.agent, id)
+            } else if case .session(let id, _) = update, state.isEvicted(id),
+                state.canSee(console.agent, id)
             {
                 // The console is so far behind that the changed session has left memory.
                 reload(console)
