@@ -10,6 +10,8 @@ let strict: [SwiftSetting] = [
     .enableUpcomingFeature("ExistentialAny"),
     // The rooms call each other in small steps on the hot path; optimised together they inline.
     .unsafeFlags(["-cross-module-optimization"], .when(configuration: .release)),
+    // Run-time checks of exclusive access cost a tenth of the event loop. `make test` keeps them.
+    .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
 ]
 
 /// A pure room is optimised in debug builds, too: `make mutations` and a plain `swift test` run
@@ -70,7 +72,7 @@ let package = Package(
         room("Base", ["Crypto", "Raft", "Transport", "Wire"]),
         room("HTTPService", ["Base", "HTTP", "Transport", "Wire"]),
         room("Peers", ["Base", "Crypto", "Raft", "Transport", "Wire"]),
-        room("AdminCLI", ["Base", "Crypto", "HTTP", "Routing", "Transport", "Wire"]),
+        room("AdminCLI", ["Base", "Crypto", "HTTP", "RoutingModel", "Transport", "Wire"]),
         room(
             "APIModels",
             ["Base", "Crypto", "HTTP", "Raft", "Replica", "Routing", "Telegram", "Wire"]),
@@ -90,7 +92,7 @@ let package = Package(
         room(
             "Deliveries",
             ["APIModels", "Base", "HTTP", "HTTPService", "Jobs", "Routing", "Transport", "Wire"]),
-        room("Translators", ["Base", "HTTP", "HTTPService", "Routing", "Transport", "Wire"]),
+        room("Translators", ["Base", "HTTP", "HTTPService", "RoutingModel", "Transport", "Wire"]),
         room(
             "NodeRuntime",
             [

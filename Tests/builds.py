@@ -20,7 +20,8 @@ ARGUMENTS: dict[Path, list[str]] = {
     DEBUG: [],
     RELEASE: ["-c", "release", "--static-swift-stdlib"],
     OPTIMISED: [
-        *LOCATION_OF_OPTIMISED, "-debug-info-format", "none", "-Xswiftc", "-enable-testing"],
+        *LOCATION_OF_OPTIMISED, "-debug-info-format", "none", "-Xswiftc", "-enable-testing",
+        "-Xswiftc", "-enforce-exclusivity=checked"],
 }
 # The programs that this test run has already built, separated by commas. Child processes, such as
 # pytest's workers, inherit the variable and do not build again.

@@ -1,4 +1,4 @@
-import Routing
+import RoutingModel
 
 /// A project's translation service and its credentials. An empty string means "not set".
 package struct TranslationAccess: Hashable, Sendable {

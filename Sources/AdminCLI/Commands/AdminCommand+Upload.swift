@@ -1,7 +1,7 @@
 import Base
 import Foundation
 import HTTP
-import Routing
+import RoutingModel
 import Wire
 
 /// `session send-file`.

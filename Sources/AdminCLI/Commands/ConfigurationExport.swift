@@ -1,5 +1,5 @@
 import Glibc
-import Routing
+import RoutingModel
 import Wire
 
 /// The configuration of a cluster as a document: agents, projects with their members, pools and

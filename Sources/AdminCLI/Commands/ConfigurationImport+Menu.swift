@@ -1,4 +1,4 @@
-import Routing
+import RoutingModel
 import Wire
 
 /// Imports the field `menu` of a project, once its links, pools, tags and customer fields exist.

@@ -1,5 +1,5 @@
 import HTTP
-import Routing
+import RoutingModel
 
 /// The objects that one request of a dry run refers to and that earlier steps would have created.
 struct DryRunRequest {

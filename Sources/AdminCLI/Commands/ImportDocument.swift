@@ -1,6 +1,6 @@
 import Base
 import Glibc
-import Routing
+import RoutingModel
 import Wire
 
 /// An import file whose structure is checked, with logins and bot names spelled as the cluster has

@@ -1,6 +1,6 @@
 import Base
 import Glibc
-import Routing
+import RoutingModel
 import Wire
 
 /// A project's translation settings in an export. The API key is a secret, and so is left out.

@@ -1,6 +1,6 @@
 import Base
 import HTTP
-import Routing
+import RoutingModel
 import Wire
 
 /// Builds the requests of one kind of translation service and reads its responses, without I/O.
