@@ -1,5 +1,4 @@
 import Raft
-import Routing
 import Wire
 
 /// What an operator wants of the cluster itself rather than of the state: it is not a command.

@@ -1,5 +1,4 @@
 import Raft
-import Routing
 import Wire
 
 extension Replica {

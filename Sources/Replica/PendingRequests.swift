@@ -1,5 +1,4 @@
 import Raft
-import Routing
 
 /// This node's requests without an answer, in the order of their sequences.
 ///

@@ -1,5 +1,4 @@
 import Raft
-import Routing
 
 /// How much room a node's disk has, as its shell judges it.
 public enum Room: UInt8, Comparable, Hashable, Sendable {

@@ -1,4 +1,3 @@
-import Base
 import HTTP
 import HTTPService
 import Transport

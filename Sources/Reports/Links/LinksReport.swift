@@ -1,5 +1,4 @@
 import APIModels
-import Base
 import Routing
 import Storage
 import Wire

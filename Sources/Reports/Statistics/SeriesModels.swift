@@ -2,7 +2,6 @@ import APIModels
 import Base
 import Routing
 import Storage
-import Wire
 
 extension API {
     /// The statistics of a project or of one agent, by hour or by day.

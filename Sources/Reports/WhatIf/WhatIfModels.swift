@@ -1,7 +1,6 @@
 import APIModels
 import Base
 import Routing
-import Storage
 
 extension API {
     /// What is asked of a what-if.

@@ -1,5 +1,3 @@
-import Wire
-
 /// Lengths beyond which a field is refused, in bytes.
 package enum FieldLimits {
     package static let login = 128

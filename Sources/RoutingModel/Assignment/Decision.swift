@@ -1,5 +1,3 @@
-import Wire
-
 /// The answer of the router for one session at one log index, with its reasons.
 public struct Decision: Hashable, Sendable {
     /// What made the router look.

@@ -1,5 +1,3 @@
-import Wire
-
 /// A destination's backoff and expiry. `apply` enforces both, so they survive a change of leader,
 /// and changing a released policy needs a new feature level.
 public struct RetryPolicy: Sendable {

@@ -1,5 +1,3 @@
-import Wire
-
 /// The priority of a chat in its bot's queue. It is derived from the messages and never stored.
 public enum OutboxLane: Comparable, Hashable, Sendable, CaseIterable {
     /// The chat has a queued reply, file, edit or deletion. Automatic messages in front of it share

@@ -1,5 +1,3 @@
-import Wire
-
 /// How much of a bot's rate limit one node has used since its previous report.
 public struct BotUsage: Hashable, Sendable {
     /// The bot's project.

@@ -1,5 +1,3 @@
-import Wire
-
 /// Objects that a dry run assumes to exist, because earlier requests would have created them.
 public struct PlannedObjects: Sendable {
     /// The ID of the first placeholder of each kind. No log index gets this high.

@@ -1,5 +1,3 @@
-import Wire
-
 /// One bot with its routing rules, as the console shows it.
 public struct Project: Hashable, Sendable {
     /// The log index that created it.

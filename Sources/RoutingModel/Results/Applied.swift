@@ -1,5 +1,3 @@
-import Wire
-
 /// What one or more commands changed, in order.
 public struct Applied: Sendable {
     /// Rows written or deleted; a later one of the same key replaces an earlier one.

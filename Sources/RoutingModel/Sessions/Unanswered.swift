@@ -1,5 +1,3 @@
-import Wire
-
 // A customer waits from their oldest unanswered message until an agent answers. Automatic messages,
 // transfers and further messages neither end nor restart the wait. A snooze suspends it.
 extension Session {

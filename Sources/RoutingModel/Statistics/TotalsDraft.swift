@@ -1,5 +1,3 @@
-import Wire
-
 /// The totals that one step of retention adds, by quarter.
 public struct TotalsDraft: Sendable {
     private var byQuarter: [Int64: KeptTotals] = [:]

@@ -1,6 +1,5 @@
 import HTTP
 import Transport
-import Wire
 
 /// One connection to a webhook: one update on its way at a time, kept alive between them.
 final class WebhookConnection {

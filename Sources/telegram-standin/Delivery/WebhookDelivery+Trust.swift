@@ -1,6 +1,5 @@
 import Glibc
 import Transport
-import Wire
 
 extension WebhookDelivery {
     /// Trust in one certificate alone, which OpenSSL wants to read from a file.

@@ -1,4 +1,3 @@
-import Telegram
 import Wire
 
 /// A bot: its conversations, its files and the updates that wait for it.

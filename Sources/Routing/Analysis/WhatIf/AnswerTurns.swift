@@ -1,5 +1,3 @@
-import Wire
-
 /// Finds those turns in a recording. A rehearsal has no outbox, so it cannot find them itself.
 struct AnswerTurns: Sendable {
     /// By log index.

@@ -1,5 +1,3 @@
-import Wire
-
 /// What a person did with a session, as the record has it. Under other rules it is done by whoever
 /// has the session then, after the same pause since the last thing that happened in it.
 struct Deed: Sendable {

@@ -1,5 +1,3 @@
-import Wire
-
 /// What a rehearsal needs from the recording to lead customers through menus as they went.
 struct MenuTurns: Sendable {
     /// By log index. A rehearsal has no outbox, so it cannot find these itself.

@@ -1,5 +1,3 @@
-import Wire
-
 /// The first pass of a what-if: plays a stretch of the log as it was, and notes what people did, so
 /// that it can be done again under other rules.
 struct Recording: Sendable {

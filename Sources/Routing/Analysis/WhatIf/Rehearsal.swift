@@ -1,5 +1,3 @@
-import Wire
-
 /// The second pass of a what-if: plays a stretch of the log under other rules, by the same `apply`.
 ///
 /// Messages of customers and the presence of agents come as they are recorded. What an agent did

@@ -1,5 +1,3 @@
-import Wire
-
 /// What is counted of one project while a stretch of the log is played.
 struct RoutingTally: Sendable {
     private struct Known {

@@ -1,5 +1,3 @@
-import Wire
-
 /// What a what-if asks for: rules of one project, and limits of agents, that are other than they
 /// were. What is nil stays as it was.
 public struct RuleChanges: Sendable {

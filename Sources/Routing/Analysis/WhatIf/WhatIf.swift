@@ -1,5 +1,3 @@
-import Wire
-
 /// One entry of the routing journal: a command in the form of `Command.forJournal`.
 public struct JournalEntry: Hashable, Sendable {
     /// The log index.

@@ -1,5 +1,3 @@
-import Wire
-
 extension RoutingState {
     /// A new pool of a project. It begins at the project's cursor.
     mutating func createPool(

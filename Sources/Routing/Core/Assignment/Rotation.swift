@@ -1,5 +1,3 @@
-import Wire
-
 /// Who would receive a project's next sessions, for sessions without a pool or a preference.
 public struct Rotation: Sendable {
     /// How the next session would be assigned.

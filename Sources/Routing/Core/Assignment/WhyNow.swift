@@ -1,5 +1,3 @@
-import Wire
-
 /// One change that would release a waiting session, everything else being as it is.
 public enum Release: Hashable, Sendable {
     /// The agent's limit of open sessions were this.

@@ -1,5 +1,3 @@
-import Wire
-
 /// A set in ascending order, kept in chunks so that no insertion or removal moves more than one
 /// chunk and growing never copies the whole.
 struct OrderedSet<Element: Comparable & Sendable>: Sendable {

@@ -1,5 +1,3 @@
-import Wire
-
 // Which evicted sessions a command or a request needs, and a state for reading them.
 extension RoutingState {
     /// How many sessions are evicted.

@@ -1,5 +1,3 @@
-import Wire
-
 /// What other rows say about an evicted session whose own rows are lost.
 public struct SessionRemains: Sendable {
     /// The customer.

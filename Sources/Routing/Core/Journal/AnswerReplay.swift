@@ -1,5 +1,3 @@
-import Wire
-
 /// A session became unanswered because its answer was lost, or answered because it was restored.
 struct AnswerTurn: Sendable {
     var chat: Chat

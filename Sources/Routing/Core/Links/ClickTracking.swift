@@ -1,5 +1,3 @@
-import Wire
-
 extension RoutingState {
     /// Whether clicks that lead to a project keep their click IDs and `Sec-GPC`.
     public func keepsClickIDs(of id: ProjectID) -> Bool {

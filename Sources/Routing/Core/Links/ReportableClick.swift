@@ -1,5 +1,3 @@
-import Wire
-
 /// Whether a conversion may be reported to an ad platform, and with which click.
 public enum ReportableClick: Hashable, Sendable {
     /// The click, which has `tracking`. Its address and user agent are empty unless still kept.

@@ -1,5 +1,3 @@
-import Wire
-
 extension RoutingState {
     /// The other messages of an album that are still in the outbox, in order.
     func albumMates(of message: OutboxMessage) -> [OutboxMessage] {

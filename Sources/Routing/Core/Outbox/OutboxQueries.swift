@@ -1,5 +1,3 @@
-import Wire
-
 // The sender's view of the outbox. No query reads more messages than its caller rejects.
 extension RoutingState {
     /// The projects with a chat whose next message is queued.

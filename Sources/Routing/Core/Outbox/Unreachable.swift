@@ -1,5 +1,3 @@
-import Wire
-
 extension RoutingState {
     /// Notes on a session whether its customer can be reached.
     mutating func mark(_ unreachable: Unreachable?, on session: inout Session, in slot: Int) {

@@ -1,5 +1,3 @@
-import Wire
-
 // "Available on my phone": for a limited time, an agent without a visible page is assigned the
 // sessions that no colleague at a console can take, and the timers treat them as present.
 extension RoutingState {

@@ -1,5 +1,3 @@
-import Wire
-
 /// The owner of the customer data in a log entry. Erasure and retention find data only through
 /// sessions and click rows, so a node compacts away an entry whose owner does not exist.
 public enum CustomerTrace: Hashable, Sendable {

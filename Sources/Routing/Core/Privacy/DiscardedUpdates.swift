@@ -1,5 +1,3 @@
-import Wire
-
 extension RoutingState {
     /// Whether the update would change no session: its project is archived or deleted, or it can
     /// only join a session and its customer has none.

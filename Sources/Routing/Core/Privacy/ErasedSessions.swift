@@ -1,5 +1,3 @@
-import Wire
-
 /// The sessions that erasures concern. Derived from the rows, and never stored.
 ///
 /// `Session.previous` cannot list them: feature level 1 did not record it, and an erasure under way

@@ -1,5 +1,3 @@
-import Wire
-
 extension RoutingState {
     /// Adds to a session's history. The row is written at once; the session keeps only the count.
     mutating func record(

@@ -1,5 +1,3 @@
-import Wire
-
 extension RoutingState {
     /// A manager takes a session over from its agent, or out of the queue: recorded, and shown to
     /// the agent. As with any choice by name, the cursor stays and what is pending is cancelled.

@@ -1,5 +1,3 @@
-import Wire
-
 extension RoutingState {
     /// Serves what is due, in (time, key) order: triggers all, expiries within the entry's bound.
     ///

@@ -1,5 +1,3 @@
-import Wire
-
 /// The replicated state of an optional feature, and its answer to each event that can affect any
 /// stored data. No requirement has a default, so that a feature cannot overlook one.
 ///

@@ -1,5 +1,3 @@
-import Wire
-
 // An operator set log time back, after a wrong clock had moved it ahead. Times that decide what
 // happens next may now lie in the future; they are moved to the present, so their timers restart.
 // Records of the past (histories, audit lines, completed sessions) keep the dates they were given.

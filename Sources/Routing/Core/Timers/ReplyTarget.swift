@@ -1,5 +1,3 @@
-import Wire
-
 // The reply target moves no session. It records results and alerts managers. Timers store only
 // their start, so a change of the target or the hours applies to every wait without visiting any.
 extension RoutingState {

@@ -1,5 +1,3 @@
-import Wire
-
 // What follows a broadcast: the customer's message, or their press of one of its buttons.
 extension RoutingState {
     /// Takes a press, whose numbers are the broadcast and the button, as a message with the

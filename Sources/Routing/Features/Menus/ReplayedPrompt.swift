@@ -1,5 +1,3 @@
-import Wire
-
 /// A prompt that failed or may not have arrived, or a question that was sent.
 struct ReplayedPrompt: Equatable, Sendable {
     var chat: Chat

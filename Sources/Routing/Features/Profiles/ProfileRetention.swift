@@ -1,5 +1,3 @@
-import Wire
-
 // A profile expires with its customer's latest session, unless it has changed since that was
 // completed. A change soon afterwards, such as an agent's, postpones both. After a later one, the
 // profile moves to a holder session, so that a CRM's updates cannot keep a conversation forever.

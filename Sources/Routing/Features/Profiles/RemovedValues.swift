@@ -1,5 +1,3 @@
-import Wire
-
 // The values of removed fields, choices and tags. Nobody sees them from the moment of the removal,
 // because profiles are read through the schema. The leader then finds the profiles that still hold
 // some, and deletes them with `ProfileCommand.purge` (level 5).

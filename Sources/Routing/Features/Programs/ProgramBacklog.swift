@@ -1,5 +1,3 @@
-import Wire
-
 /// The updates that a bot program has not confirmed yet, in the order of their IDs.
 public struct ProgramBacklog: Equatable, Sendable {
     /// The bounds of one project's backlog.

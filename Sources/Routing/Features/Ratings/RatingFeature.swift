@@ -1,5 +1,3 @@
-import Wire
-
 /// Ratings: the question after a conversation, and the customer's score and comments.
 ///
 /// Uses: Webhooks.

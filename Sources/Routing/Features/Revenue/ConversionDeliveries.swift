@@ -1,5 +1,3 @@
-import Wire
-
 // What the leader reads in order to send conversions, and how its attempts are recorded.
 extension RoutingState {
     /// The number of conversions that wait for a destination.

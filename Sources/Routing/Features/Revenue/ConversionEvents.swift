@@ -1,5 +1,3 @@
-import Wire
-
 // Where events become conversions. The customer's last link decides. A project without
 // destinations costs one look-up in an empty or small dictionary.
 extension RoutingState {

@@ -1,5 +1,3 @@
-import Wire
-
 extension RoutingState {
     /// A project's outcome types and attribution window.
     public func outcomeTypes(of project: ProjectID) -> OutcomeTypes {
