@@ -43,11 +43,7 @@ struct BotAPI {
         switch bot.faults.take(for: method) {
         case nil: perform(method, of: bot, arguments, answer: done)
         case .fail(let code, let description, let retryAfter):
-            var response = Reply.error(code, description).response
-            if let retryAfter {
-                response = Reply.tooMany(seconds: retryAfter).response
-            }
-            answer(response)
+            done(retryAfter.map { .tooMany(seconds: $0) } ?? .error(code, description))
         case .drop: answer(nil)
         case .dropAfterwards: perform(method, of: bot, arguments) { _ in answer(nil) }
         case .delay(let milliseconds):

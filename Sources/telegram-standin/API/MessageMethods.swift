@@ -43,19 +43,12 @@ struct MessageMethods {
 
     func sendMessage() -> Reply {
         let text = Self.trimmed(arguments["text"])
-        if let problem = Self.problem(in: text, limit: MessageText.limit, what: "message") {
-            return problem
-        }
-        if text.isEmpty { return .bad("message text is empty") }
-        return send(.text, text: text)
+        return Self.problem(inText: text) ?? send(.text, text: text)
     }
 
     func sendFile(_ kind: Text) -> Reply {
         let caption = Self.trimmed(arguments["caption"])
-        let limit = MessageText.captionLimit
-        if let problem = Self.problem(in: caption, limit: limit, what: "message caption") {
-            return problem
-        }
+        if let problem = Self.problem(inCaption: caption) { return problem }
         guard let upload = arguments.upload(kind) else {
             let value = arguments[kind]
             if value.isEmpty { return .bad("there is no \(kind) in the request") }
@@ -134,20 +127,12 @@ struct MessageMethods {
 
     func editMessageText() -> Reply {
         let text = Self.trimmed(arguments["text"])
-        if let problem = Self.problem(in: text, limit: MessageText.limit, what: "message") {
-            return problem
-        }
-        if text.isEmpty { return .bad("message text is empty") }
-        return edit(.text(text))
+        return Self.problem(inText: text) ?? edit(.text(text))
     }
 
     func editMessageCaption() -> Reply {
         let caption = Self.trimmed(arguments["caption"])
-        let limit = MessageText.captionLimit
-        if let problem = Self.problem(in: caption, limit: limit, what: "message caption") {
-            return problem
-        }
-        return edit(.caption(caption))
+        return Self.problem(inCaption: caption) ?? edit(.caption(caption))
     }
 
     func editMessageReplyMarkup() -> Reply { edit(.buttons) }
@@ -222,8 +207,7 @@ struct MessageMethods {
             world.clock.seconds < until
         else {
             bot.callbacksRefused += 1
-            return .bad(
-                "query is too old and response timeout expired or query ID is invalid")
+            return .bad(Bot.tooOld)
         }
         bot.callbacksAnswered += 1
         bot.queries.record(arguments["callback_query_id"], ["text": .text(arguments["text"])])
@@ -298,6 +282,15 @@ struct MessageMethods {
                             : member
                     })
             })
+    }
+
+    private static func problem(inText text: Text) -> Reply? {
+        if text.isEmpty { return .bad("message text is empty") }
+        return problem(in: text, limit: MessageText.limit, what: "message")
+    }
+
+    private static func problem(inCaption caption: Text) -> Reply? {
+        problem(in: caption, limit: MessageText.captionLimit, what: "message caption")
     }
 
     private static func problem(in text: Text, limit: Int, what: String) -> Reply? {

@@ -12,35 +12,30 @@ enum Reply {
 
     /// The answer as it goes over the wire: the status is the error's code.
     var response: HTTPResponse {
-        var members: [JSONValue.Member] = []
-        var status = 200
-        var retryAfter: Int?
         switch self {
         case .ok(let result, let description):
-            members = [.init("ok", true), .init("result", result)]
-            if let description { members.append(.init("description", .text(description))) }
+            let text = description.map(JSONValue.text)
+            return .json(
+                200, JSONValue(present: ["ok": true, "result": result, "description": text]))
         case .error(let code, let description):
-            status = code
-            members = Self.failure(code, description)
+            return Self.failure(code, description)
         case .tooMany(let seconds):
-            status = 429
-            retryAfter = seconds
-            members = Self.failure(429, Text("Too Many Requests: retry after \(seconds)"))
-            members.append(
-                .init("parameters", ["retry_after": .int(Int64(seconds))]))
+            var response = Self.failure(
+                429, Text("Too Many Requests: retry after \(seconds)"),
+                parameters: ["retry_after": .int(Int64(seconds))])
+            response.headers.append("Retry-After", "\(seconds)")
+            return response
         }
-        var response = HTTPResponse(
-            status: status, contentType: "application/json",
-            body: JSONValue.object(members).serialized())
-        if let retryAfter { response.headers.append("Retry-After", "\(retryAfter)") }
-        return response
     }
 
-    private static func failure(_ code: Int, _ description: Text) -> [JSONValue.Member] {
-        [
-            .init("ok", false), .init("error_code", .int(Int64(code))),
-            .init("description", .text(description)),
-        ]
+    private static func failure(_ code: Int, _ text: Text, parameters: JSONValue? = .none)
+        -> HTTPResponse
+    {
+        let body = JSONValue(present: [
+            "ok": false, "error_code": .int(Int64(code)), "description": .text(text),
+            "parameters": parameters,
+        ])
+        return .json(code, body)
     }
 
     /// A call that is wrong in some way.

@@ -1,5 +1,4 @@
 import Telegram
-import Transport
 import Wire
 
 /// `setWebhook`, `deleteWebhook` and `getWebhookInfo`.
@@ -115,22 +114,16 @@ struct WebhookMethods {
     /// What `getWebhookInfo` tells.
     func info() -> JSONValue {
         bot.forgetExpired()
-        var members: [JSONValue.Member] = [
-            .init("url", .text(bot.webhook?.settings.url ?? "")),
-            .init("has_custom_certificate", .bool(bot.webhook?.settings.certificate != nil)),
-            .init("pending_update_count", .int(Int64(bot.pending.count))),
-        ]
-        if let webhook = bot.webhook {
-            if let (date, message) = webhook.lastError {
-                members.append(.init("last_error_date", .int(date)))
-                members.append(.init("last_error_message", .text(message)))
-            }
-            members.append(.init("max_connections", .int(Int64(webhook.settings.maxConnections))))
-            members.append(.init("ip_address", .text(Text(webhook.address.ip))))
-        }
-        if let allowed = bot.allowedUpdates {
-            members.append(.init("allowed_updates", .array(allowed.map { .text($0) })))
-        }
-        return .object(members)
+        let webhook = bot.webhook
+        return JSONValue(present: [
+            "url": .text(webhook?.settings.url ?? ""),
+            "has_custom_certificate": .bool(webhook?.settings.certificate != nil),
+            "pending_update_count": .int(Int64(bot.pending.count)),
+            "last_error_date": webhook?.lastError.map { JSONValue.int($0.date) },
+            "last_error_message": webhook?.lastError.map { JSONValue.text($0.message) },
+            "max_connections": webhook.map { JSONValue.int(Int64($0.settings.maxConnections)) },
+            "ip_address": webhook.map { JSONValue.text(Text($0.address.ip)) },
+            "allowed_updates": bot.allowedUpdates.map { JSONValue.array($0.map(JSONValue.text)) },
+        ])
     }
 }

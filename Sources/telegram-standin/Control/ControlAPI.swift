@@ -1,5 +1,4 @@
 import HTTP
-import Telegram
 import Wire
 
 /// What tests and people do with the stand-in itself: `/standin/...`, JSON in and out.
@@ -168,13 +167,8 @@ struct ControlAPI {
 
     private static func response(_ result: Result<JSONValue, ControlError>) -> HTTPResponse {
         switch result {
-        case .success(let value):
-            HTTPResponse(
-                status: 200, contentType: "application/json", body: value.serialized())
-        case .failure(let error):
-            HTTPResponse(
-                status: error.status, contentType: "application/json",
-                body: JSONValue.object([.init("error", .text(Text(error.reason)))]).serialized())
+        case .success(let value): .json(200, value)
+        case .failure(let error): .json(error.status, ["error": .text(Text(error.reason))])
         }
     }
 }

@@ -1,5 +1,3 @@
-import HTTP
-import Telegram
 import Wire
 
 /// What a customer is made to do.
@@ -32,8 +30,7 @@ struct CustomerControl {
             return .object((try send(in: chat).members ?? []) + [.init("milliseconds", now)])
         case "open":
             let envelope: Conversation.Envelope = .init(makesUpdate: false)
-            let (message, update) = chat.customerSends(.text, text: "/start", envelope: envelope)
-            return Self.result(message, update)
+            return Self.result(chat.customerStarts(envelope: envelope))
         case "pay":
             guard let message = body["message_id"]?.int, let (query, update) = chat.pay(message)
             else { throw ControlError(400, "message_id (of an invoice) is required") }
@@ -57,8 +54,7 @@ struct CustomerControl {
             ]
         case "create_topic":
             let topic: JSONValue = ["name": body["name"] ?? "New topic", "icon_color": 7_322_096]
-            let (message, update) = chat.customerSends(.other(kind: "forum_topic_created", topic))
-            return Self.result(message, update)
+            return Self.result(chat.customerSends(.other(kind: "forum_topic_created", topic)))
         case "delete_topic":
             guard let topic = body["topic"]?.int, chat.deleteTopic(topic) else {
                 throw ControlError(404, "no such topic")
@@ -85,12 +81,12 @@ struct CustomerControl {
         var new: ChatMessage.Content?
         if let kind = body["kind"]?.text { new = try content(kind, chat.bot) }
         guard let message = body["message_id"]?.int, text != nil || new != nil,
-            let (edited, update) = chat.customerEdits(message, text: text ?? "", content: new)
+            let edited = chat.customerEdits(message, text: text ?? "", content: new)
         else {
             throw ControlError(
                 400, "message_id (of a customer message) and text or kind are required")
         }
-        return Self.result(edited, update)
+        return Self.result(edited)
     }
 
     /// `{text}`, `{start}` or `{kind, caption?, bytes?, file_name?, mime_type?, size?, value?}`.
@@ -105,22 +101,19 @@ struct CustomerControl {
             throw ControlError(404, "no such topic")
         }
         if let start = body["start"]?.text {
-            let command = start.isEmpty ? Text("/start") : Text("/start \(start)")
-            let (message, update) = chat.customerSends(.text, text: command, envelope: envelope)
-            return Self.result(message, update)
+            return Self.result(chat.customerStarts(start, envelope: envelope))
         }
         if let text = body["text"]?.text {
-            let (message, update) = chat.customerSends(
-                .text, text: text, replyTo: replyTo, envelope: envelope)
-            return Self.result(message, update)
+            return Self.result(
+                chat.customerSends(.text, text: text, replyTo: replyTo, envelope: envelope))
         }
         guard let kind = body["kind"]?.text else {
             throw ControlError(400, "text, start or kind is required")
         }
-        let (message, update) = chat.customerSends(
+        let sent = chat.customerSends(
             try content(kind, chat.bot), text: body["caption"]?.text ?? "", replyTo: replyTo,
             mediaGroup: group, envelope: envelope)
-        return Self.result(message, update)
+        return Self.result(sent)
     }
 
     private func content(
@@ -159,10 +152,10 @@ struct CustomerControl {
         return .files(kind: kind, thumbnail + [add(bytes, size: size)])
     }
 
-    private static func result(_ message: ChatMessage, _ update: Int64?) -> JSONValue {
+    private static func result(_ sent: (message: ChatMessage, update: Int64?)) -> JSONValue {
         [
-            "message_id": .int(message.id), "update_id": update.map { .int($0) } ?? nil,
-            "message": ControlAPI.json(message),
+            "message_id": .int(sent.message.id), "update_id": sent.update.map { .int($0) } ?? nil,
+            "message": ControlAPI.json(sent.message),
         ]
     }
 
@@ -189,11 +182,8 @@ struct CustomerControl {
                             ControlError(404, "the link redirects to an unknown bot: \(found.bot)"))
                     )
                 }
-                let command =
-                    found.payload.isEmpty ? Text("/start") : Text("/start \(found.payload)")
-                let (message, update) = bot.conversation(with: customer)
-                    .customerSends(.text, text: command)
-                var members = Self.result(message, update).members ?? []
+                let sent = bot.conversation(with: customer).customerStarts(found.payload)
+                var members = Self.result(sent).members ?? []
                 members.append(.init("payload", .text(found.payload)))
                 members.append(.init("bot", .text(bot.username)))
                 completion(.success(.object(members)))

@@ -65,25 +65,18 @@ struct DeliveryLog {
     func json(from number: Int, limit: Int) -> JSONValue {
         .array(
             attempts.drop { $0.number < number }.prefix(limit).map { attempt in
-                var members: [JSONValue.Member] = [
-                    .init("number", .int(Int64(attempt.number))),
-                    .init("update_id", .int(attempt.update)),
-                    .init("queue", .int(attempt.queue)),
-                    .init("attempt", .int(Int64(attempt.attempt))),
-                    .init("connection", .int(Int64(attempt.connection))),
-                    .init("at", Self.seconds(attempt.at)),
-                ]
-                if let end = attempt.endedAt {
-                    members.append(.init("ended_at", Self.seconds(end)))
-                }
-                if let status = attempt.status {
-                    members.append(.init("status", .int(Int64(status))))
-                }
-                if let error = attempt.error { members.append(.init("error", .text(error))) }
-                if let pause = attempt.retryIn {
-                    members.append(.init("retry_in", Self.seconds(pause)))
-                }
-                return .object(members)
+                JSONValue(present: [
+                    "number": .int(Int64(attempt.number)),
+                    "update_id": .int(attempt.update),
+                    "queue": .int(attempt.queue),
+                    "attempt": .int(Int64(attempt.attempt)),
+                    "connection": .int(Int64(attempt.connection)),
+                    "at": Self.seconds(attempt.at),
+                    "ended_at": attempt.endedAt.map(Self.seconds),
+                    "status": attempt.status.map { JSONValue.int(Int64($0)) },
+                    "error": attempt.error.map(JSONValue.text),
+                    "retry_in": attempt.retryIn.map(Self.seconds),
+                ])
             })
     }
 

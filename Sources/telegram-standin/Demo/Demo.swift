@@ -1,4 +1,3 @@
-import Telegram
 import Transport
 import Wire
 
@@ -140,8 +139,7 @@ final class Visitor {
 
     /// Presses Start and, a little later, asks, unless a menu comes first.
     func start(payload: Text?) {
-        let command = payload.map { $0.isEmpty ? "/start" : "/start \($0)" } ?? "/start"
-        _ = conversation.customerSends(.text, text: Text(command))
+        _ = conversation.customerStarts(payload ?? "")
         // The conversation keeps the visitor until `forget`, so that it can still give a rating.
         conversation.onBotMessage = { self.read($0) }
         after(2...6) { if !$0.hasSeenMenu { $0.write(Self.questions, after: 0...0) } }

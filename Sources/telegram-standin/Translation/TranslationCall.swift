@@ -73,9 +73,9 @@ struct TranslationCall {
 
     func error(_ status: Int, _ message: Text, code: JSONValue = nil) -> HTTPResponse {
         switch service {
-        case .openai: Self.json(status, ["error": ["message": .text(message), "code": code]])
-        case .deepl: Self.json(status, ["message": .text(message)])
-        case .libretranslate: Self.json(status, ["error": .text(message)])
+        case .openai: .json(status, ["error": ["message": .text(message), "code": code]])
+        case .deepl: .json(status, ["message": .text(message)])
+        case .libretranslate: .json(status, ["error": .text(message)])
         }
     }
 
@@ -95,7 +95,7 @@ struct TranslationCall {
                 "model": body["model"] ?? "",
                 "choices": [["index": 0, "message": message, "finish_reason": "stop"]],
             ]
-            return Self.json(200, completion)
+            return .json(200, completion)
         case .deepl:
             let isXML = body["tag_handling"] == "xml"
             let translations = zip(texts, results).map { original, result -> JSONValue in
@@ -105,7 +105,7 @@ struct TranslationCall {
                     "billed_characters": .int(Int64(original.unicodeScalars.count)),
                 ]
             }
-            return Self.json(200, ["translations": .array(translations)])
+            return .json(200, ["translations": .array(translations)])
         case .libretranslate:
             // A list has one detected language.
             let source = results[0].source == "zh" ? "zh-Hans" : results[0].source
@@ -116,12 +116,8 @@ struct TranslationCall {
                 "detectedLanguage": isList ? .array(results.map { _ in detected }) : detected,
                 "translatedText": isList ? .array(translated) : translated[0],
             ]
-            return Self.json(200, result)
+            return .json(200, result)
         }
-    }
-
-    private static func json(_ status: Int, _ value: JSONValue) -> HTTPResponse {
-        HTTPResponse(status: status, contentType: "application/json", body: value.serialized())
     }
 
     private static func plainText(fromXML xml: String) -> String {

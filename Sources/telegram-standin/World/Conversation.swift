@@ -126,6 +126,14 @@ final class Conversation {
         return (message, update)
     }
 
+    /// The customer presses Start, perhaps on a link with a payload.
+    func customerStarts(
+        _ payload: Text = "", envelope: Envelope = Envelope()
+    ) -> (message: ChatMessage, update: Int64?) {
+        let command = payload.isEmpty ? "/start" : "/start \(payload)"
+        return customerSends(.text, text: Text(command), envelope: envelope)
+    }
+
     /// The customer changes a message: its text or caption, and what it consists of if that is
     /// given.
     func customerEdits(

@@ -9,14 +9,6 @@ final class Customer {
     var languageCode: Text
     var isDeactivated = false
 
-    init(id: Int64, firstName: Text, lastName: Text, username: Text, languageCode: Text) {
-        self.id = id
-        self.firstName = firstName
-        self.lastName = lastName
-        self.username = username
-        self.languageCode = languageCode
-    }
-
     private static let firstNames: [Text] = [
         "Ada", "Bruno", "Chen", "Dara", "Elif", "Farid", "Greta", "Hana", "Ivo", "Jun", "Kofi",
         "Lena", "Marta", "Nils", "Olga", "Pia", "Quinn", "Rosa", "Sami", "Tara",
@@ -25,14 +17,15 @@ final class Customer {
     private static let languages: [Text] = ["en", "de", "zh-hans", "es", "pt-br", "ru", "fr"]
 
     /// A customer whose names follow from the number, so that they are the same in every run.
-    static func madeUp(id: Int64) -> Customer {
+    init(id: Int64) {
         let number = Int(truncatingIfNeeded: UInt64(bitPattern: id) % 1_000_003)
-        let first = firstNames[number % firstNames.count]
-        return Customer(
-            id: id, firstName: first, lastName: lastNames[number / 20 % lastNames.count],
-            username: number % 3 == 0
-                ? "" : Text("\(first.string.lowercased())_\(UInt64(bitPattern: id) % 100_000)"),
-            languageCode: languages[number / 7 % languages.count])
+        let first = Self.firstNames[number % Self.firstNames.count]
+        let handle = Text("\(first.string.lowercased())_\(UInt64(bitPattern: id) % 100_000)")
+        self.id = id
+        firstName = first
+        lastName = Self.lastNames[number / 20 % Self.lastNames.count]
+        username = number % 3 == 0 ? "" : handle
+        languageCode = Self.languages[number / 7 % Self.languages.count]
     }
 
     /// The sender of a message.

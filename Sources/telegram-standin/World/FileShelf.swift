@@ -99,7 +99,9 @@ final class FileShelf {
         writer.u8(2)
         writer.text(kind)
         writer.varint(UInt64(bot))
-        writer.u64(Digest64.of(bot, counter))
+        var digest = Digest64(UInt64(bitPattern: bot))
+        digest.absorb(UInt64(counter))
+        writer.u64(digest.value)
         let unique = Base64URL.encode(Array(writer.bytes.suffix(8)))
         let file = StoredFile(
             fileID: Text(Base64URL.encode(writer.bytes)), uniqueID: Text(unique), bytes: bytes,
@@ -136,18 +138,7 @@ final class FileShelf {
     private static func suffix(of name: Text) -> String {
         guard let dot = name.utf8.lastIndex(of: UInt8(ascii: ".")) else { return "" }
         let suffix = name.utf8[dot...].prefix(8)
-        let isPlain = suffix.dropFirst().allSatisfy {
-            (0x30...0x39).contains($0) || (0x61...0x7a).contains($0 | 0x20)
-        }
+        let isPlain = suffix.dropFirst().allSatisfy(\.isAlphanumeric)
         return isPlain ? String(decoding: suffix, as: UTF8.self) : ""
-    }
-}
-
-extension Digest64 {
-    /// A number that looks random and follows from these two.
-    static func of(_ a: Int64, _ b: Int) -> UInt64 {
-        var digest = Digest64(UInt64(bitPattern: a))
-        digest.absorb(UInt64(bitPattern: Int64(b)))
-        return digest.value
     }
 }

@@ -71,8 +71,7 @@ extension Conversation {
 }
 
 extension Bot {
-    private static let tooOld =
-        "query is too old and response timeout expired or query ID is invalid"
+    static let tooOld = "query is too old and response timeout expired or query ID is invalid"
 
     /// `answerPreCheckoutQuery`.
     func answerCheckout(_ arguments: Arguments) -> Reply {

@@ -90,7 +90,7 @@ final class World {
     /// The customer with this number, made up when there is none.
     func customer(_ id: Int64) -> Customer {
         if let customer = customers[id] { return customer }
-        let customer = Customer.madeUp(id: id)
+        let customer = Customer(id: id)
         customers[id] = customer
         return customer
     }
