@@ -1,5 +1,3 @@
-import Wire
-
 // The checks of who may be given what comes in: roster, scope, seats.
 extension RoutingState {
     func roster(in slot: Int) -> [Checkup.RosterFinding] {
@@ -49,8 +47,8 @@ extension RoutingState {
         var findings: [Checkup.RosterFinding] = []
         let language = link.settings.language
         if !language.isEmpty, room.hasLanguages {
-            let spoken = room.mask(speaking: language)
-            if tags & spoken == 0 {
+            var preference = Preference()
+            if !room.speak(language, &preference) || tags & preference.related == 0 {
                 findings.append(.unspoken(link.id, language: language))
             }
         }
@@ -84,17 +82,4 @@ extension RoutingState {
 extension ProjectRoom.Place {
     /// Whether the member is active and has *reply*.
     fileprivate var mayAnswer: Bool { rules.isDisjoint(with: [.deactivated, .cannotReply]) }
-}
-
-extension ProjectRoom {
-    /// The bits of the tags of a language's speakers: of its primary subtag, whatever follows.
-    fileprivate func mask(speaking language: Text) -> UInt64 {
-        let prefix = Text.languagePrefix.utf8
-        var mask: UInt64 = 0
-        for (bit, tag) in tags.enumerated() where tag.utf8.starts(with: prefix) {
-            let spoken = Text(Array(tag.utf8.dropFirst(prefix.count)))
-            if spoken.primarySubtag == language.primarySubtag { mask |= 1 << UInt64(bit) }
-        }
-        return mask
-    }
 }

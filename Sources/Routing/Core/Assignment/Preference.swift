@@ -79,7 +79,7 @@ extension ProjectRoom {
     }
 
     /// Matches a language with those that are spoken; false: nobody speaks anything like it.
-    private func speak(_ language: Text, _ preference: inout Preference) -> Bool {
+    func speak(_ language: Text, _ preference: inout Preference) -> Bool {
         guard !language.isEmpty else { return false }
         let prefix = Text.languagePrefix.utf8
         for (bit, tag) in tags.enumerated() where tag.utf8.starts(with: prefix) {
@@ -193,13 +193,5 @@ extension ProjectRoom {
     }
 
     /// The index of the first cursor whose key is not less.
-    private func cursorPlace(_ key: Int64) -> Int {
-        var low = 0
-        var high = cursors.count
-        while low < high {
-            let middle = (low + high) / 2
-            if cursors[middle].key < key { low = middle + 1 } else { high = middle }
-        }
-        return low
-    }
+    private func cursorPlace(_ key: Int64) -> Int { cursors.partitionPoint { $0.key < key } }
 }

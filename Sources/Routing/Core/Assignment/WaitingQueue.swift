@@ -74,17 +74,7 @@ struct WaitingQueue: Equatable, Sendable {
 
     private func classIndex(_ kind: Kind) -> Int {
         if kind.excluded.isEmpty, kind.pool == nil { return 0 }
-        var low = 0
-        var high = classes.count
-        while low < high {
-            let middle = (low + high) / 2
-            if classes[middle].kind < kind {
-                low = middle + 1
-            } else {
-                high = middle
-            }
-        }
-        return low
+        return classes.partitionPoint { $0.kind < kind }
     }
 }
 

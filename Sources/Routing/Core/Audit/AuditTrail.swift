@@ -70,13 +70,9 @@ struct AuditTrail: Equatable, Sendable {
 
     /// Who changed what is configured in an entry, and when.
     func change(at index: Int64) -> (by: AgentID?, at: LogTime)? {
-        var (low, high) = (0, marks.count)
-        while low < high {
-            let middle = (low + high) / 2
-            if marks[middle].index < index { low = middle + 1 } else { high = middle }
-        }
-        guard low < marks.count, marks[low].index == index else { return nil }
-        return (marks[low].actor, marks[low].at)
+        let place = marks.partitionPoint { $0.index < index }
+        guard place < marks.count, marks[place].index == index else { return nil }
+        return (marks[place].actor, marks[place].at)
     }
 
     /// Takes back a stored line; oldest first.

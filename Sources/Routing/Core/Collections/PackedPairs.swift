@@ -173,11 +173,7 @@ struct PackedPairs: Equatable, Sendable {
 
     /// The last page that begins at or before a key.
     private func place(of key: Int64) -> Int? {
-        var (low, high) = (0, pages.count)
-        while low < high {
-            let middle = (low + high) / 2
-            if pages[middle].firstKey <= key { low = middle + 1 } else { high = middle }
-        }
-        return low > 0 ? low - 1 : nil
+        let next = pages.partitionPoint { $0.firstKey <= key }
+        return next > 0 ? next - 1 : nil
     }
 }

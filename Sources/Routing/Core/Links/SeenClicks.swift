@@ -82,15 +82,7 @@ struct SeenClicks: Equatable, Sendable {
     }
 
     /// The index of the first epoch that is not less.
-    private func place(of epoch: UInt64) -> Int {
-        var low = 0
-        var high = epochs.count
-        while low < high {
-            let middle = (low + high) / 2
-            if epochs[middle].epoch < epoch { low = middle + 1 } else { high = middle }
-        }
-        return low
-    }
+    private func place(of epoch: UInt64) -> Int { epochs.partitionPoint { $0.epoch < epoch } }
 }
 
 extension SeenClicks.Epoch {

@@ -119,11 +119,6 @@ private struct Lane: Equatable, Sendable {
     }
 
     private func place(from sequence: Int64) -> Int {
-        var (low, high) = (first, items.count)
-        while low < high {
-            let middle = (low + high) / 2
-            if items[middle].sequence < sequence { low = middle + 1 } else { high = middle }
-        }
-        return low
+        items.partitionPoint(from: first) { $0.sequence < sequence }
     }
 }
