@@ -110,7 +110,4 @@ extension Candidate {
     }
 }
 
-extension Decision.Cause: Coded {
-    package func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
-    package init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
-}
+extension Decision.Cause: Coded {}

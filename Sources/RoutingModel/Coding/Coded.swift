@@ -72,6 +72,12 @@ extension Coded where Self: Identifier {
     package init(from reader: inout ByteReader) throws(WireError) { self.init(try reader.zigzag()) }
 }
 
+/// An enumeration or option set of one byte is stored as that byte.
+extension Coded where Self: RawRepresentable, RawValue == UInt8 {
+    package func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
+    package init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
+}
+
 extension ProjectID: Coded {}
 
 extension AgentID: Coded {}

@@ -83,10 +83,7 @@ public struct Handover: Hashable, Sendable {
     }
 }
 
-extension HandoverCause: Coded {
-    package func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
-    package init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
-}
+extension HandoverCause: Coded {}
 
 extension HandoverRequest: Coded {
     package func encode(into writer: inout ByteWriter) {

@@ -27,10 +27,7 @@ extension MenuReading: Coded {
     }
 }
 
-extension Menu.Answer: Coded {
-    package func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
-    package init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
-}
+extension Menu.Answer: Coded {}
 
 extension Menu.Answer {
     /// The longest address that SMTP allows.

@@ -1,5 +1,3 @@
-import Wire
-
 /// Why Telegram delivers nothing to a customer, as the last failed message told.
 public enum Unreachable: UInt8, Hashable, Sendable, CaseIterable {
     /// The customer has blocked the bot.
@@ -20,7 +18,4 @@ public enum Unreachable: UInt8, Hashable, Sendable, CaseIterable {
     }
 }
 
-extension Unreachable: Coded {
-    package func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
-    package init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
-}
+extension Unreachable: Coded {}

@@ -33,7 +33,4 @@ extension AuditLine.Act {
     ]
 }
 
-extension Lifecycle: Coded {
-    package func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
-    package init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
-}
+extension Lifecycle: Coded {}

@@ -16,12 +16,7 @@ public struct TokenScopes: OptionSet, Hashable, Sendable {
     public static let all: TokenScopes = [.read, .sessions, .manage]
 }
 
-extension TokenScopes: Coded {
-    package func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
-    package init(from reader: inout ByteReader) throws(WireError) {
-        self.init(rawValue: try reader.u8())
-    }
-}
+extension TokenScopes: Coded {}
 
 /// What an integration shows instead of a sign-in: it acts for an agent, within scopes, until it is
 /// revoked.
@@ -114,9 +109,7 @@ extension RoutingState {
     /// Ends a token for good.
     mutating func revokeToken(_ id: APITokenID, by: AgentID?) -> Outcome {
         guard isAdministrator(by) else { return .refused(.forbidden) }
-        guard let token = tokens.values.first(where: { $0.id == id }) else {
-            return .refused(.notFound)
-        }
+        guard let token = apiToken(id) else { return .refused(.notFound) }
         tokens[Text(token.tokenHash)] = nil
         draft.applied.write(.apiToken, id.rawValue, as: nil)
         return .done(id: id.rawValue)

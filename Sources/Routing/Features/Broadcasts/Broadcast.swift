@@ -169,10 +169,7 @@ extension Broadcast {
     }
 }
 
-extension Broadcast.Problem: Coded {
-    package func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
-    package init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
-}
+extension Broadcast.Problem: Coded {}
 
 extension BroadcastProgress: Coded {
     private static let fields = ExtraFields<Self>([
