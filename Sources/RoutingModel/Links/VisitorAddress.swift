@@ -55,7 +55,7 @@ package enum VisitorAddress {
             groups += parts.map { Array($0) }
         }
         let areHex = groups.allSatisfy { group in
-            (1...4).contains(group.count) && group.allSatisfy(isHex)
+            (1...4).contains(group.count) && group.allSatisfy { Hex.value(of: $0) != nil }
         }
         guard groups.count == 8, areHex else { return nil }
         var network = Array(groups[..<3])
@@ -63,12 +63,5 @@ package enum VisitorAddress {
             network.removeLast()
         }
         return Array(network.joined(separator: [colon])) + [colon, colon]
-    }
-
-    private static func isHex(_ byte: UInt8) -> Bool {
-        switch byte {
-        case 0x30...0x39, 0x41...0x46, 0x61...0x66: true
-        default: false
-        }
     }
 }

@@ -184,14 +184,7 @@ extension RoutingState {
 extension LinkSettings {
     /// What can't be as it is.
     fileprivate var refusal: Text? {
-        let fitsInPath = code.utf8.allSatisfy { byte in
-            switch byte {
-            case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-                UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "-"), UInt8(ascii: "_"):
-                true
-            default: false
-            }
-        }
+        let fitsInPath = code.utf8.allSatisfy(\.isURLSafe)
         if code.isEmpty || code.utf8.count > FieldLimits.code || !fitsInPath { return "code" }
         if name.utf8.count > FieldLimits.name { return "name" }
         if !language.isEmpty, !language.isLanguage { return "language" }

@@ -199,8 +199,7 @@ extension RoutingState {
 
     private func leads(_ id: LinkID, to project: ProjectID) -> Bool {
         guard let link = link(id), link.lifecycle != .deleted else { return false }
-        return link.settings.project == project
-            || link.terms.rules.contains { $0.project == project }
+        return link.leads(to: project)
     }
 }
 

@@ -35,31 +35,24 @@ extension ProfileChange: Coded {
 }
 
 extension CustomerSchema {
-    private struct Invalid: Error { let reason: Text }
-
     /// Why a profile cannot take a change; nil if it can.
     public func refusal(of change: ProfileChange, to profile: CustomerProfile) -> Refusal? {
-        if case .failure(let error) = applying(change, to: profile) {
-            .invalid(error.reason)
-        } else {
-            nil
+        do {
+            _ = try changed(profile, by: change)
+            return nil
+        } catch {
+            return error
         }
     }
 
-    /// The profile after a change, without what the schema no longer has; nil if it is refused.
-    fileprivate func changed(_ profile: CustomerProfile, by change: ProfileChange)
-        -> CustomerProfile?
-    {
-        if case .success(let changed) = applying(change, to: profile) { changed } else { nil }
-    }
-
-    private func applying(_ change: ProfileChange, to profile: CustomerProfile)
-        -> Result<CustomerProfile, Invalid>
-    {
-        let outdated = Invalid(reason: "the customer schema")
+    /// The profile after a change, without what the schema no longer has.
+    fileprivate func changed(
+        _ profile: CustomerProfile, by change: ProfileChange
+    ) throws(Refusal) -> CustomerProfile {
+        let outdated = Refusal.invalid("the customer schema")
         let known = Set(tags.map(\.number))
         guard known.isSuperset(of: change.addTags), change.values.count <= fields.count else {
-            return .failure(outdated)
+            throw outdated
         }
         var new = profile
         new.tags = known.intersection(change.replacesTags ? [] : profile.tags)
@@ -68,13 +61,13 @@ extension CustomerSchema {
         for (field, value) in values(of: profile) { new[field.number] = value }
         for value in change.values {
             let stored = fields.first { $0.number == value.field }?.value(of: value.text)
-            guard stored != nil || value.text.isEmpty else { return .failure(outdated) }
+            guard stored != nil || value.text.isEmpty else { throw outdated }
             new[value.field] = stored
         }
         guard new.values.reduce(0, { $0 + $1.text.utf8.count }) <= ProfileLimits.profileBytes else {
-            return .failure(Invalid(reason: "the size of the profile"))
+            throw .invalid("the size of the profile")
         }
-        return .success(new)
+        return new
     }
 }
 
@@ -93,7 +86,7 @@ extension RoutingState {
         }
         let known = latest[chat].flatMap { sessions[$0] }
         let (schema, old) = (customerSchema(of: chat.project), known?.profile ?? CustomerProfile())
-        guard let new = schema.changed(old, by: change) else {
+        guard let new = try? schema.changed(old, by: change) else {
             return .refused(schema.refusal(of: change, to: old)!)
         }
         guard new != old || (known == nil && change.hadValues) else {
@@ -120,7 +113,7 @@ extension RoutingState {
         let text = field.kind == .text ? answer.prefix(bytes: ProfileLimits.valueBytes) : answer
         var change = ProfileChange()
         change.values = [CustomerProfile.Value(field: field.number, text: text)]
-        guard let new = schema.changed(session.profile, by: change) else { return false }
+        guard let new = try? schema.changed(session.profile, by: change) else { return false }
         if new != session.profile { setProfile(new, of: &session, by: nil) }
         return true
     }

@@ -30,9 +30,5 @@ extension RoutingState {
 }
 
 extension BotMessage {
-    fileprivate var checksum: UInt32 {
-        var writer = ByteWriter()
-        encode(into: &writer)
-        return CRC32C.checksum(writer.bytes)
-    }
+    fileprivate var checksum: UInt32 { CRC32C.checksum(encodedAlone()) }
 }
