@@ -66,7 +66,7 @@ package final class Stores: Sendable {
     ) throws(StorageError) -> (store: LogStore, stored: StoredLog) {
         try LogStore.open(
             path: directory.logPath, identity: identity(configuration), tailBytes: tailBytes,
-            decodeConfiguration: Replica.decodeConfiguration)
+            decodeConfiguration: Configuration.init(encoded:))
     }
 
     /// Opens and checks the files; nothing runs yet.

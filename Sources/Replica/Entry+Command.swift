@@ -9,3 +9,8 @@ package func command(of entry: Entry) -> Command? {
     guard (try? EntryPayload(from: &reader)) != nil else { return nil }
     return try? Command.decode(&reader)
 }
+
+/// The owners of the customer data in a log entry. An entry that cannot be decoded may hold any.
+package func customerTraces(of entry: Entry) -> [CustomerTrace] {
+    entry.kind == .command ? command(of: entry)?.customerTraces ?? [.unknown] : []
+}

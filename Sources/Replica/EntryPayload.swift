@@ -20,13 +20,13 @@ struct EntryPayload: Sendable {
 
     /// The log's time.
     var time: LogTime
-    var flags: UInt8
+    var flags: UInt8 = 0
     /// The process that wants it: a node's incarnation; 0 is the leader for itself.
-    var client: UInt64
+    var client: UInt64 = 0
     /// The client's number for it; 0 for the leader's own.
-    var sequence: UInt64
+    var sequence: UInt64 = 0
     /// The client has its answers to everything below and will never send it again.
-    var settledBelow: UInt64
+    var settledBelow: UInt64 = 0
 
     /// The client's own key; read here, and written as the beginning of the command's bytes.
     var key: RequestKey?
@@ -48,7 +48,9 @@ struct EntryPayload: Sendable {
         writer.varint(sequence)
         writer.varint(settledBelow)
     }
+}
 
+extension EntryPayload {
     /// Reads the header and leaves the reader at the command.
     init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
@@ -65,17 +67,6 @@ struct EntryPayload: Sendable {
         sequence = try reader.varint()
         settledBelow = try reader.varint()
         key = flags & Self.carriesKey == 0 ? nil : try RequestKey(from: &reader)
-    }
-
-    init(
-        time: LogTime, flags: UInt8 = 0, client: UInt64 = 0, sequence: UInt64 = 0,
-        settledBelow: UInt64 = 0
-    ) {
-        self.time = time
-        self.flags = flags
-        self.client = client
-        self.sequence = sequence
-        self.settledBelow = settledBelow
     }
 
     /// The log time of an encoded payload, if it can be read.

@@ -93,7 +93,7 @@ struct ProgramWatch {
             let id = SessionID(row.major)
             open[id] = nil
             guard let value = row.value else { continue }
-            let session = try Session(id, row: value)
+            let session = try Session(id: id, value: value)
             if session.state != .completed {
                 open[id] = (session.user.rawValue, session.state == .bot)
             }

@@ -42,7 +42,7 @@ extension Workload {
         let loss = isMissing ? "rows" : "last write"
         cluster.note { "node \(member.id) loses the \(loss) of session \(former.id)" }
         guard isMissing else { return }
-        let session = try Session(former.id, row: former.row)
+        let session = try Session(id: former.id, value: former.row)
         try parkUpdate(of: Chat(project: session.project, user: session.user))
     }
 
@@ -52,7 +52,7 @@ extension Workload {
         guard let row = member.disk.evicted([id]).first?.row,
             let state = member.process?.replica.state.routing
         else { return }
-        let lost = try Session(id, row: row)
+        let lost = try Session(id: id, value: row)
         var remains = SessionRemains(user: lost.user)
         (remains.previous, remains.historyCount) = (lost.previous, lost.historyCount)
         guard !lost.hasOutcomes, lost.firstTouch == nil,

@@ -73,7 +73,7 @@ extension FinalCheck {
             throw Violation("\(keys.count) rows for \(state.sessionCount) sessions")
         }
         for key in keys {
-            let session = try Session(SessionID(key.major), row: disk.rows[key] ?? [])
+            let session = try Session(id: SessionID(key.major), value: disk.rows[key] ?? [])
             guard state.isEvicted(session.id) == (key.table == tables[1]) else {
                 throw Violation("session \(session.id) is in the wrong table")
             }

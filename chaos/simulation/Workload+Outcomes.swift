@@ -58,7 +58,7 @@ extension FinalCheck {
         var missing = acknowledged
         var seen: Set<String> = []
         for key in disk.rows.keys.filter({ tables.contains($0.table) }).sorted() {
-            let session = try Session(SessionID(key.major), row: disk.rows[key] ?? [])
+            let session = try Session(id: SessionID(key.major), value: disk.rows[key] ?? [])
             missing.subtract(session.outcomes.map(\.id))
             for outcome in session.outcomes where !outcome.transactionID.isEmpty {
                 let name = "\(outcome.kind) \(outcome.transactionID) of project \(session.project)"

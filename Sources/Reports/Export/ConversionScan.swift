@@ -1,6 +1,5 @@
 import Routing
 import Storage
-import Wire
 
 /// Finds the conversions of a Google destination in the sessions of state.db, in bounded steps on
 /// the query thread. Nothing is stored for the file, so it follows corrections and erasures.
@@ -85,7 +84,7 @@ package struct ConversionScan: Sendable {
         position = rows.count < Limits.page ? nil : rows.last?.major
         // The checksum held, so a row that does not decode is from a newer release.
         waiting =
-            rows.compactMap { try? Session(SessionID($0.major), row: $0.value) }
+            rows.compactMap { try? Session(id: SessionID($0.major), value: $0.value) }
             .filter { $0.project == destination.project && !$0.isErased }[...]
     }
 

@@ -109,7 +109,7 @@ package final class CustomerScan: @unchecked Sendable {
         let rows = try sessionRows(after: after, reader)
         for row in rows {
             // The row's checksum held: what can't be read is of a release that is newer.
-            guard let session = try? Session(SessionID(row.major), row: row.value),
+            guard let session = try? Session(id: SessionID(row.major), value: row.value),
                 session.project == project, session.user == user
             else { continue }
             found.append(session)

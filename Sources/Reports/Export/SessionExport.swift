@@ -197,20 +197,18 @@ extension API {
         package var events: [Event]
         package var decisions: [Decision]
 
-        package init(
-            id: String, project: String, user: String, state: String, version: Int64,
-            owner: String?, whole: Bool, messages: [Int64], events: [Event], decisions: [Decision]
-        ) {
-            self.id = id
-            self.project = project
-            self.user = user
-            self.state = state
-            self.version = version
-            self.owner = owner
-            self.whole = whole
-            self.messages = messages
-            self.events = events
-            self.decisions = decisions
+        package init(_ session: Routing.Session, _ found: SessionExport.Found) {
+            id = "\(session.id)"
+            project = "\(session.project)"
+            user = "\(session.user)"
+            state = session.state.word
+            botOnly = session.isBotOnly ? true : nil
+            version = Int64(clamping: session.version)
+            owner = session.owner.map { "\($0)" }
+            whole = found.isWhole
+            messages = found.messages
+            events = found.events
+            decisions = found.decisions
         }
     }
 }

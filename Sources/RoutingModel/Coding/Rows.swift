@@ -123,6 +123,7 @@ extension Link {
         return writer.bytes
     }
 
+    /// Decodes a stored row.
     package init(id: LinkID, value: [UInt8]) throws(WireError) {
         var reader = ByteReader(value)
         self.init(id: id, createdAt: try reader.take(), settings: try reader.take())

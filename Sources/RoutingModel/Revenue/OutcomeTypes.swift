@@ -148,7 +148,4 @@ extension OutcomeTypes: Coded {
         self.init(try reader.take())
         try Self.extras.decode(into: &self, from: &reader)
     }
-
-    /// The types of a stored row.
-    public init(row: [UInt8]) throws(WireError) { try self.init(alone: row) }
 }

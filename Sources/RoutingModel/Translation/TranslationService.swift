@@ -13,10 +13,4 @@ public enum TranslationService: UInt8, Hashable, Sendable, CaseIterable {
         case .libreTranslate: "libretranslate"
         }
     }
-
-    /// The service with this name in the API.
-    public init?(word: String) {
-        guard let service = Self.allCases.first(where: { $0.word == word }) else { return nil }
-        self = service
-    }
 }

@@ -37,17 +37,12 @@ struct ExportHandlers: Handlers {
 
     private func exported(_ found: SessionExport.Found) -> API.ExportedSession? {
         guard let session = state.session(found.session) else { return nil }
-        var events = found.events
+        var exported = API.ExportedSession(session, found)
         for (event, message) in found.underWay {
             // The row is written anew once a state is reached that lasts.
-            if let now = state.outbox(message)?.state { events[event].delivery = now.words.state }
+            guard let now = state.outbox(message)?.state else { continue }
+            exported.events[event].delivery = now.words.state
         }
-        var exported = API.ExportedSession(
-            id: "\(session.id)", project: "\(session.project)", user: "\(session.user)",
-            state: session.state.word, version: Int64(clamping: session.version),
-            owner: session.owner.map { "\($0)" }, whole: found.isWhole, messages: found.messages,
-            events: events, decisions: found.decisions)
-        if session.isBotOnly { exported.botOnly = true }
         return exported
     }
 }

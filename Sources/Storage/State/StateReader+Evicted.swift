@@ -33,7 +33,7 @@ extension StateReader {
             var last = first
             // An unreadable one is reported when the caller asks for it by its ID.
             while rows.sessions.count < EvictionCommand.maxSessions,
-                let id = (try? Session(last.id, row: last.row))?.previous,
+                let id = (try? Session(id: last.id, value: last.row))?.previous,
                 let earlier = try? evicted(id, comparesHistory: true)
             {
                 rows.sessions.append(earlier)
@@ -49,7 +49,9 @@ extension StateReader {
         // A history only grows, so one that is counted first is never ahead of a current row.
         let items = comparesHistory ? try count(.history, major: id.rawValue) : 0
         guard let session = try row(.evictedSession, major: id.rawValue) else { return nil }
-        if items > 0, let known = (try? Session(id, row: session))?.historyCount, known < items {
+        if items > 0, let known = (try? Session(id: id, value: session))?.historyCount,
+            known < items
+        {
             throw StorageError(
                 .corrupt, file: path, "the row of session \(id) is older than its history")
         }

@@ -45,7 +45,7 @@ extension StateReader {
                 check.last = rows.last.map { SessionID($0.major) }
             }
             for row in rows {
-                guard let session = try? Session(SessionID(row.major), row: row.value) else {
+                guard let session = try? Session(id: SessionID(row.major), value: row.value) else {
                     continue
                 }
                 if try !reader.lostOrdinals(of: session).isEmpty {
@@ -73,7 +73,7 @@ extension StateReader {
     }
 
     private func storedSession(_ id: SessionID) throws(StorageError) -> Session? {
-        try row(.session, major: id.rawValue).flatMap { try? Session(id, row: $0) }
+        try row(.session, major: id.rawValue).flatMap { try? Session(id: id, value: $0) }
     }
 
     /// Only for a tolerant reader.

@@ -36,7 +36,7 @@ extension StateReader {
             let page = try scan(.session, after: (after, 0), limit: Self.scannedSessions)
             guard let last = page.last else { return }
             for row in page {
-                let session = try? Session(SessionID(row.major), row: row.value)
+                let session = try? Session(id: SessionID(row.major), value: row.value)
                 if let session, session.project == project { visit(session) }
             }
             after = last.major

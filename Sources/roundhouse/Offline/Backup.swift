@@ -209,7 +209,7 @@ public enum Backup {
         }
         let (log, _) = try LogStore.open(
             path: directory.logPath, identity: identity,
-            decodeConfiguration: Replica.decodeConfiguration)
+            decodeConfiguration: Configuration.init(encoded:))
         defer { log.close() }
         try history.install(log: log)
         let sole = SoleMember(configuration, after: members)

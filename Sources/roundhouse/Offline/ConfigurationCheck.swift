@@ -49,7 +49,7 @@ public enum ConfigurationCheck {
 
     private static func checkData(_ configuration: NodeConfiguration) throws {
         let directory = DirectoryInspection(configuration.dataDirectory)
-        let logged = try directory.verifyLog(decodeConfiguration: Replica.decodeConfiguration)
+        let logged = try directory.verifyLog(decodeConfiguration: Configuration.init(encoded:))
         let applied = directory.applied.flatMap { Replica.Mark.Meta($0.meta)?.members }
         if logged == nil, applied == nil { try FoundingMembers.checkUnchanged(configuration) }
         // The password file is read only while the cluster has no account.

@@ -10,7 +10,7 @@ func updateDerivedFiles(directory: String, cluster: String, node: UInt64) throws
     let data = try DataDirectory.open(directory)
     let (log, stored) = try LogStore.open(
         path: data.logPath, identity: identity, tailBytes: 0,
-        decodeConfiguration: Replica.decodeConfiguration)
+        decodeConfiguration: Configuration.init(encoded:))
     defer { log.close() }
     let state = try data.openState(log: log, stored: stored, identity: identity)
     defer { state.close() }

@@ -48,7 +48,7 @@ final class FilledNode {
         let data = try DataDirectory.open(directory)
         let (logStore, stored) = try LogStore.open(
             path: data.logPath, identity: identity, tailBytes: 32 << 20,
-            decodeConfiguration: Replica.decodeConfiguration)
+            decodeConfiguration: Configuration.init(encoded:))
         let store = try data.openState(log: logStore, stored: stored, identity: identity)
         var rows = ReplicatedState()
         try store.load { table, major, minor, value in

@@ -10,13 +10,6 @@ extension ErasureID {
     public var journalAlias: TelegramID { TelegramID(TelegramID.firstAlias + rawValue) }
 }
 
-extension Erasure {
-    /// The erasure of a stored row.
-    public init(_ id: ErasureID, row: [UInt8]) throws(WireError) {
-        try self.init(id: id, value: row)
-    }
-}
-
 extension Command {
     /// The customer whose erasure the command requests.
     public var erasedChat: Chat? {

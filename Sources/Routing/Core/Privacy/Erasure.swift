@@ -57,7 +57,8 @@ extension Erasure {
         return writer.bytes
     }
 
-    init(id: ErasureID, value: [UInt8]) throws(WireError) {
+    /// Decodes a stored row.
+    package init(id: ErasureID, value: [UInt8]) throws(WireError) {
         var reader = ByteReader(value)
         self.init(
             id: id, project: try reader.take(), by: try reader.take(), askedAt: try reader.take(),

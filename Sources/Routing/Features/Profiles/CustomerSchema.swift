@@ -104,9 +104,6 @@ extension CustomerSchema: Coded {
 }
 
 extension CustomerSchema {
-    /// The schema of a stored row.
-    public init(row: [UInt8]) throws(WireError) { try self.init(alone: row) }
-
     /// What the routing journal keeps: the tags' rules, under masked names.
     var forJournal: CustomerSchema {
         var schema = self
@@ -152,6 +149,6 @@ extension RoutingState {
 
 extension JournalBase {
     static func customerSchema(_: inout Self, _ row: LoadedRow) throws(WireError) -> [UInt8]? {
-        try CustomerSchema(row: row.value).forJournal.encodedAlone()
+        try CustomerSchema(alone: row.value).forJournal.encodedAlone()
     }
 }

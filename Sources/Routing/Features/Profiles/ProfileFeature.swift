@@ -15,7 +15,7 @@ struct ProfileFeature: Feature {
         ) {
             state, row throws(WireError) in
             state.features.profiles.schemas[ProjectID(row.major)] = try CustomerSchema(
-                row: row.value)
+                alone: row.value)
         },
         .segment: .loaded(.major, journal: .omit, customerData: false) {
             state, row throws(WireError) in

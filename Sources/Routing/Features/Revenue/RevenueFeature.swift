@@ -30,7 +30,7 @@ struct RevenueFeature: Feature {
         .outcomeTypes: .loaded(.major, journal: .omit, customerData: false) {
             state, row throws(WireError) in
             state.features.revenue.outcomeTypes[ProjectID(row.major)] = try OutcomeTypes(
-                row: row.value)
+                alone: row.value)
         },
         .transactionIndex: .loaded(.majorAndMinor, journal: .omit, customerData: false) {
             state, row throws(WireError) in

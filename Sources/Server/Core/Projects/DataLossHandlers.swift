@@ -57,7 +57,7 @@ struct DataLossHandlers: Handlers {
             var count: Int64 = 0
             for row in rows {
                 // Retention also skips a row that is lost, or is from a newer release.
-                guard let session = try? Session(SessionID(row.major), row: row.value) else {
+                guard let session = try? Session(id: SessionID(row.major), value: row.value) else {
                     continue
                 }
                 // IDs ascend with time, except that a clock reset can leave sessions in the future.

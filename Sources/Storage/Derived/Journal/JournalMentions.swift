@@ -257,7 +257,7 @@ struct JournalMentions: Sendable {
         row.encode(into: &writer)
         // A journal can begin while an erasure is under way.
         guard row.table == .erasure else { return nil }
-        let erasure = try Erasure(ErasureID(row.major), row: row.value)
+        let erasure = try Erasure(id: ErasureID(row.major), value: row.value)
         return erasure.user.map {
             Request(id: erasure.id, chat: Chat(project: erasure.project, user: $0))
         }

@@ -17,7 +17,7 @@ extension JournalWork {
         for request in try store.erasureRequests() where request.id.rawValue < mark {
             // The scrub reports a row that cannot be decoded.
             let erasure = try reader.row(.erasure, major: request.id.rawValue).flatMap {
-                try? Erasure(request.id, row: $0)
+                try? Erasure(id: request.id, value: $0)
             }
             if let erasure, !(1...mark).contains(erasure.finishedIndex) { continue }
             let wasRefused = erasure == nil ? try remembersErasures(since: request.id) : false

@@ -42,7 +42,7 @@ enum ReportChange {
     init(_ key: RowKey, _ value: [UInt8]?, _ reader: StateReader) {
         if key.table == .session {
             let id = SessionID(key.major)
-            let session = value.flatMap { try? Session(id, row: $0) }
+            let session = value.flatMap { try? Session(id: id, value: $0) }
             self = .session(id, session, SessionHistory(session, reader))
         } else if key.table == .click {
             let click = ClickKey(

@@ -160,7 +160,7 @@ struct SearchWork: Following {
             guard let at = arrival.customerWroteAt, seen.insert(arrival.session).inserted,
                 let row = try reader.row(.session, major: arrival.session),
                 // The scrub reports a row that cannot be decoded.
-                let session = try? Session(SessionID(arrival.session), row: row),
+                let session = try? Session(id: SessionID(arrival.session), value: row),
                 let customer = SearchCustomer(session)
             else { continue }
             add(.customer(customer, at: at))

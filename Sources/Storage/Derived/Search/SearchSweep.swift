@@ -162,7 +162,7 @@ extension StateReader {
             for id in ids {
                 // The scrub reports a row that cannot be decoded.
                 let isErased = try row(.session, major: id).map {
-                    (try? Session(SessionID(id), row: $0))?.isErased == true
+                    (try? Session(id: SessionID(id), value: $0))?.isErased == true
                 }
                 if isErased ?? true { forgotten.append(id) }
             }

@@ -10,7 +10,7 @@ struct LinkProjects: Sendable {
     mutating func project(of link: LinkID, _ reader: StateReader) throws(StorageError) -> ProjectID?
     {
         if known[link] == nil, let row = try reader.row(.link, major: link.rawValue) {
-            known[link] = (try? Link(link, row: row))?.settings.project
+            known[link] = (try? Link(id: link, value: row))?.settings.project
         }
         return known[link]
     }
