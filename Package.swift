@@ -18,6 +18,10 @@ let strict: [SwiftSetting] = [
 /// whole simulated clusters in it.
 let pure = strict + [.unsafeFlags(["-O"], .when(configuration: .debug))]
 
+/// Modules with little or no code on the path of a webhook, click or reply. Optimising for size
+/// compiles them a quarter faster.
+let small = strict + [.unsafeFlags(["-Osize"], .when(configuration: .release))]
+
 /// A library room under Sources.
 func room(
     _ name: String, _ dependencies: [Target.Dependency] = [], _ settings: [SwiftSetting] = strict
@@ -72,11 +76,13 @@ let package = Package(
         room("Base", ["Crypto", "Raft", "Transport", "Wire"]),
         room("HTTPService", ["Base", "HTTP", "Transport", "Wire"]),
         room("Peers", ["Base", "Crypto", "Raft", "Transport", "Wire"]),
-        room("AdminCLI", ["Base", "Crypto", "HTTP", "RoutingModel", "Transport", "Wire"]),
+        room("AdminCLI", ["Base", "Crypto", "HTTP", "RoutingModel", "Transport", "Wire"], small),
         room(
             "APIModels",
             ["Base", "Crypto", "HTTP", "Raft", "Replica", "Routing", "Telegram", "Wire"]),
-        room("Reports", ["APIModels", "Base", "HTTP", "Replica", "Routing", "Storage", "Wire"]),
+        room(
+            "Reports", ["APIModels", "Base", "HTTP", "Replica", "Routing", "Storage", "Wire"], small
+        ),
         room(
             "Jobs",
             [
@@ -91,8 +97,11 @@ let package = Package(
             ]),
         room(
             "Deliveries",
-            ["APIModels", "Base", "HTTP", "HTTPService", "Jobs", "Routing", "Transport", "Wire"]),
-        room("Translators", ["Base", "HTTP", "HTTPService", "RoutingModel", "Transport", "Wire"]),
+            ["APIModels", "Base", "HTTP", "HTTPService", "Jobs", "Routing", "Transport", "Wire"],
+            small),
+        room(
+            "Translators", ["Base", "HTTP", "HTTPService", "RoutingModel", "Transport", "Wire"],
+            small),
         room(
             "NodeRuntime",
             [
@@ -106,17 +115,17 @@ let package = Package(
                 "APIModels", "Base", "Bots", "Console", "Crypto", "HTTP", "HTTPService", "Jobs",
                 "NodeRuntime", "Raft", "Replica", "Reports", "Routing", "Storage", "Telegram",
                 "Translators", "Transport", "Wire",
-            ]),
+            ], small),
         // The programs.
         .executableTarget(
             name: "roundhouse",
             dependencies: [
                 "APIModels", "AdminCLI", "Base", "Crypto", "NodeRuntime", "Raft", "Replica",
                 "Routing", "Server", "Storage", "Transport", "Wire",
-            ], swiftSettings: strict),
+            ], swiftSettings: small),
         .executableTarget(
             name: "telegram-standin", dependencies: ["Wire", "HTTP", "Transport", "Telegram"],
-            swiftSettings: strict),
+            swiftSettings: small),
         // What breaks the house on purpose.
         .target(
             name: "Simulation", dependencies: ["Replica", "Raft", "Routing", "Wire"],
@@ -178,3 +187,11 @@ let package = Package(
         tests("TidyTests", []),
     ]
 )
+
+// `swift build` builds either one product or everything. `cluster/build` sets this variable to make
+// everything the demo's three programs, which then compile side by side.
+if Context.environment["ROUNDHOUSE_DEMO_PROGRAMS"] != nil {
+    package.targets.removeAll {
+        $0.isTest || $0.path?.hasPrefix("Sources") == false && $0.name != "state-filler"
+    }
+}
