@@ -35,7 +35,7 @@ public struct Project: Hashable, Sendable {
     }
 
     /// The agent's place in the list.
-    public func member(_ agent: AgentID) -> Member? {
+    @inlinable public func member(_ agent: AgentID) -> Member? {
         members.first { $0.agent == agent }
     }
 }

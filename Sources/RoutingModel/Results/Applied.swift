@@ -15,7 +15,7 @@ public struct Applied: Sendable {
 
 extension Applied {
     /// A row written, or deleted when there is no value.
-    package mutating func write(
+    public mutating func write(
         _ table: RowTable, _ major: Int64, _ minor: Int64 = 0, as value: [UInt8]?
     ) {
         rows.append(RowChange(table: table, major: major, minor: minor, value: value))

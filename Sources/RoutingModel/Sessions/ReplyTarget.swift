@@ -78,11 +78,11 @@ extension Session {
     }
 
     /// Whether managers have it in their list of alerts.
-    package var needsManager: Bool { isAlerted && state != .completed || isOverdue }
+    public var needsManager: Bool { isAlerted && state != .completed || isOverdue }
 
     /// The reading from which the reply target counts; nil if it does not run. A wait that began
     /// without a target has `.min`, and counts from `BusinessClock.targetFrom`.
-    package var targetStart: Int64? {
+    public var targetStart: Int64? {
         guard unansweredSince != nil, !isOutOfReach else { return nil }
         return switch targetTimer {
         case .running(let start): start

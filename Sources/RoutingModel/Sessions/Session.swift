@@ -313,8 +313,10 @@ extension Session.Preview {
 
 extension Session {
     /// A new session that begins with a customer's message.
-    package init(openedBy message: borrowing InboundMessage, in chat: Chat, at now: Moment) {
-        self.init(
+    package static func opened(by message: borrowing InboundMessage, in chat: Chat, at now: Moment)
+        -> Session
+    {
+        Session(
             id: SessionID(now.index), project: chat.project, user: chat.user, name: message.name,
             username: message.username, language: message.language, openedAt: now.time,
             place: now.time)

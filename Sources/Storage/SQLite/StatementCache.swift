@@ -5,7 +5,8 @@ import Wire
 /// Unchecked: confined together with its connection.
 final class StatementCache: @unchecked Sendable {
     let database: Database
-    private var statements: [String: Statement] = [:]
+    /// By the length of the SQL, because hashing it costs more than running most statements.
+    private var statements: [Int: [(sql: String, statement: Statement)]] = [:]
 
     init(_ database: Database) { self.database = database }
 
@@ -34,9 +35,10 @@ final class StatementCache: @unchecked Sendable {
 
     /// The statement for some SQL. The caller resets it.
     func prepared(_ sql: String) throws(StorageError) -> Statement {
-        if let known = statements[sql] { return known }
+        let length = sql.utf8.count
+        for known in statements[length] ?? [] where known.sql == sql { return known.statement }
         let statement = try database.prepare(sql)
-        statements[sql] = statement
+        statements[length, default: []].append((sql, statement))
         return statement
     }
 }

@@ -151,7 +151,7 @@ extension RoutingState {
     /// A barred customer without any session writes: it is kept in one that is over from the
     /// start, so that nothing opens and nobody is asked.
     private mutating func keep(_ arrival: Arrival, _ chat: Chat, in slot: Int) -> SessionID {
-        var session = Session(openedBy: arrival.message, in: chat, at: now)
+        var session = Session.opened(by: arrival.message, in: chat, at: now)
         begin(&session, arrival.message.extras, after: nil, in: slot)
         session.state = .completed
         session.completedAt = now.time
@@ -164,7 +164,7 @@ extension RoutingState {
     private mutating func open(
         _ arrival: Arrival, _ chat: Chat, after previous: Session?, in slot: Int
     ) -> SessionID {
-        var session = Session(openedBy: arrival.message, in: chat, at: now)
+        var session = Session.opened(by: arrival.message, in: chat, at: now)
         begin(&session, arrival.message.extras, after: previous, in: slot)
         // A backlog outlives the bot's conversation and the setting.
         didReachAgents(chat)

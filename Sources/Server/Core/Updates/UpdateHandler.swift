@@ -90,9 +90,10 @@ final class UpdateHandler {
             return refuse(source, problem.sentence)
         }
         guard !node.isOverloaded, !node.isStopping else { return refuse(source, "busy") }
-        let chat = update.customer.map { Routing.Chat(project: project, user: $0) }
-        if node.hasParkedUpdates, !source.isParked, let chat, state.hasParkedUpdates(of: chat) {
-            return park(update.id, body: body, of: chat, from: source)
+        if node.hasParkedUpdates, !source.isParked, let chat = update.chat(in: project),
+            state.hasParkedUpdates(of: chat)
+        {
+            return park(body, of: project, from: source)
         }
         if let id = unreadSession(completing: update, in: project) {
             let loan = node.makeLoan()
@@ -100,7 +101,7 @@ final class UpdateHandler {
                 [id]
             } completion: { [self] isRead in
                 guard loan.damaged.isEmpty else {
-                    return park(update.id, body: body, of: chat, from: source)
+                    return park(body, of: project, from: source)
                 }
                 guard isRead else { return finish(source, Self.unavailable("busy")) }
                 receive(update, body: body, of: project, from: source)
@@ -157,7 +158,7 @@ final class UpdateHandler {
                 node.metrics.count(.updatesTooLarge)
                 sayNotTaken(id, of: project, "the update exceeds the maximum log entry size")
                 finish(source, Self.accepted)
-            case .refused(.damaged): park(id, body: body, of: chat, from: source)
+            case .refused(.damaged): park(body, of: project, from: source)
             case .refused(.noRoom):
                 refuse(source, Problem.disksFull.sentence)
             case .refused(let why):
@@ -170,18 +171,19 @@ final class UpdateHandler {
 
     /// Keeps an update that needs a damaged session, because Telegram would hold back other
     /// customers' updates behind it.
-    private func park(_ id: Int64, body: [UInt8], of chat: Routing.Chat?, from source: UpdateSource)
-    {
+    private func park(_ body: [UInt8], of project: ProjectID, from source: UpdateSource) {
         let why = "the customer's session is damaged on this node"
         if source.isParked { return finish(source, Self.unavailable(why)) }
-        guard let chat, node.level >= .fifth else { return refuse(source, why) }
-        node.submit(.parking(.park(ParkedUpdate(chat, updateID: id, body: body)))) {
+        guard let update = try? Update.decode(body), let chat = update.chat(in: project),
+            node.level >= .fifth
+        else { return refuse(source, why) }
+        node.submit(.parking(.park(ParkedUpdate(chat, updateID: update.id, body: body)))) {
             [self] answer in
             switch answer {
             case .applied(_, .done):
                 log.warning(
                     "update parked until its session is repaired",
-                    ["project": .count(chat.project.rawValue), "update": .number(id)])
+                    ["project": .count(project.rawValue), "update": .number(update.id)])
                 finish(source, Self.accepted)
             case .applied(_, .duplicate): finish(source, Self.accepted)
             case .applied, .refused, .unknown, .readable:
@@ -399,8 +401,8 @@ private enum UpdateSource {
 }
 
 extension Update {
-    /// The person who caused the update, if it can concern a session.
-    fileprivate var customer: TelegramID? {
+    /// The chat of the person who caused the update, if it can concern a session.
+    fileprivate func chat(in project: ProjectID) -> Routing.Chat? {
         let id: Int64 =
             switch content {
             case .message(let message), .editedMessage(let message): message.from.id
@@ -409,7 +411,7 @@ extension Update {
             case .myChatMember(let user, _): user.id
             case .other: 0
             }
-        return id > 0 ? TelegramID(id) : nil
+        return id > 0 ? Routing.Chat(project: project, user: TelegramID(id)) : nil
     }
 }
 
