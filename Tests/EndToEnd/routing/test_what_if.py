@@ -5,7 +5,7 @@ from desk import new_user
 from driver.api import ApiError
 from driver.seeding import ALL_PERMISSIONS
 from driver.waiting import wait_until
-from hurrying import log_time
+from hurrying import journal_start
 
 NODES = (1, 2, 3)
 
@@ -14,14 +14,7 @@ def with_journals(desk):
     """The desk, once all nodes keep a journal: it begins a little later than its node."""
     desk.cluster.settle()
     for node in desk.cluster.nodes:
-        api = desk.admin.at(node.url)
-
-        def has_begun(api=api):
-            now = log_time(desk, milliseconds=-1).isoformat(timespec="milliseconds")
-            path = f"/api/v1/projects/{desk.id}/what-if"
-            return api.attempt("POST", path, {"from": now, "changes": {}}).status == 200
-
-        wait_until("a journal", has_begun, 20)
+        journal_start(desk.admin.at(node.url), desk.id)
     return desk
 
 

@@ -1,9 +1,8 @@
 """An erasure leaves search complete, and what-if replays keep their period."""
 
-import datetime
-
 from desk import Desk, new_user
 from driver.waiting import wait_until
+from hurrying import journal_start
 from markers import search, user_bytes
 
 EAGER = {"limits": {"erasureMinutes": 0, "evictionSeconds": 1}}
@@ -21,11 +20,6 @@ def test_search_and_what_if_keep_everything_but_the_customer(new_cluster, standi
         desk.admin.post(
             f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
 
-    def covered():
-        now = (datetime.datetime.now(datetime.UTC) - datetime.timedelta(seconds=0.1)).isoformat()
-        answer = desk.admin.attempt("POST", f"{project}/what-if", {"from": now, "changes": {}})
-        return answer.status == 200 and now
-
     def found():
         return len(desk.admin.get("/api/v1/search", text="parcel")["items"])
 
@@ -40,7 +34,7 @@ def test_search_and_what_if_keep_everything_but_the_customer(new_cluster, standi
     node.start()
     node.wait_ready()
     desk.open_consoles()
-    start = wait_until("the journal has begun", covered)
+    start = journal_start(desk.admin, desk.id)
     wait_until("the base has the ID", lambda: in_journal(erased))
     complete(erased)
     desk.write(erased, "hexenwort again")

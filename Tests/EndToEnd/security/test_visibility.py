@@ -6,7 +6,6 @@ tokens. VISIBILITY_SEEDS=20 tries more seeds.
 """
 
 import contextlib
-import datetime
 import itertools
 import json
 import os
@@ -22,6 +21,7 @@ from driver.consoles import Consoles
 from driver.seeding import SECRET
 from driver.waiting import wait_until
 from driver.websocket import LiveFeed
+from hurrying import journal_start
 from keep_alive import Connection
 from twin_worlds import BROWSER, FIRST_ID, HIDDEN_WORDS, UNUSED_ID, WORDS, World
 
@@ -182,18 +182,6 @@ def answers(world, name, start):
     return told
 
 
-def journal_start(world):
-    """A moment from which the routing journal has everything."""
-    def covered():
-        # Log time may be a little behind this clock.
-        moment = world.now() - datetime.timedelta(milliseconds=200)
-        start = moment.isoformat(timespec="milliseconds").replace("+00:00", "Z")
-        body = {"from": start, "changes": {"openLimit": 1}}
-        path = f"/api/v1/projects/{world.home['projects']}/what-if"
-        return world.admin.attempt("POST", path, body).status == 200 and body["from"]
-    return wait_until("the journal has begun", covered, 30)
-
-
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("name", ["Ana", "Mia"], ids=["agent", "manager"])
 def test_clusters_that_differ_in_hidden_data_give_the_same_answers(
@@ -206,7 +194,7 @@ def test_clusters_that_differ_in_hidden_data_give_the_same_answers(
             checkup = f"/api/v1/projects/{world.home['projects']}/checkup"
             wait_until("Wei may be notified", lambda w=world, path=checkup: (
                 "does not allow notifications" not in str(w.admin.get(path))))
-            start = journal_start(world)
+            start = journal_start(world.admin, world.home["projects"])
             world.fill(seed, hidden_from)
             told.append(answers(world, name, start))
     without, with_hidden = told

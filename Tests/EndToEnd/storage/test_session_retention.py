@@ -2,7 +2,6 @@
 
 import concurrent.futures
 import contextlib
-import datetime
 import json
 import sqlite3
 
@@ -13,6 +12,7 @@ from command import admin_json
 from desk import Desk, new_user
 from driver.api import request
 from driver.waiting import wait_until
+from hurrying import journal_start
 
 ALL = ("view", "reply", "transfer")
 NO_LIMITS = {"openLimit": 0, "newPerMinute": 0}
@@ -58,14 +58,6 @@ def found(desk, text, node=1):
     return desk.browser("Ana", node).get("/api/v1/search", text=text)["items"]
 
 
-def journal_covers_now(desk):
-    """The current time, if a what-if can start from it."""
-    now = datetime.datetime.now(datetime.UTC).isoformat()
-    path = f"/api/v1/projects/{desk.id}/what-if"
-    answer = desk.admin.attempt("POST", path, {"from": now, "changes": {}})
-    return now if answer.status == 200 else None
-
-
 def words_in_search(node):
     content = b""
     for path in node.data.glob("search.db*"):
@@ -99,7 +91,7 @@ def test_a_session_is_deleted_everywhere_and_its_customer_starts_again(new_clust
     desk = Desk(cluster, standin, ["Ana"], permissions=ALL, links=["ad"], limits=NO_LIMITS)
     feed = desk.open_console("Ana")
     project, user = f"/api/v1/projects/{desk.id}", new_user()
-    start = wait_until("the journal has begun", lambda: journal_covers_now(desk))
+    start = journal_start(desk.admin, desk.id)
     session = full_conversation(desk, user)
     complete(desk, session)
     cluster.settle()

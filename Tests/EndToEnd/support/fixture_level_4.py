@@ -129,10 +129,11 @@ def use_menu(cluster, standin):
 
 
 def use_ratings(cluster, standin):
-    """Ratings at each step, in sessions that leave memory as soon as they are completed."""
+    """Ratings at each step, in sessions that leave memory as soon as they can. A poor score and,
+    from level 5, an open comment prompt keep a session in memory."""
     project = Project(
         cluster, standin, "Ray", reopenSeconds=0, ratings={"enabled": True, "delaySeconds": 0})
-    for role in ("commented", "asked for a comment", "asked for a score"):
+    for role in ("commented", "asked for a comment", "asked for a score", "silent"):
         project.arrives(role)
         project.serve(role)
     standin.press(*project.chat("commented"), "1 ★")

@@ -47,3 +47,16 @@ def log_time(desk, **later):
     """The cluster's present time, moved by the arguments of a `timedelta`."""
     now = datetime.fromisoformat(desk.admin.get("/api/v1/cluster")["logTime"])
     return now + timedelta(**later)
+
+
+def journal_start(admin, project):
+    """A recent moment from which a node can replay a project, once its routing journal has begun.
+    It is read from log time, which may be behind the wall clock."""
+    def covered():
+        now = datetime.fromisoformat(admin.get("/api/v1/cluster")["logTime"])
+        start = (now - timedelta(milliseconds=1)).isoformat(timespec="milliseconds")
+        body = {"from": start, "changes": {"openLimit": 1}}
+        answer = admin.attempt("POST", f"/api/v1/projects/{project}/what-if", body)
+        return answer.status == 200 and start
+
+    return wait_until("the journal has begun", covered, 30)
