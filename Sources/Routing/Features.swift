@@ -73,7 +73,7 @@ extension RoutingState {
         }
     }
 
-    mutating func announceRestore(lost: Int64, _ phase: Features.Phase) {
+    mutating func announceBackupRestore(lost: Int64, _ phase: Features.Phase) {
         for feature in Features.answering(phase, early: ProgramFeature.self) {
             feature.restoreBackup(lost: lost, in: &self)
         }
@@ -237,7 +237,7 @@ extension RoutingState {
     }
 
     /// An outcome was recorded (`old` is nil) or corrected.
-    mutating func didChangeOutcome(from old: CustomerOutcome?, to new: CustomerOutcome) {
+    mutating func didChangeCustomerOutcome(from old: CustomerOutcome?, to new: CustomerOutcome) {
         countBroadcastRevenue(from: old, to: new)
     }
 

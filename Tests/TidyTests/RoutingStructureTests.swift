@@ -102,6 +102,18 @@ import Testing
         }
     }
 
+    @Test("No file passes on the state of all features")
+    func wholeState() {
+        let holders = ["/RoutingState.swift", "/" + Self.dispatcher]
+        for (file, words) in Self.parts.filter({ $0.key != "RoutingModel" }).flatMap(\.value.files)
+        where words.contains("features") && !holders.contains(where: file.path.hasSuffix) {
+            for (number, line) in file.code
+            where line.range(of: #"\bfeatures\b(?!\.)"#, options: .regularExpression) != nil {
+                Issue.record("\(file.path):\(number) uses the state of all features")
+            }
+        }
+    }
+
     @Test("The code of few files outside a feature names it", arguments: features.keys.sorted())
     func fewMentions(_ feature: String) throws {
         let stems = try #require(Self.features[feature]).words

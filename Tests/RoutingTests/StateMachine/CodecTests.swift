@@ -38,7 +38,8 @@ import Wire
 
     @Test func `No two commands share a tag`() {
         let shared = Dictionary(grouping: Self.declaredTags) { $0 }.filter { $1.count > 1 }
-        #expect(shared.isEmpty)
+        let free = (UInt8.min ... .max).filter { !Self.declaredTags.contains($0) }
+        #expect(shared.isEmpty, "these tags are free: \(free)")
     }
 
     @Test func `Commands of families are equal only if their bytes are`() {

@@ -13,9 +13,11 @@ protocol Feature: Equatable, Sendable {
     static func erase(_ chat: Chat, latest: Session?, in state: inout RoutingState)
     /// A session is erased, and stays for reports. The caller stores it.
     static func erase(_ session: inout Session, in state: inout RoutingState)
-    /// Retention deletes a completed session.
+    /// Retention deletes a completed session: the customer's last if `state.latest` names it.
     static func delete(_ session: Session, in state: inout RoutingState)
-    /// The completed sessions that it will read without a command, and that are not evicted.
+    /// The completed sessions that it will read without a command, which the leader does not
+    /// evict. If one can come into use while its eviction is being committed, and the feature
+    /// cannot do without it, add it to `sessionsNewlyInUse` too.
     static func sessionsInUse(of project: ProjectID, in state: RoutingState) -> Set<SessionID>
     /// A project is archived. Its open sessions are completed afterwards.
     static func archive(_ project: ProjectID, in state: inout RoutingState)

@@ -48,9 +48,9 @@ extension RoutingState {
         -> [RowChange]
     {
         now = Moment(index: index, time: time)
-        announceRestore(lost: wall.milliseconds - time.milliseconds, .early)
+        announceBackupRestore(lost: wall.milliseconds - time.milliseconds, .early)
         skipVersions()
-        announceRestore(lost: wall.milliseconds - time.milliseconds, .late)
+        announceBackupRestore(lost: wall.milliseconds - time.milliseconds, .late)
         writeRows()
         defer { draft.applied = Applied() }
         return draft.applied.rows

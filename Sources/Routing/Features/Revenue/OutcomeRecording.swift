@@ -195,7 +195,7 @@ extension RoutingState {
             content.transactionID = new.transactionID
         }
         convert(from: old, to: new, in: session)
-        didChangeOutcome(from: old, to: new)
+        didChangeCustomerOutcome(from: old, to: new)
     }
 
     /// Removes the transaction IDs of a session that is erased. The amounts stay for reports.
