@@ -3971,8 +3971,9 @@ paths:
       tags: [administration]
       summary: Delete a broadcast
       description: >-
-        Deletes a draft, or an ended broadcast with its report. Its messages stay in the histories, and of its buttons
-        only the URLs and Unsubscribe still work. Requires the `broadcast` permission.
+        Deletes a draft, or an ended broadcast with its report. The history items that it has stay, but later answers
+        get no copy of it, and of its buttons only the URLs and Unsubscribe still work. Requires the `broadcast`
+        permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}

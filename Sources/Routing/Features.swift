@@ -177,7 +177,7 @@ extension RoutingState {
 
     mutating func willRecord(_ arrival: Arrival, in session: inout Session, _ slot: Int) {
         noteDeletable(arrival.message, in: &session, slot)
-        if session.hasBroadcastMark || arrival.choice != nil {
+        if session.hasBroadcastMark || arrival.choice != nil || arrival.repliedButton != nil {
             noteBroadcastAnswer(arrival, in: &session)
         }
         tellHooks(received: arrival.message, arrival.verdict, in: session)

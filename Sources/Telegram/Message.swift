@@ -150,6 +150,8 @@ public struct Message: Hashable, Sendable {
     public var fileID: Text
     /// The message that this one answers.
     public var replyTo: Int64?
+    /// The callback data of that message's last button.
+    public var repliedButton: Text?
     /// Groups the parts of an album; may be empty.
     public var mediaGroup: Text
     /// How the text or caption is to look.

@@ -11,6 +11,7 @@ struct MessageDecoder {
     private var text: Text = ""
     private var caption: Text = ""
     private var replyTo: Int64?
+    private var repliedButton: Text?
     private var mediaGroup: Text = ""
     /// The content found so far and its rank: an animation also comes as a document, a venue also
     /// as a location, and the more telling one wins.
@@ -63,7 +64,7 @@ struct MessageDecoder {
             text: isText ? text : caption, fileID: file.id, replyTo: replyTo,
             mediaGroup: mediaGroup)
         message.entities = isText ? entities : captionEntities
-        message.file = file.facts
+        (message.file, message.repliedButton) = (file.facts, repliedButton)
         (message.editDate, message.topic, message.isFromBot) = (editDate, topic, isFromBot)
         for var reference in referenceValues {
             var references = message.references ?? MessageReferences()
@@ -106,7 +107,7 @@ struct MessageDecoder {
         } else if json.keyIs("caption_entities") {
             captionEntities = try MessageEntity.decodeAll(&json)
         } else if json.keyIs("reply_to_message") {
-            replyTo = try Self.messageID(&json)
+            replyTo = try repliedMessage(&json)
         } else if json.keyIs("media_group_id") {
             mediaGroup = try json.lenientText() ?? ""
         } else if json.keyIs("photo") {
@@ -170,7 +171,8 @@ struct MessageDecoder {
         self.file = file
     }
 
-    private static func messageID(_ json: inout JSONScanner) throws(WireError) -> Int64? {
+    /// Returns the ID of the message that this one replies to, and notes its last button.
+    private mutating func repliedMessage(_ json: inout JSONScanner) throws(WireError) -> Int64? {
         guard try json.beginObjectOrSkip() else { return nil }
         var id: Int64?
         // Telegram presents a message in a topic as a reply to the topic's creation.
@@ -180,6 +182,11 @@ struct MessageDecoder {
                 id = try json.lenientInt64()
             } else {
                 if json.keyIs("forum_topic_created") { isTopicStart = true }
+                if json.keyIs("reply_markup") {
+                    var markup = json
+                    let row = (try? markup.value())?["inline_keyboard"]?.elements?.last
+                    repliedButton = row?.elements?.last?["callback_data"]?.text
+                }
                 try json.skipValue()
             }
         }

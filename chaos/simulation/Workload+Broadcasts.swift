@@ -72,14 +72,23 @@ extension Workload {
         }
     }
 
-    /// A customer answers, unsubscribes or subscribes again.
+    /// A customer answers with a button or a reply, unsubscribes or subscribes again.
     private func pressButton(of broadcast: Broadcast) throws {
         let id = broadcast.id.rawValue
         let press = cluster.chance.pick([
             ButtonPress(.broadcast, [id, 0]), ButtonPress(.subscription, [id, 1, 0]),
             ButtonPress(.subscription, [id, 0, 0]),
         ])
-        try receive(newUpdate(broadcast.project, .callback(user: user, data: press.data)))
+        var update = newUpdate(broadcast.project, .callback(user: user, data: press.data))
+        if press.feature == .subscription, update.updateID % 3 == 0,
+            senderLevel >= .fifth, case .callback(let user, _) = update.content
+        {
+            update.content = .message(
+                InboundMessage(
+                    user: user, name: "Customer", messageID: nextMessageID, text: "Yes"))
+            update.repliedButton = press.data
+        }
+        try receive(update)
     }
 
     /// What Telegram answers to a broadcast's message, if it does not accept it.

@@ -14,6 +14,8 @@ package struct Arrival {
     package var touch: Touch?
     /// The button of a broadcast that it stands for.
     package var choice: BroadcastChoice?
+    /// See `InboundUpdate.repliedButton`.
+    package var repliedButton: Text?
 
     package init(
         message: InboundMessage, verdict: Verdict?, update: Int64, isPayment: Bool,

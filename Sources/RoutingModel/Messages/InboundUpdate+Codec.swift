@@ -7,6 +7,8 @@ extension InboundUpdate: Coded {
     private static let paymentTag: UInt8 = 36
     /// The same for a `presser`, which comes after a `payment`.
     private static let presserTag: UInt8 = 161
+    /// The same for a `repliedButton`, which comes after a `presser`.
+    private static let repliedButtonTag: UInt8 = 162
 
     package func encode(into writer: inout ByteWriter) {
         writer.put(project)
@@ -22,6 +24,10 @@ extension InboundUpdate: Coded {
         if let presser {
             writer.u8(Self.presserTag)
             writer.put(presser)
+        }
+        if let repliedButton {
+            writer.u8(Self.repliedButtonTag)
+            writer.text(repliedButton)
         }
         var extras = MessageExtras()
         switch content {
@@ -79,6 +85,11 @@ extension InboundUpdate: Coded {
             presser = try Presser(from: &reader)
             tag = try reader.u8()
         }
+        var repliedButton: Text?
+        if tag == Self.repliedButtonTag {
+            repliedButton = try reader.text()
+            tag = try reader.u8()
+        }
         let content: Content
         switch tag {
         case 1, 6: content = .message(try reader.take())
@@ -107,6 +118,7 @@ extension InboundUpdate: Coded {
         self.reading = reading
         self.payment = payment
         self.presser = presser
+        self.repliedButton = repliedButton
         switch tag {
         case 6, 7: verdict = try Verdict(from: &reader)
         case 8...13: verdict = try reader.take()

@@ -16,6 +16,8 @@ public struct InboundUpdate: Hashable, Sendable {
     public var payment: TelegramPayment?
     /// Who pressed a button, in a project with a bot program (level 5).
     public var presser: Presser?
+    /// The data of the Unsubscribe button under the broadcast that a message replies to (level 5).
+    public var repliedButton: Text?
     /// What an update can mean here. Messages are in boxes: one passes through a dozen hands on its
     /// way into the log and the state, and each copy of its texts by themselves would cost more.
     public enum Content: Hashable, Sendable {
@@ -80,7 +82,7 @@ public struct InboundMessage: Hashable, Sendable {
 extension InboundUpdate {
     /// The lowest level that can encode the update.
     package var level: FeatureLevel {
-        if presser != nil { return .fifth }
+        if presser != nil || repliedButton != nil { return .fifth }
         if reading != nil || extras?.ownPhoneNumber != nil || startsByCode { return .fourth }
         if payment != nil { return .fourth }
         if let extras { return extras.context == nil ? .second : .third }

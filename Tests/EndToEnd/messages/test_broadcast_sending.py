@@ -238,3 +238,25 @@ def test_broadcasts_that_a_lost_history_may_have_sent_are_held(new_cluster, tmp_
     mailing.path = next(iter(held))
     resumed = mailing.do("resume")
     assert (resumed["state"], resumed["problem"], resumed.get("warning")) == ("sending", None, None)
+
+
+def test_a_reply_to_an_earlier_broadcast_shows_that_one_with_its_picture(evicting):
+    desk = Desk(evicting, evicting.standin, ["Ana"], project={"intake": "polling"})
+    picture = store_picture(desk.admin, desk.id, "shoes.png")
+    mailing = Mailing(desk, 1, name="Shoes", text="Like these?", fileId=picture)
+    [user] = mailing.users
+    mailing.do("start")
+    mailing.wait_state("done")
+    mailing.draft(name="Hats")
+    mailing.do("start")
+    mailing.wait_state("done")
+    shoes, _ = [each for each in desk.standin.chat(desk.bot, user) if each["from"] == "bot"]
+    desk.standin.reply(desk.bot, user, "I take these", to=shoes["message_id"])
+
+    def copies():
+        session = desk.admin.get(f"{mailing.project}/customers/{user}/summary")["session"]
+        return [item for item in desk.admin.history(session["id"]) if item["kind"] == "broadcast"]
+
+    [copy] = wait_until("the copy", copies)
+    assert (copy["broadcast"]["name"], copy["text"]) == ("Shoes", "📎 shoes.png\nLike these?")
+    assert mailing.report() == {"sent": 1}

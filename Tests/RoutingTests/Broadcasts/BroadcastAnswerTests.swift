@@ -22,6 +22,24 @@ import Wire
         try m.checkRestart()
     }
 
+    @Test func `A reply to an earlier broadcast has that one above it`() throws {
+        var m = Mailing()
+        m.send()
+        let (earlier, button) = (m.id, m.button("Unsubscribe", 1))
+        m.draft()
+        m.send()
+        var update = InboundUpdate(
+            project: m.project, updateID: 900,
+            content: .message(
+                InboundMessage(user: TelegramID(1), name: "Li", messageID: 9, text: "Yes")))
+        update.repliedButton = button
+        #expect(try InboundUpdate(alone: update.encodedAlone()) == update && update.level == .fifth)
+        m.world.done(.update(update))
+        let copy = BroadcastItem(event: .answered, broadcast: earlier, text: "Hi Li")
+        #expect(m.items(1).first == .broadcast(copy) && m.report.answered == 0)
+        try m.checkRestart()
+    }
+
     @Test(arguments: [false, true])
     func `A button's label reaches a person once, also past a bot program`(hasProgram: Bool) {
         var m = Mailing()

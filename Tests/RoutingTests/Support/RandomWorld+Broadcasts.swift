@@ -50,9 +50,16 @@ extension RandomWorld {
             dice.once(in: 2)
             ? ButtonPress(.broadcast, [broadcast.id.rawValue, Int64(dice.roll(0...2))]).data
             : SubscriptionPress(broadcast.id, unsubscribes: dice.once(in: 2), language: "de").data
-        let update = InboundUpdate(
+        var update = InboundUpdate(
             project: broadcast.project, updateID: 2000 + world.index / 2,
             content: .callback(user: user, data: data))
+        if world.state.level >= .fifth, world.index % 3 == 0,
+            ButtonPress(data: data)?.feature == .subscription
+        {
+            update.content = .message(
+                InboundMessage(user: user, name: "n", messageID: world.index, text: "Yes"))
+            update.repliedButton = data
+        }
         return hasBots ? forBot(update) : .update(update)
     }
 }

@@ -13,7 +13,7 @@ extension RoutingState {
         var stored = update
         if discards(update) {
             (stored.content, stored.verdict, stored.reading) = (.unsupported(kind: ""), nil, nil)
-            (stored.payment, stored.presser) = (nil, nil)
+            (stored.payment, stored.presser, stored.repliedButton) = (nil, nil, nil)
         } else if update.verdict?.action == .block, let user = update.chat?.user {
             stored.content = .message(InboundMessage(user: user, name: "", messageID: 0, text: ""))
         }

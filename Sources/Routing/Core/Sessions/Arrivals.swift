@@ -16,6 +16,7 @@ extension RoutingState {
             var arrival = Arrival(
                 message: message, verdict: update.verdict, update: update.updateID,
                 isPayment: isPayment, reading: update.reading)
+            arrival.repliedButton = update.repliedButton
             if let payment = update.payment {
                 return .done(id: receivePayment(payment, &arrival, in: slot).rawValue)
             }

@@ -36,18 +36,20 @@ extension RoutingState {
         return .accepted
     }
 
-    /// Counts a customer's first message after a broadcast as its answer. If the broadcast's
-    /// message is not in this session's history, a copy goes above the answer.
+    /// Counts a customer's first message after a broadcast as its answer, unless it names an earlier
+    /// one. If the broadcast's message is not in this session's history, a copy goes above it.
     mutating func noteBroadcastAnswer(_ arrival: Arrival, in session: inout Session) {
         guard arrival.message.start == nil, !arrival.message.isPayment,
             !isBarred(session.user, of: session.project)
         else {
             return
         }
+        let replied = arrival.repliedButton.flatMap(ButtonPress.init(data:))
+        var answered =
+            arrival.choice?.broadcast ?? SubscriptionPress(replied?.numbers ?? [])?.broadcast
         let receipt = session.broadcastMark.receipt.flatMap { receipt in
-            arrival.choice?.broadcast ?? receipt.broadcast == receipt.broadcast ? receipt : nil
+            answered ?? receipt.broadcast == receipt.broadcast ? receipt : nil
         }
-        var answered = arrival.choice?.broadcast
         if let receipt, !receipt.isAnswered,
             now.time < receipt.at.adding(milliseconds: Broadcast.Limits.answerMilliseconds)
         {
@@ -55,13 +57,18 @@ extension RoutingState {
             session.broadcastMark.receipt?.isAnswered = true
             changeProgress(of: receipt.broadcast) { $0.report.answered += 1 }
         }
-        guard receipt?.session != session.id, let broadcast = answered.flatMap(broadcast) else {
-            return
-        }
+        guard receipt?.session != session.id, let broadcast = answered.flatMap(broadcast),
+            broadcast.project == session.project
+        else { return }
         let id = session.id
         if receipt != nil { session.broadcastMark.receipt?.session = id }
-        let copy = BroadcastItem(
-            event: .answered, broadcast: broadcast.id, text: text(of: broadcast, for: session))
+        var words = text(of: broadcast, for: session)
+        if level >= .fifth,
+            let file = broadcast.content.file.flatMap({ storedFile($0, of: broadcast.project) })
+        {
+            words.utf8 = Array("📎 \(file.name)\n".utf8) + words.utf8
+        }
+        let copy = BroadcastItem(event: .answered, broadcast: broadcast.id, text: words)
         record(.broadcast(copy), in: &session)
     }
 }

@@ -136,13 +136,13 @@ extension RoutingState {
         session.rating.request?.isOvertaken = true
     }
 
-    /// Removes a message's reference to a comment prompt that was overtaken, so that it is not
-    /// taken as a comment. The ingress calls this, because the routing journal has neither a
-    /// program's messages nor broadcasts to decide it from.
+    /// Removes a message's reference to a comment prompt that was overtaken, or to a message with
+    /// a button that a prompt lacks, so that it is not taken as a comment. The ingress calls this,
+    /// because the routing journal has neither a program's messages nor broadcasts.
     public func detachOvertakenPrompt(from update: inout InboundUpdate) {
         guard case .message(var message) = update.content, let target = message.commentTarget,
             let holder = update.chat.flatMap({ latest[$0] }).flatMap({ sessions[$0] }),
-            let request = holder.rating.request, request.isOvertaken,
+            let request = holder.rating.request, request.isOvertaken || update.repliedButton != nil,
             request.awaitsComment(at: now.time), [0, target].contains(request.promptID)
         else { return }
         message.extras.replyTo = 0

@@ -25,6 +25,14 @@ extension UpdateHandler {
         }
     }
 
+    /// The data of the Unsubscribe button, if a message replies to a broadcast.
+    func broadcastButton(repliedToBy update: Update) -> Text? {
+        guard case .message(let message) = update.content, let data = message.repliedButton,
+            ButtonPress(data: data)?.feature == .subscription, node.level >= .fifth
+        else { return nil }
+        return data
+    }
+
     /// What a payment or refund message reports. The state machine decides whether it is recorded.
     func payment(in update: Update) -> TelegramPayment? {
         guard case .message(let message) = update.content, let facts = message.payment,

@@ -120,7 +120,9 @@ final class UpdateHandler {
             // A program's button for a person also works after the program is gone.
             asksForPerson = data == BotButton.agent && node.level >= .fifth
         case .message(let message):
-            if message.extras.replyTo != 0 { state.detachOvertakenPrompt(from: &inbound) }
+            guard message.extras.replyTo != 0 else { break }
+            inbound.repliedButton = broadcastButton(repliedToBy: update)
+            state.detachOvertakenPrompt(from: &inbound)
         case .edit, .blocked, .unsupported: break
         }
         inbound.payment = payment(in: update)
