@@ -227,7 +227,8 @@ import Wire
         case "foreign":
             try FileManager.default.removeItem(at: url)
             let other = StoreIdentity(cluster: "other", node: NodeID(1))
-            try SearchFile.open(shelf.store.path, identity: other, options: .search).database.close()
+            try SearchFile.open(shelf.store.path, identity: other, options: .search).database
+                .close()
         default: break
         }
         // The first attempt may find out that the file does not read.

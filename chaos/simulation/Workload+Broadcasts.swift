@@ -74,7 +74,7 @@ extension Workload {
 
     /// A customer answers with a button or a reply, unsubscribes or subscribes again.
     private func pressButton(of broadcast: Broadcast) throws {
-        let id = broadcast.id.rawValue
+        let (id, messageID) = (broadcast.id.rawValue, nextMessageID)
         let press = cluster.chance.pick([
             ButtonPress(.broadcast, [id, 0]), ButtonPress(.subscription, [id, 1, 0]),
             ButtonPress(.subscription, [id, 0, 0]),
@@ -85,7 +85,7 @@ extension Workload {
         {
             update.content = .message(
                 InboundMessage(
-                    user: user, name: "Customer", messageID: nextMessageID, text: "Yes"))
+                    user: user, name: "Customer", messageID: messageID, text: "Yes"))
             update.repliedButton = press.data
         }
         try receive(update)

@@ -36,8 +36,8 @@ extension RoutingState {
         return .accepted
     }
 
-    /// Counts a customer's first message after a broadcast as its answer, unless it names an earlier
-    /// one. If the broadcast's message is not in this session's history, a copy goes above it.
+    /// Counts a customer's first message after a broadcast as its answer, unless it refers to an
+    /// earlier one. If this session's history lacks the broadcast's message, it gets a copy first.
     mutating func noteBroadcastAnswer(_ arrival: Arrival, in session: inout Session) {
         guard arrival.message.start == nil, !arrival.message.isPayment,
             !isBarred(session.user, of: session.project)
