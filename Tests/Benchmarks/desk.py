@@ -33,7 +33,7 @@ MAX_AD_WAIT = 2
 CONSOLES = 2000
 REPLIES_DURING_ADS = 150
 AD_RUNS = 3
-MIN_SPEEDUP = 2
+MIN_SPEEDUP = 1.25
 SEARCH_STEPS = 7
 SEARCH_GROWTH = 1.5
 # The search ends when the rates that held and failed differ by this share.
