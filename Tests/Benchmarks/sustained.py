@@ -5,10 +5,12 @@ Exits with 1 if no rate holds. docs/internals/benchmarks.md describes the method
 
 import argparse
 import bisect
+import concurrent.futures
 import dataclasses
 import signal
 import sys
 import tempfile
+import threading
 import time
 from collections.abc import Callable
 from pathlib import Path
@@ -20,6 +22,7 @@ import catchup
 import machine
 import page
 from driver.processes import Node
+from driver.seeding import Seeded
 from driver.waiting import pause
 from times import Times
 
@@ -29,6 +32,7 @@ MAX_P99_MS = 250
 # The generator may fall behind its schedule by this share of the webhooks.
 MAX_UNSENT = 0.01
 SAMPLE_SECONDS = 0.5
+QUERY_SECONDS = 5
 TRIAL_SECONDS = 30
 # The search ends when a rate that fails is at most this many times one that holds.
 RESOLUTION = 1.1
@@ -88,18 +92,31 @@ def watch(run: Run, nodes: list[Node], seconds: int) -> None:
     run.cpu = (sum(machine.cpu_seconds(node.pid()) for node in nodes) - used) / run.seconds
 
 
+def query(node: Node, seeded: Seeded, stop: threading.Event) -> None:
+    """Uses both indexes of a node. An index that nobody needs may pause for a minute."""
+    admin = seeded.admin.at(node.url).without_index()
+    while not stop.wait(QUERY_SECONDS):
+        admin.get("/api/v1/search", text="nowhere")
+        admin.get(f"/api/v1/projects/{seeded.project}/numbers")
+
+
 def attempt(rate: int, seconds: int) -> Run:
-    run, times = Run(rate), Times()
+    run, times, stop = Run(rate), Times(), threading.Event()
     machine.settle()
     with (tempfile.TemporaryDirectory() as directory,
-          catchup.running_cluster(Path(directory)) as (cluster, seeded)):
+          catchup.running_cluster(Path(directory)) as (cluster, seeded),
+          concurrent.futures.ThreadPoolExecutor(len(cluster.nodes)) as pool):
+        queries = [pool.submit(query, node, seeded, stop) for node in cluster.nodes]
         traffic = catchup.load(bench.a_follower(cluster), seeded, 0, rate=rate, seconds=seconds)
         try:
             watch(run, cluster.nodes, seconds)
         finally:
+            stop.set()
             traffic.send_signal(signal.SIGTERM)
             for second in catchup.seconds_of(traffic):
                 times.add(second)
+        for each in queries:
+            each.result()
     run.p99_ms = times.milliseconds(0.99)
     if run.p99_ms > MAX_P99_MS:
         run.missed.append("p99")
