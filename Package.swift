@@ -18,8 +18,8 @@ let strict: [SwiftSetting] = [
 /// whole simulated clusters in it.
 let pure = strict + [.unsafeFlags(["-O"], .when(configuration: .debug))]
 
-/// Modules with little or no code on the path of a webhook, click or reply. Optimising for size
-/// compiles them a quarter faster.
+/// Modules in which a webhook, click or reply spends little or no time. That includes `Server`,
+/// whose handlers only pass them on. Optimising for size compiles them a quarter faster.
 let small = strict + [.unsafeFlags(["-Osize"], .when(configuration: .release))]
 
 /// A library room under Sources.
