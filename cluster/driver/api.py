@@ -138,10 +138,14 @@ class Api:
 
     def sessions(self, which, **query):
         """All sessions of a list, page after page."""
+        return self.all_items("/api/v1/sessions", list=which, **query)
+
+    def all_items(self, path, **query):
+        """The items of every page of a list that is paged with `cursor`."""
         cursor, result = None, []
         while True:
             more = dict(query, cursor=cursor) if cursor else query
-            page = self.get("/api/v1/sessions", list=which, **more)
+            page = self.get(path, **more)
             result += page["items"]
             cursor = page.get("next")
             if not cursor:

@@ -73,8 +73,9 @@ def test_no_request_fails(new_cluster, standin, chromium, kind, drain_seconds):
             tls=balancer.tls, source="127.0.0.7")
         assert answer.status == 302
         clicks = f"/api/v1/links/{desk.seeded.links[0]['id']}/clicks"
+        # Clicks are not listed by time, so the newest one can be on any page.
         wait_until("the address is stored", lambda: any(
-            each.get("address") == "127.0.0.7" for each in desk.admin.get(clicks)["items"]))
+            each.get("address") == "127.0.0.7" for each in desk.admin.all_items(clicks)))
 
         desk.close()
         for node in cluster.nodes[1:]:
