@@ -62,6 +62,8 @@ public struct OutcomeTypes: Hashable, Sendable {
     public var payment: Text?
     /// The key of the type that Telegram's refund messages record.
     public var refund: Text?
+    /// The reporting currency and the rates to it; nil if there is none. Needs level 5.
+    public var exchange: ExchangeRates?
     /// The types that only past outcomes have, in the order of their removal.
     public package(set) var removed: [OutcomeType] = []
     var lastNumber: UInt32 = 0
@@ -97,6 +99,7 @@ public struct OutcomeTypes: Hashable, Sendable {
         if !OutcomeLimits.attributionDays.contains(attributionDays) { return "attributionDays" }
         if let payment, type(payment)?.kind != .sale { return "payment" }
         if let refund, type(refund)?.kind != .refund { return "refund" }
+        if exchange?.isValid == false { return "rates" }
         return nil
     }
 
@@ -137,6 +140,7 @@ extension OutcomeTypes: Coded {
     private static let extras = ExtraFields<OutcomeTypes>([
         .init(1, \.attributionDays, default: 30), .init(2, \.payment), .init(3, \.refund),
         .init(4, \.removed, default: []), .init(5, \.lastNumber, default: 0),
+        .init(6, \.exchange),
     ])
 
     package func encode(into writer: inout ByteWriter) {
