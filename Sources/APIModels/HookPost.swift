@@ -100,6 +100,7 @@ package struct HookPost: Encodable {
                 API.OutcomeView($0, in: event.session, of: hook.project, state)
             }
             data.outcome?.transactionId = content?.transactionID.unlessEmpty
+            data.outcome?.refundId = content?.refundID.unlessEmpty
             if event.kind == .tagged { data.tags = content.map(Data.Tags.init) }
             if event.kind == .customerUpdated, let content {
                 data.tags = Data.Tags(content)

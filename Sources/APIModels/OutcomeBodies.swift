@@ -23,20 +23,27 @@ extension API {
         var amount: AmountBody?
         var currency: String?
         var transactionId: String?
+        var refundId: String?
 
         /// The outcome to record. The state machine checks its type.
         package func entry() throws(Problem) -> OutcomeEntry {
             var entry = OutcomeEntry(try typeKey(type))
             entry.amount = try money(amount.map(\.decimal), currency)
-            if let transactionId {
-                entry.transactionID = try checked(
-                    transactionId.unpadded, "transactionId", 1...OutcomeLimits.transactionBytes)
-                guard entry.transactionID.utf8.allSatisfy({ $0 >= 0x20 }) else {
-                    throw .invalidField(
-                        "transactionId", .format, "must not contain control characters.")
-                }
+            entry.transactionID = try Self.identifier(transactionId, "transactionId")
+            entry.refundID = try Self.identifier(refundId, "refundId")
+            if refundId != nil, transactionId == nil {
+                throw .invalidField("transactionId", .required, "is required with a refundId.")
             }
             return entry
+        }
+
+        private static func identifier(_ value: String?, _ field: String) throws(Problem) -> Text {
+            guard let value else { return "" }
+            let id = try checked(value.unpadded, field, 1...OutcomeLimits.transactionBytes)
+            guard id.utf8.allSatisfy({ $0 >= 0x20 }) else {
+                throw .invalidField(field, .format, "must not contain control characters.")
+            }
+            return id
         }
     }
 

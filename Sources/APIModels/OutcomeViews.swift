@@ -12,6 +12,7 @@ extension API {
         @Null var amount: String?
         @Null var currency: String?
         @Null var transactionId: String?
+        @Null var refundId: String?
         var at: String
         var source: String
         @Null var agentId: String?
@@ -33,6 +34,7 @@ extension API {
             amount = outcome.amount?.decimal
             currency = outcome.amount?.currency.code.string
             transactionId = outcome.transactionID.unlessEmpty
+            refundId = outcome.refundID.unlessEmpty
             agentId = outcome.recordedBy.map { "\($0)" }
             agent = outcome.recordedBy.map { state.named($0) }
         }

@@ -6,7 +6,7 @@ public struct PaymentFacts: Hashable, Sendable {
     public let amount: Text
     /// The currency's code.
     public let currency: Text
-    /// Telegram's ID of the charge. A refund repeats that of its payment.
+    /// Telegram's ID of the charge. A refund repeats that of its payment. Empty if it has none.
     public let chargeID: Text
     /// Whether the money was returned.
     public let isRefund: Bool
@@ -18,7 +18,9 @@ public struct PaymentFacts: Hashable, Sendable {
         self.currency = currency
         amount = Text(
             value["total_amount"]?.int.map { Money.decimal($0, currency: currency) } ?? "")
-        chargeID = Text(value["telegram_payment_charge_id"]?.string ?? "")
+        let id = Text(value["telegram_payment_charge_id"]?.string ?? "")
+        // Unrelated payments share this placeholder.
+        chargeID = id == "_" ? "" : id
         isRefund = kind == "refunded_payment"
     }
 }

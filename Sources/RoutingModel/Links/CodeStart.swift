@@ -16,6 +16,14 @@ public struct CodeStart: Hashable, Sendable {
     public var query: Text
     /// Stands in for `Click.fingerprint`.
     public var fingerprint: UInt64
+    /// Level 5: a hash of the project, the link and `clickID`, by which a repetition is recognised.
+    /// Without it, each start is a new click. `Start` encodes it.
+    public var clickHash: UInt64?
+
+    /// The click that `clickHash` names.
+    package var clickKey: ClickKey? {
+        clickHash.map { ClickKey(epoch: ClickKey.startValueEpoch, sequence: $0) }
+    }
 
     /// A start of these parts.
     public init(
@@ -42,9 +50,21 @@ extension CodeStart: Coded {
 }
 
 extension ClickKey {
-    /// The epoch of the clicks that start values stand for. Their sequence is the log index.
+    /// The epoch of the clicks that start values stand for. Their sequence is
+    /// `CodeStart.clickHash`, or else the log index.
     package static let startValueEpoch: UInt64 = 0
 
     /// Whether the click stands for a start value, and so never passed through a spool.
     public var isOfStartValue: Bool { epoch == Self.startValueEpoch }
+}
+
+extension Start {
+    /// The click that it names, which may have started a session before.
+    package var clickKey: ClickKey? {
+        switch self {
+        case .click(_, let key, _, _, _, _): key
+        case .code(let start): start.clickKey
+        case .plain, .text: nil
+        }
+    }
 }

@@ -144,12 +144,12 @@ extension InboundUpdate {
         }
     }
 
-    /// Whether its `/start` names a link by its code, which needs level 4.
-    var startsByCode: Bool {
+    /// What its `/start` has if that names a link by its code, which needs level 4.
+    var codeStart: CodeStart? {
         switch content {
         case .message(let message), .edit(let message):
-            if case .code = message.start { true } else { false }
-        case .blocked, .callback, .unsupported: false
+            if case .code(let start) = message.start { start } else { nil }
+        case .blocked, .callback, .unsupported: nil
         }
     }
 
@@ -212,8 +212,9 @@ extension Start: Coded {
             if pool != nil || !language.isEmpty { writer.text(language) }
             if let pool { writer.put(pool) }
         case .code(let start):
-            writer.u8(7)
+            writer.u8(start.clickHash == nil ? 7 : 8)
             writer.put(start)
+            if let hash = start.clickHash { writer.u64(hash) }
         case .text(let text):
             writer.u8(3)
             writer.text(text)
@@ -246,6 +247,10 @@ extension Start: Coded {
                 language: try reader.text(), pool: try reader.take(),
                 project: try ProjectID(from: &reader))
         case 7: self = .code(try reader.take())
+        case 8:
+            var code = try CodeStart(from: &reader)
+            code.clickHash = try reader.u64()
+            self = .code(code)
         default: throw reader.unknown(tag, at: start)
         }
     }

@@ -83,7 +83,8 @@ extension InboundUpdate {
     /// The lowest level that can encode the update.
     package var level: FeatureLevel {
         if presser != nil || repliedButton != nil { return .fifth }
-        if reading != nil || extras?.ownPhoneNumber != nil || startsByCode { return .fourth }
+        if let codeStart { return codeStart.clickHash == nil ? .fourth : .fifth }
+        if reading != nil || extras?.ownPhoneNumber != nil { return .fourth }
         if payment != nil { return .fourth }
         if let extras { return extras.context == nil ? .second : .third }
         return tellsOfClick || verdict != nil ? .second : .first

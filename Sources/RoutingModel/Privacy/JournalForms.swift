@@ -131,7 +131,11 @@ extension InboundMessage {
     fileprivate func forJournal(keepsID: Bool) -> InboundMessage {
         var payload = start
         if case .text = start { payload = .plain }
-        if case .code(let code) = start { payload = .code(CodeStart(link: code.link)) }
+        if case .code(let code) = start {
+            var kept = CodeStart(link: code.link)
+            kept.clickHash = code.clickHash
+            payload = .code(kept)
+        }
         var message = InboundMessage(
             user: user, name: "", language: language, messageID: keepsID ? messageID : 0, kind: "",
             text: "", start: payload)

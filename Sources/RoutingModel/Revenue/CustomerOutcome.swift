@@ -10,7 +10,8 @@ public struct OutcomeID: Identifier {
 
 extension OutcomeID: Coded {}
 
-/// Whom reports credit with an outcome. It is fixed when the outcome is recorded.
+/// Whom reports credit with an outcome. It is fixed when the outcome is recorded, except that a
+/// refund takes that of a sale which comes later.
 public struct OutcomeCredit: Hashable, Sendable {
     /// The customer's first link, if it was clicked within the attribution window.
     public var firstTouch: Touch?
@@ -70,6 +71,8 @@ public struct CustomerOutcome: Hashable, Sendable {
     public package(set) var amount: Money?
     /// Empty if it has none, after erasure, and in history items.
     public package(set) var transactionID: Text = ""
+    /// Level 5: tells the refunds of one transaction apart. It is empty where `transactionID` is.
+    public package(set) var refundID: Text = ""
     /// The account that recorded it; nil for Telegram.
     public package(set) var recordedBy: AgentID?
     /// Whom reports credit.
@@ -81,6 +84,8 @@ public struct CustomerOutcome: Hashable, Sendable {
     /// Level 5: its conversions take their event ID from `transactionID`. Earlier outcomes keep the
     /// event ID that platforms already know.
     package var isNamedByTransaction = false
+    /// Level 5: how often its IDs were recorded before, so that its event ID is a new one.
+    package var revision: UInt32 = 0
 
     package init(
         id: OutcomeID, at: LogTime, source: Source, type: UInt32, kind: OutcomeType.Kind,
@@ -109,7 +114,7 @@ public struct CustomerOutcome: Hashable, Sendable {
     package var withoutTransaction: CustomerOutcome {
         var outcome = self
         (outcome.transactionID, outcome.original) = ("", nil)
-        outcome.isNamedByTransaction = false
+        (outcome.isNamedByTransaction, outcome.refundID, outcome.revision) = (false, "", 0)
         return outcome
     }
 }
@@ -131,6 +136,7 @@ extension CustomerOutcome: Coded {
         .init(1, \.amount), .init(2, \.transactionID, default: ""), .init(3, \.recordedBy),
         .init(4, \.credit, default: OutcomeCredit()), .init(5, \.isVoided, default: false),
         .init(6, \.original), .init(7, \.isNamedByTransaction, default: false),
+        .init(8, \.refundID, default: ""), .init(9, \.revision, default: 0),
     ])
 
     package func encode(into writer: inout ByteWriter) {

@@ -12,7 +12,9 @@ public enum OutcomeLimits {
     public static let attributionDays: ClosedRange<Int64> = 1...365
     /// Outcomes of one session. Every message rewrites them with the session's row.
     public static let perSession = 200
-    /// The length of a transaction ID.
+    /// Outcomes with one transaction ID, voided or not. Each new one reads all of their sessions.
+    public static let perTransaction = 100
+    /// The length of a transaction ID or a refund ID.
     public static let transactionBytes = 255
 }
 

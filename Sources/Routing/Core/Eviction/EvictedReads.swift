@@ -31,8 +31,7 @@ extension RoutingState {
         switch command {
         case .update(let update):
             var ids = update.chat.flatMap(sessions.evicted.latest).map { [$0] } ?? []
-            if case .message(let message) = update.content,
-                case .click(_, let key, _, _, _, _) = message.start,
+            if case .message(let message) = update.content, let key = message.start?.clickKey,
                 let first = evictedStart(of: key), !ids.contains(first)
             {
                 ids.append(first)

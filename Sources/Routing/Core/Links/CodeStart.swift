@@ -20,13 +20,31 @@ extension RoutingState {
         return nil
     }
 
-    /// The touch of a start value; nil if its link is not one of the project's.
-    func touch(of start: CodeStart, in project: ProjectID) -> Touch? {
-        guard link(start.link)?.settings.project == project else { return nil }
-        return Touch(
-            link: start.link,
-            key: ClickKey(epoch: ClickKey.startValueEpoch, sequence: UInt64(now.index)),
-            clickedAt: now.time, startedAt: now.time, via: .own, isPending: false)
+    /// The touch of a start value; nil if its link is not one of the project's. A click ID that
+    /// comes again is like a token that does: the click belongs to the customer who had it first.
+    func touch(of start: CodeStart, from chat: Chat) -> Touch? {
+        guard link(start.link)?.settings.project == chat.project else { return nil }
+        let key =
+            start.clickKey ?? ClickKey(epoch: ClickKey.startValueEpoch, sequence: UInt64(now.index))
+        var touch = Touch(
+            link: start.link, key: key, clickedAt: now.time, startedAt: now.time, via: .own,
+            isPending: false)
+        guard start.clickHash != nil else { return touch }
+        let first = started[key].flatMap { sessions[$0] }
+        if let first, first.chat != chat || isForgotten(first) {
+            touch.via = .shared
+        } else if let session = first ?? latest[chat].flatMap({ sessions[$0] }),
+            let earlier = session.touches.first(where: { $0.key == key })
+        {
+            touch.clickedAt = earlier.clickedAt
+        }
+        return touch
+    }
+
+    /// Whether a touch that is not attached yet is the first of its click.
+    func isFirst(_ touch: Touch, in session: Session) -> Bool {
+        started[touch.key] == nil
+            && !session.touches.contains { $0.key == touch.key && $0.via == .own }
     }
 
     /// Stores and counts the click that a start value stands for.

@@ -57,7 +57,7 @@ extension RoutingState {
             }
             if !isBarred { arrival.touch = touch }
         } else if case .code(let start) = arrival.message.start, !isBarred {
-            arrival.touch = touch(of: start, in: chat.project)
+            arrival.touch = touch(of: start, from: chat)
         }
         guard let id = latest[chat], var session = sessions[id] else {
             if isBarred { return keep(arrival, chat, in: slot) }
@@ -256,12 +256,15 @@ extension RoutingState {
             session.withhold(through: message.messageID)
         }
         session.topic = message.extras.topic
+        let isNewClick = arrival.touch.map { isFirst($0, in: session) } ?? false
         if let touch = arrival.touch { attach(touch, to: &session) }
         var payload: Text = ""
         if case .text(let text) = message.start { payload = text }
         if case .code(let start) = message.start {
             payload = start.value
-            if let touch = arrival.touch { recordClick(of: start, touch, in: session.project) }
+            if isNewClick, let touch = arrival.touch {
+                recordClick(of: start, touch, in: session.project)
+            }
         }
         willRecord(arrival, in: &session, slot)
         record(

@@ -80,21 +80,6 @@ public struct Conversion: Hashable, Sendable {
     public var eventID: String { subject?.eventID ?? "test-\(sequence)" }
 }
 
-extension CustomerOutcome {
-    /// The event ID of its conversions, if that comes from the transaction. It then stays the same
-    /// when a restore loses the outcome and the transaction is recorded again. A restored cluster
-    /// uses it at any feature level, because the lost history may have been at a higher one.
-    public func transactionEventID(in project: ProjectID) -> String? {
-        guard !transactionID.isEmpty, isNamedByTransaction || id.rawValue >= NewHistory.lowestIndex
-        else { return nil }
-        var digest = Digest64()
-        digest.absorb(transactionID.utf8)
-        // A refund has the transaction ID of its sale.
-        let kind = asRecorded.kind == .refund ? "refund" : "transaction"
-        return "\(project)-\(kind)-\(String(digest.value, radix: 16))"
-    }
-}
-
 extension ConversionRule.Trigger {
     /// The trigger without its outcome type.
     public var kind: Conversion.Kind {

@@ -20,22 +20,45 @@ extension RoutingState {
                 .reduce(0) { $0 + Int128($1.revenueUnits) }
             return Money(units: Int64(clamping: max(units, 0)), priced.currency)
         }
-        let first = parts.first { $0.asRecorded.kind == .sale } ?? outcome
+        let first =
+            parts.first { $0.asRecorded.kind == .sale && !$0.takesIDFromTransaction } ?? parts[0]
         return OrderBalance(
             id: Text(first.orderID(in: session)), net: net, hasSale: sale != nil)
     }
 }
 
 extension CustomerOutcome {
-    /// The event ID of the order's first sale, under which a tracker may know the order already.
+    /// The event ID of its conversions, if that comes from the transaction. It then stays the same
+    /// when a restore loses the outcome and the transaction is recorded again.
+    public func transactionEventID(in project: ProjectID) -> String? {
+        guard takesIDFromTransaction else { return nil }
+        let word = asRecorded.kind == .sale ? Self.saleWord : asRecorded.kind.word
+        let id = Self.name(project, word, [transactionID, refundID])
+        return revision == 0 ? id : "\(id)-\(revision)"
+    }
+
+    private static let saleWord = "transaction"
+
+    /// A restored cluster does so at any feature level, because the lost history may have been at a
+    /// higher one.
+    fileprivate var takesIDFromTransaction: Bool {
+        !transactionID.isEmpty && (isNamedByTransaction || id.rawValue >= NewHistory.lowestIndex)
+    }
+
+    /// The ID of the order that this outcome begins, which is the event ID of the order's first
+    /// sale. A tracker may know the order by it already.
     fileprivate func orderID(in session: Session) -> String {
-        guard transactionEventID(in: session.project) != nil else {
-            return Conversion.Subject(
-                trigger: .started, session: session.id, touch: credit.lastTouch, outcome: id
-            ).eventID
+        if takesIDFromTransaction {
+            return Self.name(session.project, Self.saleWord, [transactionID])
         }
+        return Conversion.Subject(
+            trigger: .started, session: session.id, touch: credit.lastTouch, outcome: id
+        ).eventID
+    }
+
+    private static func name(_ project: ProjectID, _ word: String, _ ids: [Text]) -> String {
         var digest = Digest64()
-        digest.absorb(transactionID.utf8)
-        return "\(session.project)-transaction-\(String(digest.value, radix: 16))"
+        for id in ids where !id.isEmpty { digest.absorb(id.utf8) }
+        return "\(project)-\(word)-\(String(digest.value, radix: 16))"
     }
 }

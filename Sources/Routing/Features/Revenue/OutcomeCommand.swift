@@ -27,6 +27,13 @@ public enum OutcomeCommand: Hashable, Sendable {
     case correct(OutcomeID, in: SessionID, by: AgentID, OutcomeChange)
     /// `recordForCustomer` in the journal, which has no outcomes but needs the holder.
     case replayHolder(Chat, by: AgentID)
+
+    /// The reason for refusing a refund and a sale of one order in different currencies.
+    public static let otherCurrency: Text = "the currency of the order"
+    /// The reason for refusing a refund ID on anything but a refund with a transaction ID.
+    public static let strayRefundID: Text = "the refund ID"
+    /// The reason for refusing more than `OutcomeLimits.perTransaction` outcomes.
+    public static let fullTransaction: Text = "too many outcomes of the transaction"
 }
 
 extension Command {
@@ -41,8 +48,9 @@ extension OutcomeCommand: CommandFamily {
             CommandTraits(
                 .fourth, by: by, audit: (.changedOutcomeTypes, .outcomeTypes(of: id)),
                 on: .setting(Setting(.outcomeTypes, of: id)))
-        case .record(_, let by, _), .recordForCustomer(_, let by, _), .replayHolder(_, let by):
-            CommandTraits(.fourth, by: by)
+        case .record(_, let by, let entry), .recordForCustomer(_, let by, let entry):
+            CommandTraits(entry.refundID.isEmpty ? .fourth : .fifth, by: by)
+        case .replayHolder(_, let by): CommandTraits(.fourth, by: by)
         case .correct(let id, let session, let by, _):
             CommandTraits(.fourth, by: by, audit: (.correctedOutcome, .outcome(id, in: session)))
         }
@@ -68,7 +76,14 @@ extension OutcomeCommand: CommandFamily {
         var ids: [SessionID]
         switch self {
         case .setTypes, .replayHolder: return []
-        case .correct(_, let id, _, _): ids = [id]
+        case .correct(let outcome, let id, _, _):
+            ids = [id]
+            // The transaction ID is known once the outcome's own session is in memory.
+            if state.level >= .fifth, let session = state.sessions[id],
+                let transaction = session.outcome(outcome)?.transactionID
+            {
+                ids = state.sessions(withTransaction: transaction, in: session.project)
+            }
         case .record(let id, _, let entry):
             guard let project = state.sessions.project(of: id) else { return [] }
             ids = state.sessions(withTransaction: entry.transactionID, in: project)
@@ -103,11 +118,19 @@ extension OutcomeCommand: CommandFamily {
         case recordForCustomer = 38
         case correct = 39
         case replayHolder = 40
+        case recordRefund = 41
+        case recordRefundForCustomer = 42
     }
 
     func encode(into writer: inout ByteWriter) {
         switch self {
         case .setTypes(let id, let by, let types): put(.setTypes, id, by, types, into: &writer)
+        case .record(let id, let by, let entry) where !entry.refundID.isEmpty:
+            put(.recordRefund, id, by, entry, entry.refundID, into: &writer)
+        case .recordForCustomer(let chat, let by, let entry) where !entry.refundID.isEmpty:
+            put(
+                .recordRefundForCustomer, chat.project, chat.user, by, entry, entry.refundID,
+                into: &writer)
         case .record(let id, let by, let entry): put(.record, id, by, entry, into: &writer)
         case .recordForCustomer(let chat, let by, let entry):
             put(.recordForCustomer, chat.project, chat.user, by, entry, into: &writer)
@@ -125,6 +148,11 @@ extension OutcomeCommand: CommandFamily {
         case .recordForCustomer:
             let chat = Chat(project: try r.take(), user: try r.take())
             self = .recordForCustomer(chat, by: try r.take(), try r.take())
+        case .recordRefund:
+            self = .record(try r.take(), by: try r.take(), try OutcomeEntry(withRefundID: &r))
+        case .recordRefundForCustomer:
+            let chat = Chat(project: try r.take(), user: try r.take())
+            self = .recordForCustomer(chat, by: try r.take(), try OutcomeEntry(withRefundID: &r))
         case .correct:
             self = .correct(try r.take(), in: try r.take(), by: try r.take(), try r.take())
         case .replayHolder:

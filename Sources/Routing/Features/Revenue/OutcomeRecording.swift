@@ -69,13 +69,15 @@ extension RoutingState {
         guard entry.transactionID.utf8.count <= OutcomeLimits.transactionBytes else {
             return .refused(.invalid("transactionId"))
         }
-        let related = outcomes(withTransaction: entry.transactionID, in: chat.project)
-        guard related.allSatisfy({ $0.chat == chat }) else { return .refused(.alreadyExists) }
         let isRefund = type.kind == .refund
-        if let first = related.first(where: { ($0.outcome.asRecorded.kind == .refund) == isRefund })
-        {
-            return first.outcome.isRepeated(by: entry, types)
-                ? .done(id: first.outcome.id.rawValue) : .refused(.alreadyExists)
+        if !entry.refundID.isEmpty {
+            guard isRefund, !entry.transactionID.isEmpty,
+                entry.refundID.utf8.count <= OutcomeLimits.transactionBytes
+            else { return .refused(.invalid(OutcomeCommand.strayRefundID)) }
+        }
+        let related = outcomes(withTransaction: entry.transactionID, in: chat.project)
+        if let answer = answer(to: entry, of: type.kind, for: chat, among: related) {
+            return answer
         }
         guard types.type(entry.type) != nil else { return .refused(.invalid("the outcome type")) }
         var session: Session
@@ -89,13 +91,17 @@ extension RoutingState {
             id: OutcomeID(now.index), at: now.time, source: source, type: type.number,
             kind: type.kind, amount: entry.amount, transactionID: entry.transactionID,
             recordedBy: recorder)
-        outcome.isNamedByTransaction = level >= .fifth && !entry.transactionID.isEmpty
-        let sale = isRefund ? related.first?.outcome : nil
-        outcome.credit = sale?.credit ?? credit(in: session, to: agent, types)
+        if level >= .fifth, !entry.transactionID.isEmpty {
+            (outcome.isNamedByTransaction, outcome.refundID) = (true, entry.refundID)
+            outcome.revision = related.nextRevision(of: type.kind, refundID: entry.refundID)
+        }
+        let inherited = isRefund ? creditOfSale(among: related, of: chat) : nil
+        outcome.credit = inherited ?? credit(in: session, to: agent, types)
         session.outcomes.append(outcome)
         indexTransaction(entry.transactionID, of: session)
         outcomeChanged(from: nil, to: outcome, by: recorder, in: &session)
         store(session)
+        creditRefunds(ofTransaction: entry.transactionID, of: chat)
         return .done(id: outcome.id.rawValue)
     }
 
@@ -149,7 +155,7 @@ extension RoutingState {
         isManager(agent, of: project) || (outcome.recordedBy == agent && canReply(agent, project))
     }
 
-    /// Applies `OutcomeCommand.correct`. The credit stays as it is.
+    /// Applies `OutcomeCommand.correct`. The credit stays, except that a refund has its sale's.
     mutating func correctOutcome(
         _ id: OutcomeID, in sessionID: SessionID, by agent: AgentID, _ change: OutcomeChange
     ) -> Outcome {
@@ -171,10 +177,14 @@ extension RoutingState {
         if let amount = change.amount { new.amount = amount }
         new.isVoided = change.isVoided ?? old.isVoided
         guard new != old else { return .done(id: id.rawValue) }
+        if let refusal = refusal(ofCorrecting: old, to: new, of: session.chat) {
+            return .refused(refusal)
+        }
         if !old.transactionID.isEmpty { new.original = old.asRecorded }
         session.outcomes = session.outcomes.map { $0.id == id ? new : $0 }
         outcomeChanged(from: old, to: new, by: agent, in: &session)
         store(session)
+        creditRefunds(ofTransaction: new.transactionID, of: session.chat)
         return .done(id: id.rawValue)
     }
 
@@ -192,7 +202,7 @@ extension RoutingState {
         tellHooks(old == nil ? .outcomeRecorded : .outcomeCorrected, in: session) {
             event, content in
             (event.agent, event.outcome) = (agent, new.withoutTransaction)
-            content.transactionID = new.transactionID
+            (content.transactionID, content.refundID) = (new.transactionID, new.refundID)
         }
         convert(from: old, to: new, in: session)
         didChangeCustomerOutcome(from: old, to: new)

@@ -1,5 +1,12 @@
 import Wire
 
+/// An outcome and where it is.
+struct StoredOutcome {
+    let outcome: CustomerOutcome
+    let session: SessionID
+    let chat: Chat
+}
+
 // Each project has an index from a short hash of a transaction ID to the sessions with that ID, in
 // memory or evicted. The sessions have the IDs themselves, so a collision only costs a read.
 extension RoutingState {
@@ -17,13 +24,12 @@ extension RoutingState {
         return index.values(of: Self.hash(ofTransaction: id)).map(SessionID.init)
     }
 
-    /// The outcomes with a transaction ID, with their chats: at most a refund and one other.
-    /// Evicted sessions must be restored first.
-    func outcomes(withTransaction id: Text, in project: ProjectID)
-        -> [(outcome: CustomerOutcome, chat: Chat)]
-    {
+    /// The outcomes with a transaction ID. Evicted sessions must be restored first.
+    func outcomes(withTransaction id: Text, in project: ProjectID) -> [StoredOutcome] {
         sessions(withTransaction: id, in: project).compactMap { sessions[$0] }.flatMap { session in
-            session.outcomes.filter { $0.transactionID == id }.map { ($0, session.chat) }
+            session.outcomes.filter { $0.transactionID == id }.map {
+                StoredOutcome(outcome: $0, session: session.id, chat: session.chat)
+            }
         }
     }
 
@@ -50,8 +56,9 @@ extension RoutingState {
     func checkOutcomes(of session: Session) {
         for id in session.outcomes.map(\.transactionID) where !id.isEmpty {
             precondition(sessions(withTransaction: id, in: session.project).contains(session.id))
-            precondition(
-                !session.isErased && outcomes(withTransaction: id, in: session.project).count <= 2)
+            let count = outcomes(withTransaction: id, in: session.project).count
+            let limit = level >= .fifth ? OutcomeLimits.perTransaction : 2
+            precondition(!session.isErased && count <= limit)
         }
     }
 

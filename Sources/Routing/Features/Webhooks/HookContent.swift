@@ -19,19 +19,22 @@ public struct HookContent: Hashable, Sendable {
     public var changedFields: [Text] = []
     /// An outcome's transaction ID.
     public var transactionID: Text = ""
+    /// An outcome's refund ID (level 5).
+    public var refundID: Text = ""
 
     private static let extras = ExtraFields<HookContent>([
         .init(1, \.text, default: ""), .init(2, \.fileName, default: ""),
         .init(3, \.failure, default: ""), .init(4, \.tagsBefore, default: []),
         .init(5, \.tags, default: []), .init(10, \.changedFields, default: []),
-        .init(18, \.transactionID, default: ""),
+        .init(18, \.transactionID, default: ""), .init(19, \.refundID, default: ""),
     ])
 
     /// The size that counts against `Hook.Limits.contentBytes`.
     var bytes: Int {
-        ([text, fileName, failure, transactionID] + tagsBefore + tags + changedFields).reduce(0) {
-            $0 + $1.utf8.count
-        }
+        ([text, fileName, failure, transactionID, refundID] + tagsBefore + tags + changedFields)
+            .reduce(0) {
+                $0 + $1.utf8.count
+            }
     }
 
     /// The part that a webhook with these settings may receive; nil if that is empty.

@@ -270,11 +270,15 @@ final class ClickHandler {
             let (link, clickID) = state.link(startValue: Text(value), in: project, at: node.logTime)
         else { return .text(payload) }
         let visitor = [Text("\(project)"), Text("\(user)")]
-        return .code(
-            CodeStart(
-                link: link.id, value: payload, clickID: clickID,
-                query: Text(link.terms.completed([])),
-                fingerprint: link.terms.addresses == .dropped ? 0 : fingerprint(of: visitor)))
+        var start = CodeStart(
+            link: link.id, value: payload, clickID: clickID, query: Text(link.terms.completed([])),
+            fingerprint: link.terms.addresses == .dropped ? 0 : fingerprint(of: visitor))
+        if node.level >= .fifth, !clickID.isEmpty {
+            // It uses no cluster key, so that it outlasts a rotation. Stored keys are signed.
+            let hash = SHA256.hash(Array("\(project) \(link.id) \(clickID)".utf8))
+            start.clickHash = hash.prefix(8).reduce(UInt64(0)) { $0 << 8 | UInt64($1) } >> 1
+        }
+        return .code(start)
     }
 
     /// The projects to whose bots a token of a link may lead: those that the link names first.

@@ -93,7 +93,7 @@ struct OutcomeHandlers: Handlers {
         _ command: OutcomeCommand, _ call: APICall, status: Int,
         holders: @escaping (OutcomeID) -> [SessionID]
     ) {
-        call.submit(.outcomes(command), refused: Self.transactionConflict) { number in
+        call.submit(.outcomes(command), refused: Self.problem) { number in
             let id = OutcomeID(number)
             call.borrow {
                 holders(id)
@@ -108,13 +108,28 @@ struct OutcomeHandlers: Handlers {
         }
     }
 
-    private static func transactionConflict(_ refusal: Refusal) -> Problem? {
-        guard refusal == .alreadyExists else { return nil }
-        return Problem(
-            409, "transaction_conflict", "Transaction ID in use",
-            detail: "This transaction ID is recorded with another customer, type or amount.",
-            hint: "Use another transaction ID, or correct the recorded outcome.", rule: .unique,
-            field: "transactionId")
+    private static func problem(_ refusal: Refusal) -> Problem? {
+        switch refusal {
+        case .alreadyExists:
+            Problem(
+                409, "transaction_conflict", "Transaction ID in use",
+                detail: "This transaction ID is recorded with another customer, type or amount.",
+                hint: "Correct or void the recorded outcome. For a further refund of the order, "
+                    + "keep the transactionId and add a new refundId.",
+                rule: .unique, field: "transactionId")
+        case .invalid(OutcomeCommand.otherCurrency):
+            .invalidField(
+                "currency", .conflict, "must be the same for a sale and its refunds.",
+                hint: "Use the order's currency, or void the outcome that has the wrong one.")
+        case .invalid(OutcomeCommand.strayRefundID):
+            .invalidField("refundId", .conflict, "is only for a type of the kind refund.")
+        case .invalid(OutcomeCommand.fullTransaction):
+            .invalidField(
+                "transactionId", .limit,
+                "already has \(OutcomeLimits.perTransaction) outcomes, which is the limit.",
+                hint: "Correct the amount of a recorded outcome instead.")
+        default: nil  // The other refusals have their usual problems.
+        }
     }
 
     private func listOutcomes(of chat: Chat, _ call: APICall) throws(Problem) {
