@@ -244,6 +244,7 @@ extension RoutingState {
     /// The conversation has moved on since a comment was asked for.
     func willClose(_ session: inout Session) {
         if level >= .fifth, session.hasRating { session.rating.request?.prompt = nil }
+        session.forgetHandover()
     }
 
     mutating func didClose(_ session: Session, wasWithBot: Bool) {
@@ -251,7 +252,10 @@ extension RoutingState {
             tellHooks(.botCompleted, in: session) { event, _ in event.isWithBot = true }
         }
         if !session.isBotOnly { tellHooks(completed: session) }
+        if !wasWithBot { tellProgram(.ended(.completed), of: session) }
     }
+
+    mutating func didCompleteForErasure(_ chat: Chat) { eraseHandoverUpdates(of: chat) }
 
     /// From now on, the press that brought a person is a new request and no double tap.
     func didEndWithAgents(_ session: inout Session) {
@@ -376,15 +380,30 @@ extension RoutingState {
         tellHooks(fromBot: message, in: session)
     }
 
+    func didRecord(_ message: BotMessage, in session: inout Session) {
+        noteRecorded(message, in: &session)
+    }
+
+    func willHandOver(_ session: inout Session, _ cause: HandoverCause) {
+        prepareTakeBack(of: &session, cause)
+    }
+
+    /// An agent reopens a session that people have had before.
+    mutating func didResumeHandover(_ session: Session) {
+        tellProgram(.started(.agent), of: session)
+    }
+
     mutating func didHandOver(_ session: Session, _ cause: HandoverCause, by agent: AgentID?) {
         tellHooks(.handover, in: session) { event, _ in
             (event.handoverCause, event.agent, event.isWithBot) = (cause, agent, false)
         }
+        tellProgram(.started(cause), of: session)
     }
 
-    mutating func didReturnToBot(_ session: inout Session, by agent: AgentID, in slot: Int) {
+    mutating func didReturnToBot(_ session: inout Session, by agent: AgentID?, in slot: Int) {
         tellHooks(.returnedToBot, in: session) { event, _ in event.agent = agent }
         resumeMenu(&session, in: slot)
+        tellProgram(.ended(agent == nil ? .takenBack : .returned), of: session)
     }
 }
 

@@ -74,7 +74,7 @@ struct ProgramWatch {
             allowed = kinds ?? allowed
             if dropsPending { owed = [] }
         case .expire: expire(count: Int(result))
-        case .failDeliveries, nil: break
+        case .failDeliveries, .takeBack, nil: break
         }
         try compare(at: entry.index)
     }

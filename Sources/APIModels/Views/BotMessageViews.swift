@@ -44,6 +44,7 @@ extension RoutingState {
         case .refused: (view.kind, action) = ("refused", "refused")
         }
         view.from = "bot"
+        if message.action == .sent, message.editedAt != nil { view.changed = true }
         view.bot = API.BotDetails(
             messageId: number(message.messageID), action: action,
             buttons: API.BotDetails.Button.rows(message.buttons),

@@ -247,7 +247,8 @@ extension RoutingState {
         case .broadcast(let item):
             (view.kind, view.text) = ("broadcast", item.text.unlessEmpty)
             view.broadcast = details(of: item.broadcast, event: item.event.word)
-        case .returnedToBot(let agent): (view.kind, view.agent) = ("returnedToBot", named(agent))
+        case .returnedToBot(let agent):
+            (view.kind, view.agent) = ("returnedToBot", agent == .automatic ? nil : named(agent))
         case .botEnded(let agent): (view.kind, view.agent) = ("botEnded", agent.map { named($0) })
         case .rating(let rating):
             (view.kind, view.agent) = ("rating", named(rating.agent))

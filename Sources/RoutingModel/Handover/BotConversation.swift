@@ -5,6 +5,11 @@ extension Session {
     /// never open and is never reopened, because a replay of the journal does not have it.
     package var hadOnlyBotConversation: Bool { isBotOnly && version > 1 }
 
+    /// The handover is over, so there is nothing to take back.
+    package mutating func forgetHandover() {
+        (isSilentSinceHandover, hasMessageUnseenByProgram) = (false, false)
+    }
+
     /// Keeps edits of the customer's messages up to this one from the bot.
     package mutating func withhold(through messageID: Int64) {
         withheldThrough = max(withheldThrough, messageID)
@@ -41,4 +46,8 @@ extension Session {
     /// Whether the bot has the session, or completed it without a person. Such a session is in no
     /// list, count or event of the agents' work.
     public var isOfBot: Bool { state == .bot || isBotOnly }
+
+    /// Whether a message of the bot becomes the preview. The auto-complete timer of an answered
+    /// session counts from its preview.
+    package var previewsBot: Bool { isOfBot && !isAnswered }
 }

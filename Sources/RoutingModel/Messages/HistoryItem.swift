@@ -72,6 +72,7 @@ public struct HistoryItem: Hashable, Sendable {
         /// there is none, and the item of that action follows.
         case handover(Handover)
         /// An agent gave the session to the bot.
+        /// From level 5, `.automatic` means that the program took it back.
         case returnedToBot(by: AgentID)
         /// The session was completed while the bot had it: by an agent, or (nil) by itself.
         case botEnded(by: AgentID?)

@@ -179,6 +179,7 @@ extension Session {
         (session.topic, session.lastKey, session.withheldThrough) = (0, nil, 0)
         session.translatedThrough = 0
         session.deletedMessages = DeletedMessages()
+        (session.recentBotMessages, session.hasMessageUnseenByProgram) = (.init(), false)
         session.menuProgress = menuProgress?.forJournal
         session.reportedClickAt = nil
         if hasBroadcastMark { session.broadcastMark.receipt = nil }

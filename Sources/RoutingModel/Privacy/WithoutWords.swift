@@ -105,5 +105,6 @@ extension Session {
         (packedProfile, routingTag, refusedCalls) = ([], nil, [])
         broadcastBox = .none
         deletedMessages = DeletedMessages()
+        recentBotMessages = RecentBotMessages()
     }
 }

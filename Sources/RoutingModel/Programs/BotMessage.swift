@@ -47,6 +47,8 @@ public struct BotMessage: Hashable, Sendable {
     public var isReplyKeyboard = false
     /// Whether this refusal reached the limit, so that the following ones are not recorded.
     public package(set) var isLastRefusal = false
+    /// Level 5: when Telegram confirmed the edit that made this version.
+    public var editedAt: LogTime?
 
     /// The `kind` of a message that was copied or forwarded without Telegram returning it.
     public static let copyKind: Text = "copy"
@@ -64,6 +66,7 @@ extension BotMessage: Coded {
         .init(5, \.extras.replyTo, default: 0), .init(6, \.extras.enclosure),
         .init(7, \.extras.context), .init(8, \.buttons, default: []),
         .init(9, \.isReplyKeyboard, default: false), .init(10, \.isLastRefusal, default: false),
+        .init(11, \.editedAt),
     ])
 
     package func encode(into writer: inout ByteWriter) {

@@ -95,6 +95,9 @@ extension Session {
         static let menu = Extras(rawValue: 1 << 13)
         static let writtenIndex = Extras(rawValue: 1 << 14)
         static let rating = Extras(rawValue: 1 << 15)
+        static let recentBotMessages = Extras(rawValue: 1 << 16)
+        static let silentSinceHandover = Extras(rawValue: 1 << 17)
+        static let messageUnseenByProgram = Extras(rawValue: 1 << 18)
         static let broadcast = Extras(rawValue: 1 << 24)
         static let previousAgent = Extras(rawValue: 1 << 20)
         static let reportedClickAt = Extras(rawValue: 1 << 23)
@@ -130,6 +133,9 @@ extension Session {
         if translatedThrough != 0 { extras.insert(.translated) }
         if !refusedCalls.isEmpty { extras.insert(.refusedCalls) }
         if !deletedMessages.isEmpty { extras.insert(.deletedMessages) }
+        if !recentBotMessages.isEmpty { extras.insert(.recentBotMessages) }
+        if isSilentSinceHandover { extras.insert(.silentSinceHandover) }
+        if hasMessageUnseenByProgram { extras.insert(.messageUnseenByProgram) }
         if case .some = undelivered { extras.insert(.undelivered) }
         if writtenIndex != 0 { extras.insert(.writtenIndex) }
         if reportedClickAt != nil { extras.insert(.reportedClickAt) }
@@ -161,6 +167,7 @@ extension Session {
         if let undelivered { writer.put(undelivered) }
         if writtenIndex != 0 { writer.put(writtenIndex) }
         if !deletedMessages.isEmpty { writer.put(deletedMessages) }
+        if !recentBotMessages.isEmpty { writer.put(recentBotMessages) }
     }
 
     private mutating func takeExtras(from reader: inout ByteReader) throws(WireError) {
@@ -189,7 +196,10 @@ extension Session {
         if found.contains(.undelivered) { undelivered = try UndeliveredReplies(from: &reader) }
         if found.contains(.writtenIndex) { writtenIndex = try reader.zigzag() }
         if found.contains(.deletedMessages) { deletedMessages = try reader.take() }
+        if found.contains(.recentBotMessages) { recentBotMessages = try reader.take() }
         isBotOnly = found.contains(.botOnly)
+        isSilentSinceHandover = found.contains(.silentSinceHandover)
+        hasMessageUnseenByProgram = found.contains(.messageUnseenByProgram)
         hasStaleContactButton = found.contains(.staleContactButton)
         guard found == extras, !found.isEmpty else {
             throw WireError(.badValue("session"), offset: start)

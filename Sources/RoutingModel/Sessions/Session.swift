@@ -163,6 +163,13 @@ public struct Session: Hashable, Sendable {
     package var refusedCalls: [UInt32] = []
     /// The messages that the program has deleted (level 5).
     package var deletedMessages = DeletedMessages()
+    /// The program's messages whose items an edit can replace (level 5).
+    package var recentBotMessages = RecentBotMessages()
+    /// Whether the program or the customer asked for the present handover, and the customer has not
+    /// written since (level 5).
+    package var isSilentSinceHandover = false
+    /// Whether that handover kept a message from the program. The journal does not know this.
+    package var hasMessageUnseenByProgram = false
     /// Whether it began with the bot and has never been handed to a person.
     public package(set) var isBotOnly = false
     /// Its way through the project's menu.

@@ -89,8 +89,7 @@ extension RoutingState {
             chat.user.rawValue > 0
         else { return nil }
         var session = latest[chat].flatMap { sessions[$0] } ?? newHolder(chat, after: nil, in: slot)
-        // The auto-complete timer of an answered session counts from its preview.
-        if let preview, session.isOfBot, !session.isAnswered {
+        if let preview, session.previewsBot {
             session.last = Session.Preview(
                 of: preview.text, kind: preview.kind, at: now.time, from: .bot, level: level)
             session.unread = 0
@@ -98,6 +97,7 @@ extension RoutingState {
         if case .bot(let message) = what { willRecord(message, in: session) }
         if preview != nil { didSendLaterMessage(in: &session) }
         record(what, in: &session)
+        if case .bot(let message) = what { didRecord(message, in: &session) }
         store(session)
         return session.id
     }

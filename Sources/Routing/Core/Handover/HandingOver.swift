@@ -34,7 +34,12 @@ extension RoutingState {
         guard !rooms[slot].barred.contains(chat.user) else { return .refused(.forbidden) }
         let known = latest[chat].flatMap { sessions[$0] }
         if let known, isWithPerson(chat) {
-            if level >= .fifth, request.cause == .program { noteRequestForPerson(in: chat) }
+            // A repeated call adds nothing to a wait in which nothing has happened.
+            let isRepeated =
+                known.state == .unassigned && known.isSilentSinceHandover && !known.isAnswered
+            if level >= .fifth, request.cause == .program, !isRepeated {
+                noteRequestForPerson(in: chat)
+            }
             return .done(id: known.id.rawValue)
         }
         // A press proves that the customer exists and has not blocked the bot.
@@ -124,6 +129,7 @@ extension RoutingState {
             beginWait(&session)
         }
         if session.last?.from != .agent { session.withhold(through: session.lastKey ?? 0) }
+        willHandOver(&session, cause)
         didReachAgents(session.chat)
         draft.applied.events.append(.handedOver(in: session.project, cause))
         didHandOver(session, cause, by: agent)
@@ -174,15 +180,22 @@ extension RoutingState {
         guard hasBot(session.project), !session.isOutOfReach else {
             return .refused(.wrongState)
         }
+        returnToBot(&session, by: agent, in: slot)
+        return .done(id: id.rawValue)
+    }
+
+    /// Gives the bot a session that is queued or assigned, for an agent or (nil) at the bot's own
+    /// request, and stores it.
+    mutating func returnToBot(_ session: inout Session, by agent: AgentID?, in slot: Int) {
         if session.state == .assigned { release(&session) } else { dequeue(&session, in: slot) }
+        session.forgetHandover()
         session.leaveQueue()
         session.forgetNeglect(byHand: false)
         (session.wokeAt, session.editedAt) = (nil, nil)
         giveToBot(&session, in: slot)
         carryOverUndelivered(in: &session)
-        record(.returnedToBot(by: agent), in: &session)
+        record(.returnedToBot(by: agent ?? .automatic), in: &session)
         didReturnToBot(&session, by: agent, in: slot)
         store(session)
-        return .done(id: id.rawValue)
     }
 }

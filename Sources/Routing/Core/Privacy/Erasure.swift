@@ -147,7 +147,10 @@ extension RoutingState {
             return .done(id: now.index)
         }
         unmarkForErasure(latest: &session)
-        if session.state != .completed { complete(&session, by: agent, in: slot) }
+        if session.state != .completed {
+            complete(&session, by: agent, in: slot)
+            didCompleteForErasure(chat)
+        }
         for message in outgoing.messages(of: chat) {
             willDiscard(message)
             outgoing.remove(message.id)

@@ -212,6 +212,7 @@ extension RoutingState {
             takeFromBot(&session, by: agent, in: slot)
         } else {
             didReachAgents(chat)
+            didResumeHandover(session)
         }
         willReopen(session, by: agent)
         assign(&session, to: deskSlots[agent]!, in: slot)

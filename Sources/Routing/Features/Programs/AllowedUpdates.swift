@@ -22,22 +22,29 @@ public struct AllowedUpdates: Hashable, Sendable {
     public init() {}
 
     /// Ignores case, and takes a list without a known kind for the default, as Telegram does.
-    /// Unknown names are kept, because Telegram adds kinds.
+    /// Unknown names are kept, because Telegram adds kinds. `ProgramUpdate.handoverKind` alone adds
+    /// that kind to the default.
     public init(_ requested: [Text]) {
         let plausible = Set(
             requested.filter { (1...Self.maxNameBytes).contains($0.utf8.count) }.map(\.lowercased))
         let known = plausible.intersection(Self.defaultKinds + Self.explicitKinds)
-        guard !known.isEmpty else { return }
+        guard !known.isEmpty else {
+            if plausible.contains(ProgramUpdate.handoverKind) {
+                names = (Self.defaultKinds + [ProgramUpdate.handoverKind]).sorted()
+            }
+            return
+        }
         let unknown = plausible.subtracting(known).sorted().prefix(Self.maxNames - known.count)
         names = (Array(known) + unknown).sorted()
     }
 
     /// Whether the program gets updates of this kind.
     public func contains(_ kind: Text) -> Bool {
-        names.isEmpty ? !Self.explicitKinds.contains(kind) : names.contains(kind)
+        guard names.isEmpty else { return names.contains(kind) }
+        return !Self.explicitKinds.contains(kind) && kind != ProgramUpdate.handoverKind
     }
 
-    /// The kinds to request from Telegram, with the default spelled out.
+    /// The kinds that the program gets, with the default spelled out.
     public var kinds: [Text] { names.isEmpty ? Self.defaultKinds : names }
 }
 

@@ -16,7 +16,8 @@ extension Command {
 extension BotCallCommand: CommandFamily {
     var traits: CommandTraits {
         switch self {
-        case .record(_, let message): CommandTraits(message.action == .refused ? .fifth : .fourth)
+        case .record(_, let message):
+            CommandTraits(message.action == .refused || message.editedAt != nil ? .fifth : .fourth)
         case .report: CommandTraits(.fourth, isIdempotent: true)
         }
     }
@@ -41,12 +42,7 @@ extension BotCallCommand: CommandFamily {
         switch self {
         case .record(let chat, let message):
             if message.action == .refused { return state.recordRefusal(message, in: chat) }
-            let preview = message.action == .sent ? (text: message.text, kind: message.kind) : nil
-            let session = state.recordForBot(.bot(message), preview: preview, in: chat)
-            if session != nil, message.action == .deleted, state.level >= .fifth {
-                state.hideDeleted(message.messageID, in: chat)
-            }
-            return session.map { .done(id: $0.rawValue) } ?? .refused(.notFound)
+            return state.recordCall(message, in: chat)
         case .report(let usage):
             state.draft.applied.events.append(.botUsed(usage))
             return .done(id: 0)

@@ -94,7 +94,8 @@ extension RoutingState {
 
     /// The kinds of updates that Telegram must send for a project's program; none without one.
     public func programUpdateKinds(of project: ProjectID) -> [Text] {
-        hasProgram(project) ? program(of: project).allowedUpdates.kinds : []
+        guard hasProgram(project) else { return [] }
+        return program(of: project).allowedUpdates.kinds.filter { $0 != ProgramUpdate.handoverKind }
     }
 
     /// Changes a program and writes its row.

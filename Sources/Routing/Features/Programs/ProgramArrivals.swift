@@ -69,6 +69,7 @@ extension RoutingState {
         case .blocked, .unsupported: isForBot = true
         }
         if let asks { handOver(chat, HandoverRequest(asks), presser: update.presser) }
+        if asks == .command { noteHandoverCommand(in: update) }
         return BotReceipt(outcome: outcome, isForBot: isForBot && asks == nil)
     }
 

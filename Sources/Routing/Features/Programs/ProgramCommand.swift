@@ -15,6 +15,9 @@ public enum ProgramCommand: Hashable, Sendable {
     case expire(ProjectID)
     /// Level 5: records the IDs that the webhook did not accept.
     case failDeliveries(ProjectID, [Int64])
+    /// Level 5: gives the program a chat that still waits for an agent, if its latest session has
+    /// this version and the customer has not written since the handover.
+    case takeBack(Chat, version: UInt64)
 }
 
 extension Command {
@@ -31,6 +34,7 @@ extension ProgramCommand: CommandFamily {
             CommandTraits(report.skipped == 0 ? .fourth : .fifth, isIdempotent: true)
         case .finishDeliveries, .expire: CommandTraits(.fourth, isIdempotent: true)
         case .failDeliveries: CommandTraits(.fifth, isIdempotent: true)
+        case .takeBack: CommandTraits(.fifth)
         case .setWebhook(let project, _, _, _):
             CommandTraits(.fourth, audit: (.changedWebhook, .project(project)))
         }
@@ -41,6 +45,7 @@ extension ProgramCommand: CommandFamily {
         case .update(let inbound, let asks, _):
             Command.bot(.receive(inbound, asks: asks)).forJournal
         case .polled, .setWebhook, .finishDeliveries, .expire, .failDeliveries: .advance
+        case .takeBack: Command(self)
         }
     }
 
@@ -50,6 +55,7 @@ extension ProgramCommand: CommandFamily {
             // No session owns what happens in a group or in an inline query.
             inbound.chat.map { [.customer($0)] } ?? (update == nil ? [] : [.unknown])
         case .polled, .setWebhook, .finishDeliveries, .expire, .failDeliveries: []
+        case .takeBack(let chat, _): [.customer(chat)]
         }
     }
 
@@ -58,7 +64,10 @@ extension ProgramCommand: CommandFamily {
         return state.evictedSessions(neededBy: .update(update))
     }
 
-    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self {
+        guard case .takeBack(let chat, let version) = self else { return self }
+        return .takeBack(Chat(project: chat.project, user: replace(chat, index)), version: version)
+    }
 
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {
@@ -71,6 +80,7 @@ extension ProgramCommand: CommandFamily {
             state.finishDeliveries(of: project, delivered, failure: failure)
         case .expire(let project): state.expireUpdates(of: project)
         case .failDeliveries(let project, let ids): state.failDeliveries(of: project, ids)
+        case .takeBack(let chat, let version): state.takeBack(chat, version: version)
         }
     }
 
@@ -81,6 +91,7 @@ extension ProgramCommand: CommandFamily {
         case finishDeliveries = 200
         case expire = 201
         case failDeliveries = 161
+        case takeBack = 202
     }
 
     func encode(into writer: inout ByteWriter) {
@@ -95,6 +106,8 @@ extension ProgramCommand: CommandFamily {
         case .expire(let project): put(.expire, project, into: &writer)
         case .failDeliveries(let project, let ids):
             put(.failDeliveries, project, ids, into: &writer)
+        case .takeBack(let chat, let version):
+            put(.takeBack, chat.project, chat.user, version, into: &writer)
         }
     }
 
@@ -109,6 +122,9 @@ extension ProgramCommand: CommandFamily {
             self = .finishDeliveries(try r.take(), delivered: try r.take(), failure: try r.take())
         case .expire: self = .expire(try r.take())
         case .failDeliveries: self = .failDeliveries(try r.take(), try r.take())
+        case .takeBack:
+            let chat = Chat(project: try r.take(), user: try r.take())
+            self = .takeBack(chat, version: try r.take())
         }
     }
 }

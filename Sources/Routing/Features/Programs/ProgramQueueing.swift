@@ -34,11 +34,16 @@ extension RoutingState {
             }
             return receipt.outcome
         }
-        changeProgram(of: project) { $0.lastID = id }
+        enqueue(queued, project)
+        return receipt.outcome
+    }
+
+    /// Adds an update whose ID is higher than all before it.
+    mutating func enqueue(_ queued: QueuedUpdate, _ project: ProjectID) {
+        changeProgram(of: project) { $0.lastID = queued.id }
         store(queued, of: project)
         dropSurplus(of: project)
-        draft.applied.events.append(.programChanged(project, lane: update.queue))
-        return receipt.outcome
+        draft.applied.events.append(.programChanged(project, lane: queued.update.queue))
     }
 
     /// Drops updates until the backlog is within its bounds.

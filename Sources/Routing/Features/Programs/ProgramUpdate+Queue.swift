@@ -7,7 +7,7 @@ extension ProgramUpdate {
 
     /// The kinds that are ordered together. All other kinds form one more group.
     private static let groups: [[Text]] = [
-        ["message", "edited_message", "channel_post", "edited_channel_post"],
+        ["message", "edited_message", "channel_post", "edited_channel_post", handoverKind],
         ["callback_query"], ["inline_query"], ["chosen_inline_result"],
         ["shipping_query", "pre_checkout_query"], ["purchased_paid_media"],
         ["my_chat_member"], ["chat_member", "chat_join_request"],

@@ -1,0 +1,68 @@
+import Wire
+
+/// Why a program cannot take a chat back.
+public enum TakeBackObjection: Hashable, Sendable {
+    /// An agent has the chat, or has answered since the handover.
+    case withAgent
+    /// The chat has a request that the program has not received.
+    case unseenRequest
+}
+
+// A program takes back a chat that waits for an agent (level 5).
+extension RoutingState {
+    /// Why the program cannot have a session that is queued or assigned; nil if it can.
+    ///
+    /// Ask this before submitting `ProgramCommand.takeBack` with the session's version. The command
+    /// checks again everything that can change during a wait.
+    public func objection(toTakingBack session: Session) -> TakeBackObjection? {
+        changingObjection(toTakingBack: session)
+            ?? (session.hasMessageUnseenByProgram ? .unseenRequest : nil)
+    }
+
+    /// It depends only on what the journal has, so that a replay decides alike.
+    private func changingObjection(toTakingBack session: Session) -> TakeBackObjection? {
+        guard session.state == .unassigned, !session.isAnswered else { return .withAgent }
+        return session.isSilentSinceHandover ? nil : .unseenRequest
+    }
+
+    /// Applies `ProgramCommand.takeBack`.
+    mutating func takeBack(_ chat: Chat, version: UInt64) -> Outcome {
+        guard let slot = programSlot(chat.project), rooms[slot].project.lifecycle == .active,
+            var session = latest[chat].flatMap({ sessions[$0] })
+        else { return .refused(.notFound) }
+        if let conflict = conflict(session, version) { return .refused(conflict) }
+        guard changingObjection(toTakingBack: session) == nil, !session.isOutOfReach else {
+            return .refused(.wrongState)
+        }
+        returnToBot(&session, by: nil, in: slot)
+        return .done(id: session.id.rawValue)
+    }
+
+    /// Notes whether the program may take back the handover that is about to begin. Call it while
+    /// the backlog still has the customer's messages.
+    func prepareTakeBack(of session: inout Session, _ cause: HandoverCause) {
+        guard level >= .fifth else { return }
+        session.isSilentSinceHandover =
+            hasProgram(session.project) && [.program, .command, .button].contains(cause)
+        session.hasMessageUnseenByProgram = false
+        guard session.isSilentSinceHandover else { return }
+        let program = program(of: session.project)
+        let unseen = program.backlog.updates(in: session.user.rawValue).filter {
+            $0.update.isConversation && ($0.isLapsed || $0.id > program.takenThrough)
+        }
+        // A program asks for a person before it confirms the message that made it ask.
+        let isBeingHandled = cause == .program && unseen.count == 1 && !unseen[0].isLapsed
+        session.hasMessageUnseenByProgram = !unseen.isEmpty && !isBeingHandled
+    }
+
+    /// The program never gets a handover command, nor the words that follow it.
+    mutating func noteHandoverCommand(in update: InboundUpdate) {
+        guard level >= .fifth, case .message(let message) = update.content,
+            message.text.utf8.contains(where: { $0 <= UInt8(ascii: " ") }),
+            var session = update.chat.flatMap({ latest[$0] }).flatMap({ sessions[$0] }),
+            session.isSilentSinceHandover
+        else { return }
+        session.hasMessageUnseenByProgram = true
+        store(session)
+    }
+}
