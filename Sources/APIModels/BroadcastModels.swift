@@ -37,7 +37,8 @@ extension API {
         }
 
         struct Report: Encodable {
-            var sent, uncertain, failed, blocked, skipped, unsubscribed, answered: Int64
+            var sent, uncertain, failed, walletBlocked, blocked, skipped: Int64
+            var unsubscribed, answered: Int64
             var revenue: [Revenue]
         }
 
@@ -84,7 +85,8 @@ extension API {
             recipients = broadcast.recipients
             report = Report(
                 sent: counts.sent, uncertain: counts.uncertain, failed: counts.failed,
-                blocked: counts.blocked, skipped: counts.skipped,
+                walletBlocked: counts.walletBlocked, blocked: counts.blocked,
+                skipped: counts.skipped,
                 unsubscribed: counts.unsubscribed, answered: counts.answered,
                 revenue: counts.revenue.map {
                     Revenue(currency: "\($0.currency.code)", amount: $0.currency.decimal($0.units))
@@ -178,21 +180,6 @@ extension API.BroadcastBody: Decodable {
         }
         if let violation = content.violation { throw Problem(violation) }
         return content
-    }
-}
-
-extension BroadcastContent {
-    /// Everything that a customer can read or open, with its field in the API.
-    package var outboundTexts: [(field: String, text: Text)] {
-        func versions(_ text: Localized, _ field: String) -> [(field: String, text: Text)] {
-            [(field, text.standard)] + text.versions.map { ("\(field).\($0.language)", $0.text) }
-        }
-        var texts = versions(text, "text") + versions(unsubscribeLabel, "unsubscribeLabel")
-        for (place, button) in buttons.enumerated() {
-            texts += versions(button.label, "buttons[\(place)].label")
-            texts.append(("buttons[\(place)].url", button.url))
-        }
-        return texts.filter { !$0.text.isEmpty }
     }
 }
 

@@ -64,7 +64,7 @@ package final class APIServer: NodeDelegate {
             UploadHandlers(
                 context: context, replies: replies, fileSender: services.fileSender,
                 incarnation: services.incarnation),
-            DeskHandlers(context: context),
+            DeskHandlers(context: context, moderation: moderation),
             MentionHandlers(context: context),
             SearchHandlers(context: context),
             LiveHandlers(context: context, live: services.live),
@@ -90,7 +90,7 @@ package final class APIServer: NodeDelegate {
             ConversionHandlers(context: context),
             HookHandlers(context: context),
             LinkReportHandlers(context: context),
-            MenuHandlers(context: context),
+            MenuHandlers(context: context, moderation: moderation),
             ModerationHandlers(context: context),
             OutcomeHandlers(context: context, profiles: profiles),
             PhoneHandlers(context: context, account: account),

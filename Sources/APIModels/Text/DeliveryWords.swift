@@ -7,15 +7,18 @@ import Wire
 package struct DeliveryWords {
     /// What the reason means.
     let kind: BotFailure.Kind
+    private let isWalletBlocked: Bool
 
     /// The words for a reason that `DeliveryState.failed` has.
     init(reason: Text) {
         kind = reason == DeliveryWords.noToken ? .unauthorized : BotFailure.Kind(reason: reason)
+        isWalletBlocked = reason == WalletRule.failure
     }
 
     /// The code of the failure.
     var code: String {
-        switch kind {
+        if isWalletBlocked { return "walletBlocked" }
+        return switch kind {
         case .blockedByUser, .userDeactivated, .chatNotFound, .forbidden:
             kind.unreachable!.word
         case .unauthorized, .notFound: "badToken"
@@ -25,7 +28,11 @@ package struct DeliveryWords {
 
     /// What to do, in one or two sentences.
     var advice: String {
-        switch kind {
+        if isWalletBlocked {
+            return "Remove the address from the text or the customer's fields, or ask a manager "
+                + "to approve it and send the message again."
+        }
+        return switch kind {
         case .blockedByUser:
             "The customer blocked the bot. Complete the session; the customer can return by "
                 + "writing to the bot again."

@@ -198,7 +198,8 @@ final class ConfigurationImport {
             }
         }
         for (name, what) in [
-            ("desk", "tags and message templates of"), ("moderation", "moderation rules of"),
+            // The automatic messages may need an address that the wallet rule approves.
+            ("moderation", "moderation rules of"), ("desk", "tags and message templates of"),
         ] {
             guard let written = wanted[name] else { continue }
             var part = written

@@ -19,7 +19,8 @@ package struct WalletAddress: Hashable, Sendable {
         let all = text.utf8[...]
         let found =
             Self.base58(all) ?? Self.bech32(all) ?? Self.friendlyTON(all) ?? Self.rawTON(all)
-            ?? (Self.hasEthereumChecksum(all) ? Self.ethereum(all) : nil)
+            ?? (all.count == 42 && Self.hasEthereumChecksum(all.dropFirst(2))
+                ? Self.ethereum(all) : nil)
         guard let found else { return nil }
         self = found
     }
@@ -82,13 +83,17 @@ package struct WalletAddress: Hashable, Sendable {
     /// case, and the same digits in any case lead to the same account.
     static func ethereum(_ text: ArraySlice<UInt8>) -> WalletAddress? {
         guard text.count == 42, starts(text, with: "0x") else { return nil }
-        return Digits.values(of: text.dropFirst(2), in: Digits.hex).map { .init(.ethereum, $0) }
+        return ethereum(digits: text.dropFirst(2))
+    }
+
+    /// The 40 digits of an Ethereum address.
+    static func ethereum(digits: ArraySlice<UInt8>) -> WalletAddress? {
+        Digits.values(of: digits, in: Digits.hex).map { .init(.ethereum, $0) }
     }
 
     /// Whether the letters are all in one case, or have the case that EIP-55 prescribes.
-    private static func hasEthereumChecksum(_ text: ArraySlice<UInt8>) -> Bool {
-        guard text.count == 42 else { return false }
-        let digits = Array(text.dropFirst(2))
+    static func hasEthereumChecksum(_ text: ArraySlice<UInt8>) -> Bool {
+        let digits = Array(text)
         let letters = digits.indices.filter { digits[$0] > UInt8(ascii: "9") }
         let isUpper = letters.map { digits[$0] < UInt8(ascii: "a") }
         let hash = Keccak256.hash(digits.map { $0 | 0x20 })

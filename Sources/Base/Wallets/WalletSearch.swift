@@ -5,10 +5,16 @@ import Wire
 /// Spaces and invisible characters are skipped. TRON and Bitcoin addresses have a checksum long
 /// enough to skip everything but letters and digits without mistaking prose for one.
 package struct WalletSearch {
+    /// What was skipped before a visible character.
+    private enum Gap: Comparable { case nothing, invisible, space }
+
+    /// The text with full-width forms made ASCII, and without invisible characters.
+    private var scalars: [Unicode.Scalar] = []
     /// The visible characters. One that is not ASCII is 0xff.
     private var visible: [UInt8] = []
-    /// Whether something was skipped before each of `visible`.
-    private var followsGap: [Bool] = []
+    /// For each of `visible`: its place in `scalars`, and the gap before it.
+    private var places: [Int] = []
+    private var gaps: [Gap] = []
 
     /// The addresses in `text`, also if it is percent-encoded, as in a URL.
     package static func addresses(in text: Text) -> [WalletAddress] {
@@ -16,22 +22,30 @@ package struct WalletSearch {
         return (decoded == text ? [text] : [text, decoded]).flatMap { text in
             let search = WalletSearch(text)
             return search.withLongChecksum() + search.withoutLongChecksum()
+                + search.withoutPrefix()
         }
     }
 
     private init(_ text: Text) {
-        var isAfterGap = false
+        var gap = Gap.nothing
+        var followsWide = false
         for scalar in text.string.unicodeScalars {
             if Self.isBlank(scalar) {
-                isAfterGap = true
+                let isSpace = scalar.properties.isWhitespace
+                if isSpace, gap != .space { scalars.append(" ") }
+                gap = max(gap, isSpace ? .space : .invisible)
                 continue
             }
             // Chinese input methods write the full-width forms of ASCII.
             let isWide = (0xff01...0xff5e).contains(scalar.value)
-            let value = isWide ? scalar.value - 0xfee0 : scalar.value
-            visible.append(value < 0x80 ? UInt8(value) : 0xff)
-            followsGap.append(isAfterGap)
-            isAfterGap = false
+            let plain = isWide ? Unicode.Scalar(UInt8(scalar.value - 0xfee0)) : scalar
+            visible.append(plain.isASCII ? UInt8(plain.value) : 0xff)
+            places.append(scalars.count)
+            scalars.append(plain)
+            gaps.append(gap)
+            // After ordinary characters, a full-width colon stands for a colon and a space.
+            gap = scalar == "：" && !followsWide ? .space : .nothing
+            followsWide = isWide
         }
     }
 
@@ -68,30 +82,126 @@ package struct WalletSearch {
 
     private func withoutLongChecksum() -> [WalletAddress] {
         visible.indices.compactMap { start in
-            let rest = visible[start...]
             switch Unicode.Scalar(visible[start]) {
-            case "E", "U", "k": return WalletAddress.friendlyTON(rest.prefix(48))
-            case "-": return WalletAddress.rawTON(rest.prefix(67))
+            case "E", "U", "k": friendlyTON(at: start)
+            case "-": rawTON(in: start..<start + 67)
             case "0":
-                if let address = WalletAddress.ethereum(rest.prefix(42)) {
-                    return isHash(from: start + 2) ? nil : address
-                }
-                // In "10: " and a transaction hash, the zero is no workchain.
-                let endsNumber = start > 0 && !followsGap[start] && isHex(start - 1)
-                return (endsNumber ? nil : WalletAddress.rawTON(rest.prefix(66)))
-                    ?? WalletAddress.friendlyTON(rest.prefix(48))
-            default: return nil
+                ethereum(at: start) ?? rawTON(in: start..<start + 66) ?? friendlyTON(at: start)
+            default: nil
             }
         }
     }
 
-    /// Whether 64 hexadecimal digits follow without a gap, as in a transaction hash.
-    private func isHash(from start: Int) -> Bool {
-        start + 64 <= visible.count
-            && (start..<start + 64).allSatisfy { isHex($0) && !followsGap[$0] }
+    private func friendlyTON(at start: Int) -> WalletAddress? {
+        let address = WalletAddress.friendlyTON(visible[start...].prefix(48))
+        // A part of a hash can pass the short checksum by chance.
+        return address == nil || (start..<start + 48).allSatisfy(isHex) ? nil : address
     }
 
-    private func isHex(_ index: Int) -> Bool { Digits.hex[Int(visible[index])] != nil }
+    /// A raw address has no checksum, and a transaction hash after a number and a colon looks
+    /// like one.
+    private func rawTON(in range: Range<Int>) -> WalletAddress? {
+        guard range.upperBound <= visible.count, let address = WalletAddress.rawTON(visible[range]),
+            !(range.upperBound..<range.upperBound + 32).allSatisfy(continuesHex)
+        else { return nil }
+        let (start, digits) = (range.lowerBound, range.upperBound - 64)
+        // "1042-1:", "10:", "1042-0:" and "v2.0:" end a number.
+        let hasSeparator = touchesPrevious(start) && "-./:,_".utf8.contains(visible[start - 1])
+        if followsDigit(start) || (hasSeparator && followsDigit(start - 1)) { return nil }
+        // "A-1:" and "#0:" may end an ID, and "0: " may be a label.
+        let endsID =
+            touchesPrevious(start)
+            && (isAlphanumeric(start - 1) || "#-_".utf8.contains(visible[start - 1]))
+        let isLabel = gaps[digits] == .space && gaps[digits - 1] != .space
+        guard endsID || isLabel else { return address }
+        let isDashed = visible[start] == UInt8(ascii: "-") && gaps[start + 1] == .space
+        return isLabel && (endsID || isDashed) || !hasCue(range) ? nil : address
+    }
+
+    private func ethereum(at start: Int) -> WalletAddress? {
+        guard let address = WalletAddress.ethereum(visible[start...].prefix(42)) else { return nil }
+        let (digits, end) = (start + 2, start + 42)
+        if gaps[start + 1..<end].contains(.space) {
+            // In "10x" or "0x1f" before a hash, the 40 digits begin or end within something else.
+            let rest = (end..<end + 24).prefix { isAlphanumeric($0) && touchesPrevious($0) }
+            let isAccidental = followsDigit(start) || (!rest.isEmpty && rest.allSatisfy(isHex))
+            return isAccidental && !isChecksummed(digits..<end) ? nil : address
+        }
+        // A transaction hash has 64 digits. A line break may divide them, but not after 40.
+        let isHash = continuesHex(end) && (digits..<digits + 64).allSatisfy(isHex)
+        let endsWithHash = !continuesHex(digits + 64)
+        let isUnbroken = (end..<digits + 64).allSatisfy(continuesHex)
+        return isHash && (isUnbroken || endsWithHash) ? nil : address
+    }
+
+    /// Ethereum addresses without `0x`: 40 digits that are a word, or adjacent words.
+    private func withoutPrefix() -> [WalletAddress] {
+        var found: [WalletAddress?] = []
+        // An invisible character may hide within a word, or be shown as a space.
+        for divider in gaps.contains(.invisible) ? [Gap.invisible, .space] : [.space] {
+            var (start, run) = (0, 0..<0)
+            while start < visible.count {
+                var end = start + 1
+                while isAlphanumeric(start), isAlphanumeric(end), gaps[end] < divider { end += 1 }
+                let word = start..<end
+                start = end
+                if word.allSatisfy(isHex) {
+                    if word.count == 40 { found.append(unprefixed(word: word)) }
+                    run = run.lowerBound..<end
+                } else {
+                    found.append(unprefixed(words: run))
+                    run = end..<end
+                }
+            }
+            found.append(unprefixed(words: run))
+        }
+        return found.compactMap { $0 }
+    }
+
+    /// A commit hash has letters of one case, apart from a capital at the start of a sentence.
+    private func unprefixed(word: Range<Int>) -> WalletAddress? {
+        let hasLetter = visible[word].contains { $0 > UInt8(ascii: "9") }
+        guard hasMixedCase(word.dropFirst()) || (hasLetter && hasCue(word)) else { return nil }
+        return WalletAddress.ethereum(digits: visible[word])
+    }
+
+    /// Numbers and IDs can add up to 40 digits, so only the checksum is convincing.
+    private func unprefixed(words: Range<Int>) -> WalletAddress? {
+        guard words.count == 40, gaps[words.dropFirst()].contains(where: { $0 != .nothing }),
+            isChecksummed(words)
+        else { return nil }
+        return WalletAddress.ethereum(digits: visible[words])
+    }
+
+    private func isChecksummed(_ digits: Range<Int>) -> Bool {
+        hasMixedCase(digits) && WalletAddress.hasEthereumChecksum(visible[digits])
+    }
+
+    private func hasMixedCase(_ digits: Range<Int>) -> Bool {
+        visible[digits].contains { $0 >= UInt8(ascii: "a") }
+            && visible[digits].contains { (UInt8(ascii: "A")...UInt8(ascii: "F")).contains($0) }
+    }
+
+    private func hasCue(_ range: Range<Int>) -> Bool {
+        let whole = places[range.lowerBound]..<places[range.upperBound - 1] + 1
+        return WalletCues.suggestAddress(at: whole, in: scalars)
+    }
+
+    private func touchesPrevious(_ index: Int) -> Bool { index > 0 && gaps[index] == .nothing }
+
+    private func followsDigit(_ index: Int) -> Bool {
+        touchesPrevious(index) && ("0"..."9").contains(Unicode.Scalar(visible[index - 1]))
+    }
+
+    private func continuesHex(_ index: Int) -> Bool { isHex(index) && touchesPrevious(index) }
+
+    private func isHex(_ index: Int) -> Bool {
+        index < visible.count && Digits.hex[Int(visible[index])] != nil
+    }
+
+    private func isAlphanumeric(_ index: Int) -> Bool {
+        index < visible.count && Digits.alphanumeric[Int(visible[index])] != nil
+    }
 
     private static func percentDecoded(_ text: Text) -> Text {
         var (rest, decoded) = (text.utf8[...], Text(""))

@@ -269,6 +269,9 @@ package final class FileSender: Job {
             return end(turn)
         }
         let messages = [message] + node.state.carried(by: message)
+        guard !messages.contains(where: node.delivery.wallets.blocks) else {
+            return finish(turn, message, .failed(reason: WalletRule.failure, unreachable: nil))
+        }
         let files = messages.compactMap(\.file)
         let contents = files.compactMap { held[$0.key]?.bytes }
         guard contents.count == messages.count else {

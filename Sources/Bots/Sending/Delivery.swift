@@ -36,6 +36,7 @@ package final class Delivery: Job {
 
     private unowned let node: any BotContext
     let client: BotClient
+    let wallets: WalletGate
     /// The messages whose calls wait for a connection, with the office that began them.
     private var unwritten: [OutboxID: (message: OutboxMessage, epoch: UInt64)] = [:]
     /// Messages whose topic Telegram refused; their next call names none.
@@ -50,6 +51,7 @@ package final class Delivery: Job {
     init(node: any BotContext, client: BotClient) {
         self.node = node
         self.client = client
+        wallets = WalletGate(node: node)
     }
 
     /// Whether no call is under way or about to be made, and what became of all is put down.
@@ -128,6 +130,10 @@ package final class Delivery: Job {
             }
             return finish(message, epoch, .failed(reason: DeliveryWords.noToken, unreachable: nil))
         }
+        guard !wallets.blocks(message) else {
+            scheduler.endedCall(message, wasMade: false)
+            return block(message, epoch)
+        }
         unwritten[message.id] = (message, epoch)
         var isBegun = false
         let begin = { [weak self] in
@@ -160,6 +166,26 @@ package final class Delivery: Job {
             StoredFileSender.Attempt(
                 message: message, picture: picture, topic: topic, token: token, begin: begin,
                 completion: completion))
+    }
+
+    /// Ends the attempt at a message that the wallet rule blocks.
+    private func block(_ message: OutboxMessage, _ epoch: UInt64) {
+        if wallets.blocksBroadcast(of: message) {
+            let problem: Broadcast.Problem =
+                node.state.level >= .fifth ? .walletBlocked : .messageRejected
+            scheduler.broadcasts.halt(message, problem, reason: WalletRule.failure)
+            return finish(message, epoch, retry(after: 0, WalletRule.failure))
+        }
+        let failure = DeliveryResult.failed(reason: WalletRule.failure, unreachable: nil)
+        guard wallets.leavesCustomerAlone(message) else { return finish(message, epoch, failure) }
+        // The handover comes first, so that no change of leader leaves the failure without it.
+        node.submit(.bot(.handOver(message.address, HandoverRequest(.undelivered)))) {
+            [weak self] answer in
+            guard let self else { return }
+            if case .applied = answer { return finish(message, epoch, failure) }
+            guard node.officeEpoch == epoch else { return finish(message, epoch, failure) }
+            node.after(Limits.recordAgain) { [weak self] in self?.block(message, epoch) }
+        }
     }
 
     /// The topic that the next call for a message names; 0 for none.

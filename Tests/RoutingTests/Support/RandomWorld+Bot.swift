@@ -51,7 +51,7 @@ extension RandomWorld {
         }
         let chat = Chat(project: project, user: TelegramID(Int64(dice.roll(1...25))))
         let request = HandoverRequest(
-            dice.pick([.program, .unreachable]),
+            dice.pick([.program, .unreachable, .undelivered]),
             pool: dice.once(in: 2) ? nil : world.state.pools(of: project).first?.id,
             tags: Array(world.state.deskBook(of: project).tags.prefix(1)),
             language: dice.pick(["", "en"]), note: "note")

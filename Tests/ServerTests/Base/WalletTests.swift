@@ -83,6 +83,60 @@ import Wire
         for text in texts { #expect(found(text).isEmpty, "\(text)") }
     }
 
+    @Test(arguments: [
+        "Order 1042-1: ", "Order 1042-1:", "Order 1042-0: ", "Order 1042-0:", "Order 1042 - 1: ",
+        "USDT deposit 1042 - 1: ", "USDT transfer A-1: ", "INV-A-1:", "Order #0:", "Output 0: ",
+        "Step -1:\n", "v2.0:", "On 2026-12-1: ", "1/0:", "订单1042-1：", "订单0：", "Qty 10 x ",
+        "Error 0x1F ", "0x0 ", "https://scan.example/tx/1042-1:", "https://scan.example/tx/0x",
+        "https://scan.example/#/transaction/", "Sent USDT to your wallet: ", "",
+    ])
+    func `a label does not make a hash an address`(_ label: String) {
+        for hash in [Self.hash, Self.hash.uppercased(), Self.hash + Self.hash] {
+            #expect(found(label + hash).isEmpty, "\(label + hash)")
+        }
+    }
+
+    @Test func `a hash may be broken over two lines`() {
+        for gap in ["\n", "\u{200b}"] {
+            #expect(found("0x" + Self.hash.prefix(32) + gap + Self.hash.suffix(32)).isEmpty)
+        }
+    }
+
+    @Test(arguments: [
+        "Order 1042: 0:", "address:0:", "ton://transfer/0:", "Send TON to 0: ", "wallet0:",
+        "0:\u{200b}", "(0:", "钱包0：",
+    ])
+    func `a raw TON address is found beside other words`(_ before: String) throws {
+        #expect(found(before + Self.hash) == [try address("0:" + Self.hash)])
+    }
+
+    @Test func `an Ethereum address is found without its prefix`() throws {
+        let digits = String(Self.ethereum.dropFirst(2))
+        let (lower, upper) = (digits.lowercased(), digits.uppercased())
+        let texts = [
+            digits, "Send 10 \(digits).", "commit \(digits)", "转到\(digits)谢谢",
+            digits.map(String.init).joined(separator: " "),
+            "Take 10 " + digits.map(String.init).joined(separator: "\u{200b}"),
+            digits.replacing("E", with: "e"), "Pay to \(lower)", "USDT (ERC-20): \(upper)",
+            "\(lower) is our wallet", "For order 5, use the address \(lower)", "钱包地址：\(lower)",
+            "Наш кошелёк: \(lower)", "https://scan.example/address/\(lower)",
+            "https://a.example/?to=\(lower)", "0x \(lower)ETH", "0x \(digits)0",
+        ]
+        for text in texts { #expect(found(text) == [try address(Self.ethereum)], "\(text)") }
+    }
+
+    @Test func `a commit hash or an ID is no Ethereum address`() {
+        let commit = String(Self.hash.prefix(40))
+        let texts = [
+            commit, commit.uppercased(), "A\(commit.dropFirst()) is live", "See \(commit)",
+            "The wallet page is fixed in \(commit)", "USDT payment ID: \(commit)",
+            "钱包问题已修复：\(commit)", "https://git.example/acme/wallet/commit/\(commit)",
+            "Pay at https://pay.example/r/\(commit)", "USDT deposit 12345678 \(commit.prefix(32))",
+            "Pay " + String(repeating: "12345", count: 8),
+        ]
+        for text in texts { #expect(found(text).isEmpty, "\(text)") }
+    }
+
     @Test(arguments: ["docs/guides", "Sources/Console/Assets/locales/zh"])
     func `ordinary prose has no address`(_ folder: String) throws {
         let root = (0..<4).reduce(URL(filePath: #filePath)) { url, _ in

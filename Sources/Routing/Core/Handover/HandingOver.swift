@@ -27,8 +27,10 @@ extension RoutingState {
         if let refusal = rooms[slot].project.lifecycle.refusal { return .refused(refusal) }
         // The button outlives the program that sent it.
         let isPress = level >= .fifth && request.cause == .button
-        // So do a message that the program never took, and an edit of an answer to a menu.
-        let isStranded = level >= .fifth && [.unreachable, .freeText].contains(request.cause)
+        // So do a message that the program never took, an edit of an answer to a menu, and a
+        // menu's message that was blocked.
+        let isStranded =
+            level >= .fifth && [.unreachable, .freeText, .undelivered].contains(request.cause)
         guard hasBot(chat.project) || isPress || isStranded else { return .refused(.wrongState) }
         if let refusal = refusal(of: request, in: chat.project) { return .refused(refusal) }
         guard !rooms[slot].barred.contains(chat.user) else { return .refused(.forbidden) }
@@ -66,8 +68,8 @@ extension RoutingState {
                 chat, after: known, isContinued: isContinued, presser: presser, in: slot)
             session.unreachable = nil
         }
-        if isPress, session.menuPlace != nil {
-            leaveBot(&session, .button)
+        if isPress || (isStranded && request.cause == .undelivered), session.menuPlace != nil {
+            leaveBot(&session, request.cause)
         } else {
             route(&session, as: request, in: slot)
         }

@@ -67,6 +67,8 @@ public struct Broadcast: Hashable, Sendable {
         case messageRejected = 6
         /// `restore` or `recover` has lost changes, among which it may have been sent.
         case backupRestored = 7
+        /// Its own content has a wallet address that is not approved (level 5).
+        case walletBlocked = 8
 
         /// The API's name of the case.
         public var word: String {
@@ -78,6 +80,7 @@ public struct Broadcast: Hashable, Sendable {
             case .projectArchived: "projectArchived"
             case .messageRejected: "messageRejected"
             case .backupRestored: "backupRestored"
+            case .walletBlocked: "walletBlocked"
             }
         }
     }
@@ -130,6 +133,8 @@ public struct BroadcastReport: Hashable, Sendable {
     public internal(set) var uncertain: Int64 = 0
     /// Messages that failed for another reason than `blocked`.
     public internal(set) var failed: Int64 = 0
+    /// Those of `failed` that the wallet rule kept from being sent, from level 5.
+    public internal(set) var walletBlocked: Int64 = 0
     /// Messages that failed because the customer has blocked the bot or deleted their account.
     public internal(set) var blocked: Int64 = 0
     /// Customers who were left out, or whose queued message was withdrawn.
@@ -177,7 +182,7 @@ extension BroadcastProgress: Coded {
         .init(3, \.report.uncertain, default: 0), .init(4, \.report.failed, default: 0),
         .init(5, \.report.blocked, default: 0), .init(6, \.report.skipped, default: 0),
         .init(7, \.report.unsubscribed, default: 0), .init(8, \.report.answered, default: 0),
-        .init(9, \.report.revenue, default: []),
+        .init(9, \.report.revenue, default: []), .init(10, \.report.walletBlocked, default: 0),
     ])
 
     package func encode(into writer: inout ByteWriter) { Self.fields.encode(self, into: &writer) }

@@ -76,6 +76,7 @@ extension BroadcastCommand: CommandFamily {
             return traits
         case .queue: return CommandTraits(.fourth, isIdempotent: true)
         case .queueWithExcerpts: return CommandTraits(.fifth, isIdempotent: true)
+        case .halt(_, .walletBlocked): return CommandTraits(.fifth)
         case .begin, .finish, .halt: return CommandTraits(.fourth)
         }
     }

@@ -131,7 +131,9 @@ extension RoutingState {
         case .failed(let reason, let unreachable):
             settle(message.id, .failed(reason: reason))
             if let id = message.broadcast {
+                let isWalletBlocked = level >= .fifth && reason == WalletRule.failure
                 changeProgress(of: id) {
+                    if isWalletBlocked { $0.report.walletBlocked += 1 }
                     if unreachable?.isFinal == true {
                         $0.report.blocked += 1
                     } else {

@@ -1,12 +1,14 @@
 import Wire
 
-/// The moderation rule for wallet addresses in texts to customers. The node that receives a text
-/// recognises the addresses; the state machine only stores the rule.
+/// The moderation rule for wallet addresses in texts to customers. The nodes that receive and
+/// send a text recognise the addresses; the state machine only stores the rule.
 public struct WalletRule: Hashable, Sendable {
     /// The most approved addresses.
     public static let limit = 100
     /// The longest address.
     public static let maxBytes = 67
+    /// The stored reason of a message that the rule kept from being sent.
+    public static let failure: Text = "the message has a wallet address that is not approved"
 
     /// What happens to a text with an address that is not approved; nil turns the rule off.
     public var action: ModerationRule.Action?

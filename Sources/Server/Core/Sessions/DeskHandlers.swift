@@ -9,6 +9,7 @@ import Wire
 /// and files by.
 struct DeskHandlers: Handlers {
     let context: APIContext
+    let moderation: TextModeration
 
     func addRoutes(to routes: Routes) {
         routes.api(.post, "/sessions/*/notes", scope: .sessions, addNote)
@@ -36,10 +37,13 @@ struct DeskHandlers: Handlers {
         }
         routes.api(.put, "/projects/*/desk", scope: .manage, dryRun: true) { call throws(Problem) in
             let id = try call.managedProject().id
-            var book = state.deskBook(of: id)
+            let old = state.deskBook(of: id)
+            var book = old
             try call.body(API.DeskBody.self).apply(to: &book) { state.canUse($0, in: id) }
-            call.submit(.setDeskBook(id, by: call.caller.agent, book)) { _ in
-                respondDesk(id, call)
+            moderation.refuseWallets(inAutomatic: book.outboundTexts(notIn: old), of: id, call) {
+                call.submit(.setDeskBook(id, by: call.caller.agent, book)) { _ in
+                    respondDesk(id, call)
+                }
             }
         }
     }

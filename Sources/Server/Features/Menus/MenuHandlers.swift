@@ -6,6 +6,7 @@ import Storage
 /// A project's menu, for its managers.
 struct MenuHandlers: Handlers {
     let context: APIContext
+    let moderation: TextModeration
 
     /// The range of a report without `from`.
     private static let reportMilliseconds: Int64 = 7 * 86_400_000
@@ -71,10 +72,15 @@ struct MenuHandlers: Handlers {
         {
             throw .menuIncomplete(problem)
         }
-        call.submit(
-            .menu(.publish(project, by: call.caller.agent)),
-            refused: { $0 == .invalid("draft") ? .menuIncomplete(nil) : nil },
-            done: { _ in respondMenu(of: project, call) })
+        moderation.refuseWallets(
+            inAutomatic: state.menu(of: project).draft?.outboundTexts ?? [],
+            of: project, call
+        ) {
+            call.submit(
+                .menu(.publish(project, by: call.caller.agent)),
+                refused: { $0 == .invalid("draft") ? .menuIncomplete(nil) : nil },
+                done: { _ in respondMenu(of: project, call) })
+        }
     }
 
     /// How many conversations reach and leave each step of the menu, from reports.db.

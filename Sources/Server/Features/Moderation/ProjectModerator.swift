@@ -1,4 +1,5 @@
 import Base
+import Bots
 import Routing
 import Wire
 
@@ -9,14 +10,14 @@ struct ProjectModerator: Sendable {
     static let walletPrefix = "wallet:"
 
     private let words: Moderator
-    let walletAction: ModerationRule.Action?
-    private let approved: Set<WalletAddress>
+    private let wallets: WalletCheck
 
     init(_ moderation: Moderation) {
         words = Moderator(moderation)
-        walletAction = moderation.wallets.action
-        approved = Set(moderation.wallets.approved.compactMap(WalletAddress.init))
+        wallets = WalletCheck(moderation.wallets)
     }
+
+    var walletAction: ModerationRule.Action? { wallets.rule.action }
 
     /// Whether a customer's text can have a verdict.
     var hasWordRules: Bool { words.hasRules }
@@ -36,10 +37,8 @@ struct ProjectModerator: Sendable {
 
     /// The verdict of the wallet rule alone.
     func walletVerdict(on text: Text) -> Verdict? {
-        guard let walletAction,
-            let address = WalletSearch.addresses(in: text).first(where: { !approved.contains($0) })
-        else { return nil }
-        let rule = Text(Self.walletPrefix + address.network.rawValue)
+        guard let walletAction, let network = wallets.unapproved(in: text) else { return nil }
+        let rule = Text(Self.walletPrefix + network.rawValue)
         return Verdict(walletAction, version: words.version, rule: rule)
     }
 
@@ -48,31 +47,17 @@ struct ProjectModerator: Sendable {
         if let verdict = words.verdict(on: text, .outbound), verdict.action == .block {
             return verdict
         }
-        return walletVerdict(on: text).map { Verdict(.block, version: $0.version, rule: $0.rule) }
+        return walletRefusal(of: text)
+    }
+
+    /// The wallet rule's verdict on a text that nobody can confirm.
+    func walletRefusal(of text: Text) -> Verdict? {
+        walletVerdict(on: text).map { Verdict(.block, version: $0.version, rule: $0.rule) }
     }
 
     /// What a message shows besides its text and link targets; empty without a wallet rule.
     func details(of text: Text, _ entities: [TextEntity], fileNames: [Text]) -> [Text] {
-        guard walletAction != nil else { return [] }
-        guard !entities.isEmpty else { return fileNames }
-        // Telegram shows the language of a code block as its title.
-        let titles = entities.filter { $0.kind == .pre }.map(\.value)
-        return fileNames + titles + [text.spaced(atEdgesOf: entities)]
-    }
-}
-
-extension Text {
-    /// The text with a space wherever formatting begins or ends. Formatting can set an Ethereum
-    /// address apart from further digits that make it look like a transaction hash.
-    fileprivate func spaced(atEdgesOf entities: [TextEntity]) -> Text {
-        let edges = Set(entities.flatMap { [Int($0.offset), Int($0.offset) + Int($0.length)] })
-        var (spaced, offset) = ("", 0)
-        for scalar in string.unicodeScalars {
-            if edges.contains(offset) { spaced += " " }
-            spaced.unicodeScalars.append(scalar)
-            offset += scalar.utf16.count
-        }
-        return Text(spaced)
+        walletAction == nil ? [] : fileNames + WalletCheck.formatted(text, entities)
     }
 }
 

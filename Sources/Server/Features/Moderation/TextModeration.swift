@@ -63,7 +63,7 @@ final class TextModeration {
     }
 
     /// Calls `accepted` unless the wallet rule blocks one of the values of a customer's fields.
-    /// Placeholders put them into automatic messages, which no rule reads.
+    /// Placeholders put them into automatic messages, which would then be blocked.
     func refuseWallets(
         in values: [(field: String, text: Text)], of project: ProjectID, _ call: APICall,
         accepted: @escaping () -> Void
@@ -87,6 +87,27 @@ final class TextModeration {
         accepted: @escaping () -> Void
     ) {
         let moderator = moderator(of: project)
+        refuse(texts, in: project, call, by: { moderator.refusal(ofBroadcast: $0) }, then: accepted)
+    }
+
+    /// Checks the texts of a menu or of automatic messages. Calls `accepted` unless the wallet rule
+    /// would keep one of them from being sent.
+    func refuseWallets(
+        inAutomatic texts: @autoclosure () -> [(field: String, text: Text)], of project: ProjectID,
+        _ call: APICall, accepted: @escaping () -> Void
+    ) {
+        let moderator = moderator(of: project)
+        // In the dry run of an import, the addresses that it approves are not known yet.
+        guard moderator.walletAction == .block || moderator.walletAction == .confirm,
+            call.dryRun == nil
+        else { return accepted() }
+        refuse(texts(), in: project, call, by: { moderator.walletRefusal(of: $0) }, then: accepted)
+    }
+
+    private func refuse(
+        _ texts: [(field: String, text: Text)], in project: ProjectID, _ call: APICall,
+        by refusal: @escaping @Sendable (Text) -> Verdict?, then accepted: @escaping () -> Void
+    ) {
         let blanks =
             [Placeholder("customer", "")]
             + node.state.customerSchema(of: project).placeholders(of: CustomerProfile())
@@ -95,7 +116,7 @@ final class TextModeration {
                 // A placeholder without a value joins the parts of an address or a word.
                 let joined = text.withoutLines(of: "minutes").filled(blanks)
                 let forms = joined == text ? [text] : [text, joined]
-                if let verdict = forms.lazy.compactMap(moderator.refusal).first {
+                if let verdict = forms.lazy.compactMap(refusal).first {
                     return (field, verdict)
                 }
             }
