@@ -209,6 +209,8 @@ package enum API {
         var pool: Named?
         /// The language to be spoken with the customer.
         var spokenLanguage: String
+        /// Absent until a language for translated replies is detected or chosen.
+        var replyLanguage: ReplyLanguageView?
         var tags: [String]
         /// Absent unless the session is snoozed.
         var snoozedUntil: String?
@@ -265,6 +267,7 @@ package enum API {
             json.field("isAlerted", isAlerted)
             json.field("pool", orNull: pool)
             json.field("spokenLanguage", spokenLanguage)
+            json.field("replyLanguage", encoding: replyLanguage)
             json.field("tags", texts: tags)
             json.field("snoozedUntil", ifAny: snoozedUntil)
             json.field("wokeAt", ifAny: wokeAt)

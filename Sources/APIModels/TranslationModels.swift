@@ -31,6 +31,9 @@ extension API {
         var ordinals: [String]
         /// The hidden messages among them that the agent has revealed.
         var revealed: [String]?
+        /// Whether to translate even what has a translation or is not the customer's.
+        package var force: Bool?
+        var sourceLanguage: String?
     }
 
     /// The result for one message of that request.
@@ -85,6 +88,30 @@ extension API {
     package struct DraftBody: Decodable {
         var text: String
         var language: String
+        var sourceLanguage: String?
+        var keep: [String]?
+    }
+
+    /// The language of a session's replies.
+    package struct ReplyLanguageView: Encodable {
+        @Null var detected: String?
+        @Null var chosen: String?
+
+        package init(detected: Text, chosen: Text) {
+            (self.detected, self.chosen) = (detected.unlessEmpty, chosen.unlessEmpty)
+        }
+    }
+
+    /// `PUT /api/v1/sessions/{id}/translations/language`.
+    package struct ReplyLanguageBody: Decodable {
+        var language: String
+
+        /// The value for `ReplyLanguage.chosen`.
+        package func checked() throws(Problem) -> Text {
+            if language == "auto" { return "" }
+            if Text(language) == ReplyLanguage.off { return ReplyLanguage.off }
+            return try API.checkedTranslationLanguage(language, "language")
+        }
     }
 
     /// A translation that is not stored.
@@ -93,6 +120,10 @@ extension API {
         var language: String
         @Null var sourceLanguage: String?
         var changed: [String]
+        /// Why the text is probably no translation; absent if nothing suggests that.
+        package var warning: String?
+        /// The phrases that were protected; absent if there were none.
+        package var kept: [String]?
 
         package init(_ text: Text, language: Text, sourceLanguage: String?, changed: [Text]) {
             (self.text, self.language) = (text.string, language.string)
@@ -167,17 +198,36 @@ extension API.TranslationsBody {
         var seen: Set<Int64> = []
         return (tags, numbers.filter { seen.insert($0).inserted }, shown)
     }
+
+    /// The messages' language, if the agent has named it.
+    package func checkedSource() throws(Problem) -> Text? {
+        guard let sourceLanguage else { return nil }
+        return try API.checkedTranslationLanguage(sourceLanguage, "sourceLanguage")
+    }
 }
 
 extension API.DraftBody {
     /// A message of 4,096 characters always fits.
     private static let maxTextBytes = 16_384
+    private static let maxKept = 200
 
-    /// The text and the target language.
-    package func checked() throws(Problem) -> (text: Text, language: Text) {
-        (
-            try API.checked(text, "text", 1...Self.maxTextBytes),
-            try API.checkedTranslationLanguage(language, "language")
-        )
+    /// The text, its language if that is named, the target language and the phrases to keep.
+    package func checked() throws(Problem)
+        -> (text: Text, source: Text?, language: Text, kept: [Text])
+    {
+        let draft = try API.checked(text, "text", 1...Self.maxTextBytes)
+        let target = try API.checkedTranslationLanguage(language, "language")
+        var source: Text?
+        if let sourceLanguage {
+            source = try API.checkedTranslationLanguage(sourceLanguage, "sourceLanguage")
+        }
+        let kept = (keep ?? []).map { Text($0) }
+        guard kept.count <= Self.maxKept else {
+            throw .invalidField("keep", .count, "must list at most \(Self.maxKept) phrases.")
+        }
+        guard kept.reduce(0, { $0 + $1.utf8.count }) <= Self.maxTextBytes else {
+            throw .invalidField("keep", .length, "must total at most \(Self.maxTextBytes) bytes.")
+        }
+        return (draft, source, target, kept)
     }
 }

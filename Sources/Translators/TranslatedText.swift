@@ -10,4 +10,6 @@ package struct TranslatedText: Hashable, Sendable {
     package var sourceLanguage: String?
     /// The links, amounts, numbers and addresses that were lost, repeated or invented.
     package var changed: [Text]
+    /// Why the text is probably no translation.
+    package var warning: TranslationWarning?
 }

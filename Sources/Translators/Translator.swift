@@ -3,7 +3,8 @@ import HTTPService
 import Transport
 import Wire
 
-/// Calls translation services for one node. It never repeats a request. Loop's thread only.
+/// Calls translation services for one node. It repeats a request only in another form, when the
+/// service did not accept the first. Loop's thread only.
 package final class Translator {
     package typealias Outcome = Result<TranslatedText, TranslationFailure>
 
@@ -39,18 +40,20 @@ package final class Translator {
 
     /// One HTTP request, for one or more texts.
     private final class Request {
-        let http: HTTPRequest
         let texts: [MaskedText]
+        let target: LanguageTag
         let purpose: Purpose
         let isWanted: () -> Bool
         let completion: ([Outcome]) -> Void
         var expiry: LoopTimer?
+        /// The form to try after the lane's own was not accepted.
+        var alternative: (any ServiceProtocol)?
 
         init(
-            _ http: HTTPRequest, texts: [MaskedText], purpose: Purpose,
+            _ texts: [MaskedText], to target: LanguageTag, purpose: Purpose,
             isWanted: @escaping () -> Bool, completion: @escaping ([Outcome]) -> Void
         ) {
-            (self.http, self.texts, self.purpose) = (http, texts, purpose)
+            (self.texts, self.target, self.purpose) = (texts, target, purpose)
             (self.isWanted, self.completion) = (isWanted, completion)
         }
 
@@ -61,7 +64,9 @@ package final class Translator {
 
     /// The connections and the queue of one `TranslationAccess`.
     private final class Lane {
-        let dialect: any ServiceProtocol
+        /// Once `isProven`, the form of the first request that succeeded.
+        var dialect: any ServiceProtocol
+        var isProven = false
         let client: ServiceClient
         var health = ServiceHealth()
         var waiting: [Request] = []
@@ -93,21 +98,26 @@ package final class Translator {
         (self.loop, self.network, self.limits, self.observe) = (loop, network, limits, observe)
     }
 
-    /// Whether a text has letters outside its links, numbers and addresses.
-    package static func needsTranslation(_ text: Text) -> Bool { MaskedText(text).hasWords }
+    /// Whether a text has letters outside the parts that are protected.
+    package static func needsTranslation(_ source: SourceText) -> Bool {
+        MaskedText(source.text, keeping: source.kept).hasWords
+    }
 
     /// Completes once, in a later iteration of the loop, with one outcome per text. A text that
     /// needs no translation comes back as it is. Texts can wait in the queue, so `isWanted` is
-    /// asked just before each request is sent.
+    /// asked just before each request is sent. Without a `source`, the service detects it.
     package func translate(
-        _ texts: [Text], to language: String, using access: TranslationAccess,
-        for purpose: Purpose, while isWanted: @escaping () -> Bool = { true },
+        _ texts: [SourceText], from source: String? = nil, to language: String,
+        using access: TranslationAccess, for purpose: Purpose,
+        while isWanted: @escaping () -> Bool = { true },
         completion: @escaping ([Outcome]) -> Void
     ) {
         var outcomes = texts.map {
-            Outcome.success(TranslatedText(text: $0, sourceLanguage: nil, changed: []))
+            Outcome.success(TranslatedText(text: $0.text, sourceLanguage: nil, changed: []))
         }
-        let masked = texts.map(MaskedText.init)
+        let masked = texts.map {
+            MaskedText($0.text, keeping: $0.kept, in: source.map(LanguageTag.init))
+        }
         var places = masked.indices.filter { masked[$0].hasWords }[...]
         var missing = places.count
         let finish = { [loop] in loop.later { completion(outcomes) } }
@@ -123,8 +133,8 @@ package final class Translator {
             let batch = places.prefix(lane.dialect.batchSize(of: places.map { masked[$0] }))
             places = places.dropFirst(batch.count)
             let texts = batch.map { masked[$0] }
-            let http = lane.dialect.request(for: texts, to: LanguageTag(language))
-            let request = Request(http, texts: texts, purpose: purpose, isWanted: isWanted) {
+            let target = LanguageTag(language)
+            let request = Request(texts, to: target, purpose: purpose, isWanted: isWanted) {
                 results in
                 for (place, result) in zip(batch, results) { outcomes[place] = result }
                 missing -= batch.count
@@ -199,12 +209,25 @@ package final class Translator {
         inFlight += 1
         lane.inFlight += 1
         let (round, started) = (lane.health.round, loop.now)
-        lane.client.send(request.http) { [weak self, weak lane] result in
+        let dialect = request.alternative ?? lane.dialect
+        let http = dialect.request(for: request.texts, to: request.target)
+        lane.client.send(http) { [weak self, weak lane] result in
             guard let self, let lane else { return }
             inFlight -= 1
             lane.inFlight -= 1
-            let outcomes = Self.outcomes(of: result, for: request.texts, lane.dialect)
+            let outcomes = Self.outcomes(of: result, for: request.texts, dialect)
             let failure = outcomes.lazy.compactMap(\.failure).first
+            if failure != nil, case .success(let response) = result,
+                let alternative = dialect.alternative(after: response)
+            {
+                request.alternative = alternative
+                loop.later { [weak self] in
+                    self?.enqueue(request, in: lane)
+                    self?.startRequests()
+                }
+                return
+            }
+            if failure == nil, !lane.isProven { (lane.dialect, lane.isProven) = (dialect, true) }
             observe(.ended(milliseconds: (loop.now - started) / 1_000_000, failure: failure))
             if let failure, failure.affectsService {
                 // Without a response there is no Retry-After.

@@ -25,6 +25,13 @@ extension Workload {
             session.historyCount > 0, let stored = try disk.translations(in: session)
         else { return }
         let language: Text = cluster.chance.pick(["en", "zh"])
+        if state.level >= .fifth, cluster.chance.happens(permille: 100) {
+            let command: TranslationCommand =
+                language == "en"
+                ? .detectLanguage(language, of: session.id)
+                : .chooseLanguage(language, of: session.id, by: agents[0])
+            try submit(.translation(command))
+        }
         let ordinals = Set(
             (0..<2).map { _ in cluster.chance.number(0...min(3, session.historyCount - 1)) }
         )

@@ -105,6 +105,9 @@ extension RoutingState {
             unread: Int(session.unread), canClaim: canClaim(viewer, session.id, at: time),
             isAlerted: session.isAlerted, pool: session.pool.map { named($0) },
             spokenLanguage: session.spokenLanguage.string,
+            replyLanguage: session.replyLanguage.map {
+                API.ReplyLanguageView(detected: $0.detected, chosen: $0.chosen)
+            },
             tags: tags(of: session.id).map(\.string),
             snoozedUntil: session.snooze?.until.text, wokeAt: session.wokeAt?.text,
             isUnopened: opening.isAwaited ? true : nil, openDueAt: opening.due?.text,

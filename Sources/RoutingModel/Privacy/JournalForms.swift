@@ -177,7 +177,7 @@ extension Session {
         session.last?.text = ""
         session.last?.isForwarded = false
         (session.topic, session.lastKey, session.withheldThrough) = (0, nil, 0)
-        session.translatedThrough = 0
+        (session.translatedThrough, session.replyLanguage) = (0, nil)
         session.deletedMessages = DeletedMessages()
         (session.recentBotMessages, session.hasMessageUnseenByProgram) = (.init(), false)
         session.menuProgress = menuProgress?.forJournal

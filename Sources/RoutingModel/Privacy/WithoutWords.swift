@@ -103,7 +103,7 @@ extension Session {
         (flood, asides, moving, lastUpdate) = (Flood(), Flood(), nil, 0)
         (topic, lastKey, editedAt, withheldThrough) = (0, nil, nil, 0)
         (packedProfile, routingTag, refusedCalls) = ([], nil, [])
-        broadcastBox = .none
+        (broadcastBox, replyLanguage) = (.none, nil)
         deletedMessages = DeletedMessages()
         recentBotMessages = RecentBotMessages()
     }

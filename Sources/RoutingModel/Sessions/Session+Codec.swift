@@ -103,6 +103,7 @@ extension Session {
         static let reportedClickAt = Extras(rawValue: 1 << 23)
         static let outcomes = Extras(rawValue: 1 << 21)
         static let translated = Extras(rawValue: 1 << 26)
+        static let replyLanguage = Extras(rawValue: 1 << 16)
         static let refusedCalls = Extras(rawValue: 1 << 28)
         static let deletedMessages = Extras(rawValue: 1 << 29)
         static let undelivered = Extras(rawValue: 1 << 27)
@@ -131,6 +132,7 @@ extension Session {
         if previousAgent != nil { extras.insert(.previousAgent) }
         if hasOutcomes { extras.insert(.outcomes) }
         if translatedThrough != 0 { extras.insert(.translated) }
+        if case .some = replyLanguage { extras.insert(.replyLanguage) }
         if !refusedCalls.isEmpty { extras.insert(.refusedCalls) }
         if !deletedMessages.isEmpty { extras.insert(.deletedMessages) }
         if !recentBotMessages.isEmpty { extras.insert(.recentBotMessages) }
@@ -163,6 +165,7 @@ extension Session {
         if let reportedClickAt { writer.put(reportedClickAt) }
         if hasOutcomes { writer.text(Text(packedOutcomes)) }
         if translatedThrough != 0 { writer.put(translatedThrough) }
+        if let replyLanguage { writer.put(replyLanguage) }
         if !refusedCalls.isEmpty { writer.put(refusedCalls) }
         if let undelivered { writer.put(undelivered) }
         if writtenIndex != 0 { writer.put(writtenIndex) }
@@ -192,6 +195,7 @@ extension Session {
         if found.contains(.reportedClickAt) { reportedClickAt = try LogTime(from: &reader) }
         if found.contains(.outcomes) { packedOutcomes = try reader.text().utf8 }
         if found.contains(.translated) { translatedThrough = try reader.zigzag() }
+        if found.contains(.replyLanguage) { replyLanguage = try ReplyLanguage(from: &reader) }
         if found.contains(.refusedCalls) { refusedCalls = try reader.take() }
         if found.contains(.undelivered) { undelivered = try UndeliveredReplies(from: &reader) }
         if found.contains(.writtenIndex) { writtenIndex = try reader.zigzag() }

@@ -192,6 +192,8 @@ public struct Session: Hashable, Sendable {
     package var reportedClickAt: LogTime?
     /// The length of the history just after its latest translation; 0 if it has none.
     public package(set) var translatedThrough: Int64 = 0
+    /// The language of translated replies; nil until one is detected or chosen (level 5).
+    public package(set) var replyLanguage: ReplyLanguage?
     /// The replies that did not arrive and await a decision; nil if there is none (level 5).
     public package(set) var undelivered: UndeliveredReplies?
     /// The log index of the customer's last message or edit; 0 if there was none since level 5.

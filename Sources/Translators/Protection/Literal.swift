@@ -9,6 +9,8 @@ struct Literal {
         case small
         /// A number in square brackets.
         case placeholder
+        /// A code span, or a phrase that the caller wants kept.
+        case verbatim
     }
 
     let kind: Kind
@@ -21,7 +23,7 @@ struct Literal {
     init(_ kind: Kind, _ points: ArraySlice<CodePoint>) {
         (self.kind, self.points) = (kind, points)
         identity =
-            kind == .address
+            kind == .address || kind == .verbatim
             ? String(points: points)
             : String(decoding: points.compactMap { $0.digit.map { $0 + 0x30 } }, as: UTF8.self)
     }

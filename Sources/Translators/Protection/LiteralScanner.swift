@@ -21,11 +21,15 @@ struct LiteralScanner {
 
     private let text: [CodePoint]
 
-    static func literals(in text: [CodePoint]) -> [Literal] {
+    static func literals(in text: [CodePoint], keeping phrases: KeptPhrases) -> [Literal] {
         let scanner = LiteralScanner(text: text)
-        var (found, index) = ([Literal](), 0)
+        var (found, index, phrases) = ([Literal](), 0, phrases)
         while index < text.count {
-            guard let (kind, end) = scanner.literal(at: index) else {
+            var longest = scanner.literal(at: index)
+            if let end = phrases.end(in: text, at: index), end >= longest?.end ?? 0 {
+                longest = (.verbatim, end)
+            }
+            guard let (kind, end) = longest else {
                 index = max(index + 1, scanner.end(from: index, while: \.isWordPart))
                 continue
             }
@@ -48,6 +52,7 @@ struct LiteralScanner {
     private func literal(at start: Int) -> (Literal.Kind, end: Int)? {
         if text[start] == " " || text[start].isUnspaced { return nil }
         if let end = placeholder(at: start) { return (.placeholder, end) }
+        if let end = codeSpan(at: start) { return (.verbatim, end) }
         let address =
             url(at: start) ?? mailAddress(at: start) ?? bareLink(at: start) ?? wallet(at: start)
             ?? name(at: start)
@@ -81,6 +86,18 @@ struct LiteralScanner {
         let last = end(from: first, limit: Self.maxPlaceholderDigits, while: \.isDigit)
         let close = end(from: last, limit: 1) { $0 == " " }
         return last > first && self[close].isOne(of: "]］】") ? close + 1 : nil
+    }
+
+    /// Text between backticks, or lines between fences. A backtick in a word is an apostrophe.
+    private func codeSpan(at start: Int) -> Int? {
+        guard text[start] == "`", !self[start - 1].isWordPart, self[start - 1] != "`" else {
+            return nil
+        }
+        let first = end(from: start) { $0 == "`" }
+        let isFence = first - start >= 3
+        let last = end(from: first) { $0 != "`" && (isFence || $0 != "\n") }
+        let stop = end(from: last) { $0 == "`" }
+        return stop > last && !self[stop].isWordPart ? stop : nil
     }
 
     private func url(at start: Int) -> Int? {

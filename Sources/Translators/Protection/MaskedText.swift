@@ -17,10 +17,14 @@ struct MaskedText {
     private let words: [String]
     /// Whether there are letters outside the placeholders.
     let hasWords: Bool
+    /// The text's language; nil if the service is to detect it.
+    let language: LanguageTag?
+    private let kept: KeptPhrases
 
-    init(_ text: Text) {
+    init(_ text: Text, keeping phrases: [Text] = [], in language: LanguageTag? = nil) {
+        (self.language, kept) = (language, KeptPhrases(phrases))
         let points = CodePoint.safe(text.string)
-        literals = LiteralScanner.literals(in: points)
+        literals = LiteralScanner.literals(in: points, keeping: kept)
         hidden = literals.filter { $0.kind != .small }
         let starts = [0] + hidden.map(\.points.endIndex)
         let ends = hidden.map(\.points.startIndex) + [points.count]
@@ -63,19 +67,24 @@ struct MaskedText {
         guard !text.isEmpty else { throw TranslationFailure(.invalidResponse, "it is empty") }
         let misplaced = zip(hidden, uses).filter { $1 != 1 }.map(\.0)
         var seen: Set<String> = []
-        let changed = (misplaced + differences(from: LiteralScanner.literals(in: restored)))
+        let translated = LiteralScanner.literals(in: restored, keeping: kept)
+        let changed = (misplaced + differences(from: translated))
             .filter { seen.insert($0.text).inserted }.prefix(Self.maxChanges)
         return TranslatedText(
             text: text, sourceLanguage: nil,
             changed: changed.map { Text($0.text).shortened(toBytes: Self.maxChangeBytes) })
     }
 
-    /// Separates an address from words that Telegram would otherwise read as part of it.
+    /// Separates an address or a code from words that would otherwise be read as part of it.
     private static func append(
         _ literal: Literal, to text: inout [CodePoint], before rest: ArraySlice<CodePoint>
     ) {
         let touches = { (point: CodePoint?) in
-            literal.kind == .address && point.map { $0.isLetter || $0.isDigit } == true
+            switch literal.kind {
+            case .address: point.map { $0.isLetter || $0.isDigit } == true
+            case .verbatim: point?.isWordPart == true
+            case .number, .small, .placeholder: false
+            }
         }
         if touches(text.last) { text.append(" ") }
         text += literal.points
@@ -85,7 +94,8 @@ struct MaskedText {
     /// The literals that only one of the two texts has.
     private func differences(from translated: [Literal]) -> [Literal] {
         let lost = Self.surplus(of: literals, over: translated)
-        let invented = Self.surplus(of: translated, over: literals)
+        // A kept name can also be an ordinary word of the target language.
+        let invented = Self.surplus(of: translated, over: literals).filter { $0.kind != .verbatim }
         // "2" may become "two" and "March" may become "3月", but one number must not become another.
         let isReplaced = [lost, invented].allSatisfy { $0.contains { $0.kind == .small } }
         return lost.filter { $0.kind != .small || isReplaced || $0.identity.count > 1 }

@@ -27,10 +27,17 @@ struct DeepL: ServiceProtocol {
     }
 
     func body(for texts: [MaskedText], to language: LanguageTag) -> JSONValue {
-        [
-            "text": .array(texts.map(Self.xml)), "target_lang": .text(Text(Self.code(language))),
-            "tag_handling": "xml", "ignore_tags": ["x"],
+        var members: [JSONValue.Member] = [
+            .init("text", .array(texts.map(Self.xml))),
+            .init("target_lang", .text(Text(Self.code(language)))),
+            .init("tag_handling", "xml"), .init("ignore_tags", ["x"]),
         ]
+        if let source = texts[0].language {
+            // A source has no variant.
+            let code = Self.code(source).prefix { $0 != "-" }
+            members.append(.init("source_lang", .text(Text(String(code)))))
+        }
+        return .object(members)
     }
 
     func translations(in body: JSONValue) -> [RawTranslation] {
@@ -43,8 +50,9 @@ struct DeepL: ServiceProtocol {
 
     func failureKind(status: Int, body: JSONValue) -> TranslationFailure.Kind? {
         if status == 456 { return .quotaSpent }
-        let namesTarget = body["message"]?.string?.contains("target_lang") == true
-        return status == 400 && namesTarget ? .unsupportedLanguage : nil
+        let message = body["message"]?.string ?? ""
+        let namesLanguage = message.contains("target_lang") || message.contains("source_lang")
+        return status == 400 && namesLanguage ? .unsupportedLanguage : nil
     }
 
     /// English, Portuguese and Chinese need a variant. Most other languages must not have one.

@@ -11,8 +11,9 @@ struct LibreTranslate: ServiceProtocol {
     var authorization: String? { nil }
 
     func body(for texts: [MaskedText], to language: LanguageTag) -> JSONValue {
+        let source = texts[0].language.map(Self.code) ?? "auto"
         var members: [JSONValue.Member] = [
-            .init("q", .text(Text(texts[0].plain))), .init("source", "auto"),
+            .init("q", .text(Text(texts[0].plain))), .init("source", .text(Text(source))),
             .init("target", .text(Text(Self.code(language)))), .init("format", "text"),
         ]
         if !key.isEmpty { members.append(.init("api_key", .text(Text(key)))) }

@@ -16,6 +16,10 @@ protocol ServiceProtocol {
     func translations(in body: JSONValue) throws(TranslationFailure) -> [RawTranslation]
     /// The meaning of an error response, if it is not the usual meaning of its status.
     func failureKind(status: Int, body: JSONValue) -> TranslationFailure.Kind?
+    /// What the service is told besides the text, and must not repeat; empty if nothing.
+    var instructions: String { get }
+    /// Another form of the request that may succeed where this one failed with `response`.
+    func alternative(after response: HTTPResponse) -> (any ServiceProtocol)?
 }
 
 /// A translation as the service returned it, with placeholders.
@@ -26,6 +30,10 @@ struct RawTranslation {
 
 extension ServiceProtocol {
     func batchSize(of texts: [MaskedText]) -> Int { 1 }
+
+    var instructions: String { "" }
+
+    func alternative(after response: HTTPResponse) -> (any ServiceProtocol)? { nil }
 
     func request(for texts: [MaskedText], to language: LanguageTag) -> HTTPRequest {
         var headers = HTTPHeaders()
@@ -64,7 +72,10 @@ extension ServiceProtocol {
         return zip(texts, translations).map { text, raw in
             Result { () throws(TranslationFailure) in
                 var restored = try text.restore(raw.text)
-                restored.sourceLanguage = LanguageTag.detected(raw.language)
+                restored.sourceLanguage = LanguageTag.detected(
+                    text.language?.primary ?? raw.language)
+                restored.warning = TranslationWarning(
+                    output: raw.text, original: text.plain, instructions: instructions)
                 return restored
             }
         }

@@ -11,7 +11,8 @@ import Wire
 ///     POST /standin/translation/NAME                replaces the fault; {} removes it
 ///
 /// A fault has any of `status`, `retry_after`, `quota`, `delay_milliseconds`, `hold` (until the
-/// fault is replaced), `mangle` (drops placeholders), `text` (the translation) and `body`.
+/// fault is replaced), `mangle` (drops placeholders), `text` (the translation), `detect` (the
+/// language that every text is taken for) and `body`.
 final class FakeTranslator {
     /// The same as in `cluster/driver/translation.py`.
     private static let key = "standin-translation-key"
@@ -73,7 +74,8 @@ final class FakeTranslator {
         }
         return call.success(
             call.texts.map { original in
-                var (text, source) = Phrases.translate(original, to: call.language)
+                var (text, source) = Phrases.translate(
+                    original, from: call.source ?? fault["detect"]?.string, to: call.language)
                 if fault["mangle"] == true { text.replace(/\[\d+\]/, with: "") }
                 return (fault["text"]?.string ?? text, source)
             })

@@ -51,8 +51,10 @@ enum Phrases {
     }
 
     /// An unknown text is marked with the target language instead of being translated.
-    static func translate(_ text: String, to target: String) -> (text: String, source: String) {
-        let source = language(of: text)
+    static func translate(_ text: String, from stated: String?, to target: String) -> (
+        text: String, source: String
+    ) {
+        let source = stated ?? language(of: text)
         if source == target { return (text, source) }
         return (lookUp(text, in: target) ?? "(\(target)) \(text)", source)
     }

@@ -22,6 +22,8 @@ struct TranslationCall {
     let texts: [String]
     /// In lower case, as the request names it.
     let target: String
+    /// The primary subtag of the texts' language, if the request names it.
+    let source: String?
 
     init(_ service: Service, _ request: HTTPRequest) {
         self.service = service
@@ -37,23 +39,31 @@ struct TranslationCall {
             let message = body["messages"]?[1]?["content"]?.text ?? ""
             texts = [try? JSONValue.parse(message.utf8)].compactMap { $0?["text"]?.string }
             let instructions = body["messages"]?[0]?["content"]?.string ?? ""
-            let tag = instructions.split(separator: "BCP 47 tag ").dropFirst().first
-            target = String(tag?.prefix { $0 != ")" } ?? "")
+            let tags = instructions.split(separator: "BCP 47 tag ").dropFirst()
+                .map { String($0.prefix { $0 != ")" }) }
+            target = tags.first ?? ""
+            source = tags.dropFirst().first.map(Self.primary)
         case .deepl:
             self.key = key("DeepL-Auth-Key")
             let isXML = body["tag_handling"] == "xml"
             texts = (body["text"]?.elements ?? []).compactMap(\.string)
                 .map { isXML ? Self.plainText(fromXML: $0) : $0 }
             target = body["target_lang"]?.string?.lowercased() ?? ""
+            source = body["source_lang"]?.string?.lowercased()
         case .libretranslate:
             self.key = body["api_key"]?.string
             texts = (body["q"]?.elements ?? [body["q"] ?? .null]).compactMap(\.string)
             target = body["target"]?.string?.lowercased() ?? ""
+            source = body["source"] == "auto" ? nil : body["source"]?.string.map(Self.primary)
         }
     }
 
     /// The target's primary subtag.
-    var language: String { target == "zt" ? "zh" : String(target.prefix { $0 != "-" }) }
+    var language: String { Self.primary(target) }
+
+    private static func primary(_ tag: String) -> String {
+        tag == "zt" ? "zh" : String(tag.prefix { $0 != "-" })
+    }
 
     /// The error that the real service would return, if any.
     func refusal(expectedKey: String) -> HTTPResponse? {

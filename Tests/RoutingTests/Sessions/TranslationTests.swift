@@ -136,6 +136,31 @@ import Wire
             Set(shop.world.applied.rows.map(\.table)) == [.translationClaim, .history, .session])
     }
 
+    @Test func `A detection does not replace an agent's choice, and erasure removes both`() throws {
+        var shop = Shop()
+        let id = shop.session
+        func languages() -> [Text]? {
+            shop.world.state.session(id)?.replyLanguage.map { [$0.detected, $0.chosen] }
+        }
+        let version = shop.world.version(id)
+        shop.world.done(.translation(.chooseLanguage("es", of: id, by: shop.ana)))
+        shop.world.done(.translation(.detectLanguage("de", of: id)))
+        #expect(languages() == ["de", "es"] && shop.world.version(id) == version)
+        shop.world.done(.translation(.chooseLanguage("", of: id, by: shop.ana)))
+        #expect(languages() == ["de", ""])
+        let stranger = shop.world.agent("bo")
+        let choice = Command.translation(.chooseLanguage("fr", of: id, by: stranger))
+        #expect(shop.world.apply(choice) == .refused(.notFound))
+        #expect(choice.level == .fifth)
+        try shop.check()
+        shop.world.done(.erasure(.eraseCustomer(TelegramID(1), of: shop.project, by: shop.chief)))
+        #expect(
+            shop.world.apply(.translation(.detectLanguage("de", of: id))) == .refused(.notFound))
+        var session = try #require(shop.world.state.session(id))
+        session.forget(TelegramID(-1))
+        #expect(session.replyLanguage == nil)
+    }
+
     @Test func `An evicted session is restored for its translation`() throws {
         var shop = Shop()
         shop.claim([10])

@@ -158,7 +158,7 @@ extension Session {
         (session.snooze, session.wokeAt, session.reportedClickAt) = (nil, nil, nil)
         (session.packedProfile, session.routingTag, session.previousAgent) = ([], nil, nil)
         (session.earlierOwner, session.withheldThrough, session.isBotOnly) = (nil, 0, false)
-        (session.packedOutcomes, session.translatedThrough) = ([], 0)
+        (session.packedOutcomes, session.translatedThrough, session.replyLanguage) = ([], 0, nil)
         (session.writtenIndex, session.undelivered, session.refusedCalls) = (0, nil, [])
         (session.broadcastBox, session.hasStaleContactButton) = (.none, false)
         (session.menuProgress, session.ratingBox) = (nil, .none)

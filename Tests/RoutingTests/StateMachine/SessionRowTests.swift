@@ -53,6 +53,8 @@ import Wire
         session.rating = SessionRating(repliedBy: AgentID(29), dueAt: time(15_000), questions: 2)
         session.outcomes = [.sample]
         session.translatedThrough = 7
+        session.replyLanguage = ReplyLanguage()
+        session.replyLanguage?.chosen = "es"
         session.writtenIndex = 32
         session.deletedMessages.noteMessage(38)
         _ = session.deletedMessages.insert(37)

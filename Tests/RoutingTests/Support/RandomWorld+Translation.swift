@@ -40,13 +40,16 @@ extension RandomWorld {
             return .translation(.configure(project, by: nil, settings, sealedKey: [7]))
         }
         let (session, agent) = (world.state.session(id), dice.pick(agents))
-        switch (dice.roll(1...10), world.state.translation(of: project).claims.first) {
+        switch (dice.roll(1...12), world.state.translation(of: project).claims.first) {
         case (1, _): return .translation(.charge(project, by: agent, characters: 3))
         case (2, _): return .translation(.refund(project, day: 0, characters: 3))
         case (3, _):
             var message = OutgoingMessage(id, by: session?.owner ?? agent, text: "Hallo")
             message.original = .sample
             return .send(message)
+        case (11, _): return .translation(.detectLanguage(dice.pick(["de", "ru"]), of: id))
+        case (12, _):
+            return .translation(.chooseLanguage(dice.pick(["", "off", "es"]), of: id, by: agent))
         case (4, let claim?):
             return .translation(.release([claim.message.ordinal], in: project, token: claim.token))
         case (5...7, let claim?):
@@ -77,6 +80,8 @@ extension Samples {
             .translation(.release([1], in: project, token: 7)),
             .translation(.charge(project, by: agent, characters: 9)),
             .translation(.refund(project, day: 4, characters: 9)),
+            .translation(.detectLanguage("de", of: session)),
+            .translation(.chooseLanguage("off", of: session, by: agent)),
             .send(message),
             .reviseQueued(OutboxID(4), by: agent, .caption("t", [], original: .sample), nil),
         ]

@@ -16,6 +16,10 @@ public enum TranslationCommand: Hashable, Sendable {
     case charge(ProjectID, by: AgentID, characters: UInt32)
     /// Takes back the charge for a draft that was not translated.
     case refund(ProjectID, day: Int64, characters: UInt32)
+    /// Stores the language that a node has derived from the session's translations.
+    case detectLanguage(Text, of: SessionID)
+    /// Sets `ReplyLanguage.chosen`.
+    case chooseLanguage(Text, of: SessionID, by: AgentID)
 }
 
 extension Command {
@@ -33,6 +37,8 @@ extension TranslationCommand: CommandFamily {
         case .claim(_, let by), .charge(_, let by, _): CommandTraits(.fourth, by: by)
         case .store, .release: CommandTraits(.fourth, isIdempotent: true)
         case .refund: CommandTraits(.fourth)
+        case .detectLanguage: CommandTraits(.fifth)
+        case .chooseLanguage(_, _, let by): CommandTraits(.fifth, by: by)
         }
     }
 
@@ -40,7 +46,8 @@ extension TranslationCommand: CommandFamily {
 
     var customerTraces: [CustomerTrace] {
         switch self {
-        case .store(_, let id): [.session(id)]
+        case .store(_, let id), .detectLanguage(_, let id), .chooseLanguage(_, let id, _):
+            [.session(id)]
         case .configure, .claim, .release, .charge, .refund: []
         }
     }
@@ -48,7 +55,8 @@ extension TranslationCommand: CommandFamily {
     func evictedSessions(in state: RoutingState) -> [SessionID] {
         switch self {
         case .claim(let request, _): [request.session].filter(state.isEvicted)
-        case .store(_, let id): [id].filter(state.isEvicted)
+        case .store(_, let id), .detectLanguage(_, let id), .chooseLanguage(_, let id, _):
+            [id].filter(state.isEvicted)
         case .configure, .release, .charge, .refund: []
         }
     }
@@ -68,6 +76,9 @@ extension TranslationCommand: CommandFamily {
         case .refund(let project, let day, let characters):
             state.refund(characters, of: day, to: project)
             return .done(id: 0)
+        case .detectLanguage(let language, let id): return state.detectLanguage(language, of: id)
+        case .chooseLanguage(let choice, let id, let by):
+            return state.chooseLanguage(choice, of: id, by: by)
         }
     }
 
@@ -78,6 +89,8 @@ extension TranslationCommand: CommandFamily {
         case release = 92
         case charge = 93
         case refund = 94
+        case detectLanguage = 246
+        case chooseLanguage = 247
     }
 
     func encode(into writer: inout ByteWriter) {
@@ -92,6 +105,10 @@ extension TranslationCommand: CommandFamily {
             put(.charge, project, by, characters, into: &writer)
         case .refund(let project, let day, let characters):
             put(.refund, project, day, characters, into: &writer)
+        case .detectLanguage(let language, let id):
+            put(.detectLanguage, language, id, into: &writer)
+        case .chooseLanguage(let choice, let id, let by):
+            put(.chooseLanguage, choice, id, by, into: &writer)
         }
     }
 
@@ -106,6 +123,9 @@ extension TranslationCommand: CommandFamily {
         case .release: self = .release(try r.take(), in: try r.take(), token: try r.take())
         case .charge: self = .charge(try r.take(), by: try r.take(), characters: try r.take())
         case .refund: self = .refund(try r.take(), day: try r.take(), characters: try r.take())
+        case .detectLanguage: self = .detectLanguage(try r.take(), of: try r.take())
+        case .chooseLanguage:
+            self = .chooseLanguage(try r.take(), of: try r.take(), by: try r.take())
         }
     }
 }

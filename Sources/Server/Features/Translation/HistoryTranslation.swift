@@ -2,11 +2,10 @@ import APIModels
 import Crypto
 import Routing
 import Storage
-import Telegram
 import Translators
 import Wire
 
-/// One request for translations of a customer's messages. It looks for stored translations, claims
+/// One request for translations of a session's messages. It looks for stored translations, claims
 /// the other messages, calls the service and stores its results. Loop's thread only.
 final class HistoryTranslation: ContextUser {
     /// History rows that one step on the query thread reads.
@@ -16,7 +15,8 @@ final class HistoryTranslation: ContextUser {
 
     private struct Message: Sendable {
         var ordinal: Int64
-        var text: Text
+        var source: SourceText
+        var isCustomers: Bool
         var item: HistoryItem
         /// Whether a moderation rule hides it.
         var isWithheld: Bool
@@ -31,6 +31,10 @@ final class HistoryTranslation: ContextUser {
     private let ordinals: [Int64]
     /// The hidden messages that may be sent to the service.
     private let revealed: [Int64]
+    /// Whether stored translations are ignored, and messages to the customer are translated too.
+    private let isForced: Bool
+    /// The messages' language; nil if the service is to detect it.
+    private let source: Text?
     private let token = SecureRandom.uint64()
     private var results: [Int64: API.MessageTranslation] = [:]
     /// The messages without a result.
@@ -47,24 +51,28 @@ final class HistoryTranslation: ContextUser {
         id = try call.readableSession().id
         guard let session = call.state.session(id) else { throw .notFound }
         project = session.project
-        (languages, ordinals, revealed) = try call.body(API.TranslationsBody.self)
-            .checked(count: session.historyCount)
+        let body = try call.body(API.TranslationsBody.self)
+        (languages, ordinals, revealed) = try body.checked(count: session.historyCount)
+        (isForced, source) = (body.force == true, try body.checkedSource())
     }
 
     func start() throws(Problem) {
         guard state.translates(project) else { throw .translationOff }
         try call.hold(handlers.quota)
-        call.read { [id, ordinals] reader throws(StorageError) in
+        call.read { [id, ordinals, isForced] reader throws(StorageError) in
             var messages: [Message] = []
             for ordinal in ordinals {
-                guard let item = try reader.item(ordinal, of: id), let text = item.customerText,
-                    Translator.needsTranslation(text)
+                guard let item = try reader.item(ordinal, of: id) else { continue }
+                let customerText = item.customerText
+                guard let source = customerText ?? (isForced ? item.sentText : nil),
+                    Translator.needsTranslation(source)
                 else { continue }
                 // A rule's verdict is the item after the message.
                 let isWithheld = try reader.item(ordinal + 1, of: id)?.hidesItemBefore
                 messages.append(
                     Message(
-                        ordinal: ordinal, text: text, item: item, isWithheld: isWithheld == true))
+                        ordinal: ordinal, source: source, isCustomers: customerText != nil,
+                        item: item, isWithheld: isWithheld == true))
             }
             return messages
         } completion: { [self] messages in
@@ -89,7 +97,11 @@ final class HistoryTranslation: ContextUser {
 
     private func findStored() {
         guard !missing.isEmpty, let seen = keptSession?.translatedThrough else { return respond() }
-        guard searchedThrough < seen else { return claim(seen: seen) }
+        // The search goes on to the end, because a later translation replaces an earlier one.
+        guard !isForced, searchedThrough < seen else {
+            missing.removeAll { results[$0.ordinal] != nil }
+            return missing.isEmpty ? storeLanguage() : claim(seen: seen)
+        }
         let range = searchedThrough...min(seen, searchedThrough + Int64(Self.rowsPerStep)) - 1
         let wanted = Set(missing.map(\.ordinal))
         call.read { [id] reader throws(StorageError) in
@@ -106,7 +118,6 @@ final class HistoryTranslation: ContextUser {
                 guard results[item.of] == nil || item.language == target else { continue }
                 results[item.of] = API.MessageTranslation(item, for: languages)
             }
-            missing.removeAll { results[$0.ordinal] != nil }
             searchedThrough = range.upperBound + 1
             findStored()
         }
@@ -114,7 +125,7 @@ final class HistoryTranslation: ContextUser {
 
     private func claim(seen: Int64) {
         let messages = missing.map {
-            TranslationRequest.Message($0.ordinal, characters: $0.text.billedCharacters)
+            TranslationRequest.Message($0.ordinal, characters: $0.source.text.billedCharacters)
         }
         let request = TranslationRequest(id, language: target, messages, seen: seen, token: token)
         do throws(Problem) {
@@ -158,16 +169,22 @@ final class HistoryTranslation: ContextUser {
     private func translate(_ messages: [Message], using access: TranslationAccess) {
         guard !messages.isEmpty else { return respond() }
         handlers.translator.translate(
-            messages.map(\.text), to: target.string, using: access, for: .messages,
-            while: { [self] in handlers.mayTranslate(id, in: project) }
+            messages.map(\.source), from: source?.string, to: target.string, using: access,
+            for: .messages, while: { [self] in handlers.mayTranslate(id, in: project) }
         ) { [self] translations in
             var commands: [TranslationCommand] = []
             var failed: [Int64] = []
             for (message, result) in zip(messages, translations) {
                 switch result {
+                case .success(let translated) where translated.warning == .unrelated:
+                    fail(message, .translationFailed(TranslationWarning.unrelated.explanation))
+                    failed.append(message.ordinal)
                 case .success(let translated):
-                    let item = item(translated, of: message)
-                    results[message.ordinal] = API.MessageTranslation(item, for: languages)
+                    var item = item(translated, of: message)
+                    results[message.ordinal] = API.MessageTranslation(
+                        item, for: isForced ? [target] : languages)
+                    // A reply can still change in place, so only the end of its claim is stored.
+                    if !message.isCustomers { item = item.withoutWords }
                     // After an erasure, the customer's words must not enter the log again.
                     if keptSession != nil { commands.append(.store(item, in: id)) }
                 case .failure(let failure):
@@ -196,8 +213,22 @@ final class HistoryTranslation: ContextUser {
         for command in commands {
             node.submit(.translation(command)) { [self] _ in
                 unanswered -= 1
-                if unanswered == 0 { respond() }
+                if unanswered == 0 { storeLanguage() }
             }
+        }
+    }
+
+    /// Brings the session's language up to date. If that is not stored, the next request does it.
+    private func storeLanguage() {
+        guard !node.isRetired, node.level >= .fifth, let session = keptSession else {
+            return respond()
+        }
+        LanguageDetection.run(for: session, call) { [self] language in
+            // A request that has stored a later translation decides with more evidence.
+            guard let language, let now = keptSession, language != now.replyLanguage?.detected,
+                now.translatedThrough == session.translatedThrough, !node.isRetired
+            else { return respond() }
+            node.submit(.translation(.detectLanguage(language, of: id))) { [self] _ in respond() }
         }
     }
 
@@ -218,20 +249,5 @@ extension HistoryItem {
     fileprivate var hidesItemBefore: Bool {
         guard case .moderated(let agent, let verdict) = what else { return false }
         return agent == nil && verdict.action == .confirm
-    }
-
-    /// The customer's message, caption, edit or rating comment; nil for other items. The summary
-    /// of a payment or a shared user is Roundhouse's English text, and can hold names and IDs.
-    fileprivate var customerText: Text? {
-        if case .inbound(let message) = what {
-            return Message.isSummarized(kind: message.kind) ? nil : message.text
-        }
-        if case .rating(let rating) = what { return rating.comment }
-        guard case .edited(let edited) = what, edited.kind != Edited.reactionKind else {
-            return nil
-        }
-        // A live location's item is rewritten with each move.
-        if case .location = edited.extras.enclosure { return nil }
-        return Message.isSummarized(kind: edited.kind) ? nil : edited.text
     }
 }

@@ -19,6 +19,14 @@ struct TranslationHandlers: Handlers {
             try HistoryTranslation(call, handlers: self).start()
         }
         routes.api(.post, "/sessions/*/translations/draft", scope: .sessions, translateDraft)
+        routes.api(.get, "/sessions/*/translations/language", scope: .read, showLanguage)
+        routes.api(.put, "/sessions/*/translations/language", scope: .sessions) {
+            call throws(Problem) in
+            let id = try call.visibleSession()
+            let choice = try call.body(API.ReplyLanguageBody.self).checked()
+            call.submit(
+                .translation(.chooseLanguage(choice, of: id, by: call.caller.agent)), changing: id)
+        }
         routes.api(.get, "/projects/*/translation", scope: .read) { call throws(Problem) in
             respondTranslationSettings(of: try call.managedProject().id, call)
         }
@@ -26,13 +34,35 @@ struct TranslationHandlers: Handlers {
         routes.api(.post, "/projects/*/translation/test", scope: .manage, testTranslation)
     }
 
+    /// Also works for translations that were stored before the cluster reached level 5.
+    private func showLanguage(_ call: APICall) throws(Problem) {
+        guard let session = state.session(try call.visibleSession()), !state.isForgotten(session)
+        else { throw .notFound }
+        try call.hold(quota)
+        LanguageDetection.run(for: session, call) { language in
+            let stored = session.replyLanguage ?? ReplyLanguage()
+            call.respond(
+                API.ReplyLanguageView(detected: language ?? stored.detected, chosen: stored.chosen))
+        }
+    }
+
     private func translateDraft(_ call: APICall) throws(Problem) {
-        let session = try call.visibleSession()
+        let id = try call.visibleSession()
+        // The customer's latest session has the profile, whose values the draft may have.
+        let latest = state.session(id).flatMap {
+            state.latestSession(project: $0.project, user: $0.user)
+        }
+        call.borrow([latest ?? id]) { () throws(Problem) in try translateDraft(in: id, call) }
+    }
+
+    private func translateDraft(in session: SessionID, _ call: APICall) throws(Problem) {
         guard let project = state.project(of: session) else { throw .notFound }
         guard state.mayTranslateDrafts(call.caller.agent, in: project) else { throw .forbidden }
-        let (text, language) = try call.body(API.DraftBody.self).checked()
+        let (text, source, language, kept) = try call.body(API.DraftBody.self).checked()
         guard state.translates(project) else { throw .translationOff }
-        guard Translator.needsTranslation(text) else {
+        let filled = state.filledValues(in: text, of: session, by: call.caller.agent)
+        let draft = SourceText(text, keeping: kept + filled.filter { !kept.contains($0) })
+        guard Translator.needsTranslation(draft) else {
             return call.respond(
                 API.DraftTranslation(text, language: language, sourceLanguage: nil, changed: []))
         }
@@ -43,11 +73,11 @@ struct TranslationHandlers: Handlers {
             outcome throws(Problem) in
             guard case .done(let day) = outcome else { throw call.translationProblem(outcome) }
             translator.translate(
-                [text], to: language.string, using: access, for: .reply,
+                [draft], from: source?.string, to: language.string, using: access, for: .reply,
                 while: { mayTranslate(session, in: project) }
             ) { results in
                 guard case .failure = results[0] else {
-                    return call.respond(draft: results[0], in: language)
+                    return call.respond(draft: results[0], in: language, keeping: draft.kept)
                 }
                 guard !node.isRetired else { return call.respond(Problem.ending) }
                 node.submit(.translation(.refund(project, day: day, characters: characters))) { _ in
@@ -90,14 +120,19 @@ extension APICall {
     }
 
     /// Responds with a translation that is not stored, or with the service's failure.
-    func respond(draft result: Result<TranslatedText, TranslationFailure>, in language: Text) {
+    func respond(
+        draft result: Result<TranslatedText, TranslationFailure>, in language: Text,
+        keeping kept: [Text] = []
+    ) {
         switch result {
         case .failure(let failure): respond(Problem(failure, for: caller))
         case .success(let translated):
-            respond(
-                API.DraftTranslation(
-                    translated.text, language: language, sourceLanguage: translated.sourceLanguage,
-                    changed: translated.changed))
+            var view = API.DraftTranslation(
+                translated.text, language: language, sourceLanguage: translated.sourceLanguage,
+                changed: translated.changed)
+            view.warning = translated.warning?.rawValue
+            view.kept = kept.isEmpty ? nil : kept.map(\.string)
+            respond(view)
         }
     }
 }

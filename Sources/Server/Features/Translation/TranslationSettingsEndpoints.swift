@@ -1,5 +1,6 @@
 import APIModels
 import Base
+import Foundation
 import Routing
 import Translators
 import Wire
@@ -8,6 +9,8 @@ import Wire
 extension TranslationHandlers {
     private static let testSentence: Text = "Where is my order?"
     private static let testLanguage: Text = "de"
+    /// Every German version of the sentence has one of these.
+    private static let testStems = ["wo ", "bestell", "auftrag"]
 
     private func administeredProject(_ call: APICall) throws(Problem) -> ProjectID {
         let id = try call.visibleProject().id
@@ -44,9 +47,18 @@ extension TranslationHandlers {
         try stored.settings.checkIsComplete(hasKey: !stored.sealedKey.isEmpty)
         try call.hold(quota)
         translator.translate(
-            [Self.testSentence], to: Self.testLanguage.string,
+            [SourceText(Self.testSentence)], from: "en", to: Self.testLanguage.string,
             using: try translationAccess(of: project), for: .test
-        ) { call.respond(draft: $0[0], in: Self.testLanguage) }
+        ) { results in
+            if case .success(let translated) = results[0] {
+                let text = translated.text.string.lowercased()
+                let isGerman = Self.testStems.contains { text.contains($0) }
+                if let warning = translated.warning ?? (isGerman ? nil : .unrelated) {
+                    return call.respond(Problem.translationFailed(warning.explanation))
+                }
+            }
+            call.respond(draft: results[0], in: Self.testLanguage)
+        }
     }
 
     /// The address and the decrypted key of a project's service.

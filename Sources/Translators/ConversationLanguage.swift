@@ -1,0 +1,95 @@
+import RoutingModel
+import Wire
+
+/// Decides which language a customer writes. Detectors often misjudge a short text, so each message
+/// only casts a vote, and the language of the customer's app has a head start.
+package enum ConversationLanguage {
+    /// One message's vote.
+    package struct Vote: Sendable {
+        fileprivate let language: String
+        fileprivate let script: Script
+        /// The length of its words, in characters of an alphabet.
+        fileprivate let weight: Double
+
+        package init(_ text: Text, detected: Text) {
+            language = LanguageTag(detected.string).primary
+            let masked = MaskedText(text.prefix(bytes: sampleBytes))
+            let points = CodePoint.safe(masked.rendered(placeholder: { _ in "" }, words: { $0 }))
+            let scripts = points.filter(\.isLetter).map { Script($0.scalar) }
+            let foreign = scripts.filter { $0 != .latin }
+            // Latin brand names occur in every language.
+            script = 3 * foreign.count > scripts.count ? foreign[0] : .latin
+            weight = min(Double(points.count * (script == .han ? 3 : 1)), maxWeight)
+        }
+    }
+
+    /// The writing systems that several languages share.
+    fileprivate enum Script {
+        case latin, cyrillic, arabic, devanagari, han, other
+
+        init(_ letter: Unicode.Scalar) {
+            self =
+                switch letter.value {
+                case ..<0x370, 0x1e00...0x1eff: .latin
+                case 0x400...0x52f: .cyrillic
+                case 0x600...0x77f: .arabic
+                case 0x900...0x97f: .devanagari
+                case 0x3040...0x9fff, 0xac00...0xd7af: .han
+                default: .other
+                }
+        }
+    }
+
+    private static let sampleBytes = 400
+    private static let maxWeight = 40.0
+    /// The app's language loses to a message of more characters than this.
+    private static let appWeight = 20.0
+    /// A vote for a language that is easily mistaken for the app's counts this much.
+    private static let lookalikeShare = 0.25
+    /// Each later character takes this share from the earlier votes, so a customer can switch.
+    private static let fading = 1.0 / 256
+
+    private static let languagesByScript: [Script: Set<String>] = [
+        .cyrillic: ["ru", "uk", "be", "bg", "mk", "sr", "kk", "ky", "tg", "mn"],
+        .arabic: ["ar", "fa", "ur", "ps"], .devanagari: ["hi", "mr", "ne"],
+        .han: ["zh", "ja", "ko"],
+    ]
+    private static let lookalikes: [Set<String>] =
+        Array(languagesByScript.values) + [
+            ["es", "pt", "ca", "gl", "it"], ["id", "ms", "tl"], ["nb", "no", "da", "sv"],
+            ["de", "nl", "af"], ["cs", "sk"], ["hr", "bs", "sl", "sr"], ["tr", "az"],
+        ]
+
+    /// The language of a conversation with these votes, oldest first; nil if there is no evidence.
+    /// It has the app's script and region if it is the app's language.
+    package static func decide(_ votes: [Vote], app tag: Text) -> Text? {
+        let app = LanguageTag.detected(tag.string)
+        let isInAppScript = { (vote: Vote) in
+            app.map { languagesByScript[vote.script]?.contains($0) == true } == true
+        }
+        var scores: [String: Double] = [:]
+        for vote in votes {
+            var (language, weight) = (vote.language, vote.weight)
+            // English is what a detector answers when it has no model for a text.
+            if language == "en", vote.script != .latin {
+                guard let app, isInAppScript(vote) else { continue }
+                language = app
+            }
+            if let app, app != language,
+                lookalikes.contains(where: { $0.contains(app) && $0.contains(language) })
+            {
+                weight *= lookalikeShare
+            }
+            scores = scores.mapValues { $0 * (1 - weight * fading) }
+            scores[language, default: 0] += weight
+        }
+        guard !scores.isEmpty else { return nil }
+        // Even one word in another script shows that the customer does not use the app's language.
+        if let app, votes.contains(where: { $0.script == .latin || isInAppScript($0) }) {
+            scores[app] = (scores[app] ?? 0) + appWeight + 0.5
+        }
+        guard let winner = scores.max(by: { ($0.value, $0.key) < ($1.value, $1.key) })?.key
+        else { return nil }
+        return winner == app && tag.isLanguage ? tag : Text(winner)
+    }
+}
