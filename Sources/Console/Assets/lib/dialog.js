@@ -7,15 +7,51 @@ import { inform, tell } from './notice.js';
 
 let serial = 0;
 
+/**
+ * A browser fires `close` up to a frame late, when the user may be in another field or dialog. So
+ * `node.close()` removes the dialog and fires that event itself, and the browser's is dropped.
+ */
+function closeAtOnce(node) {
+    let isClosed = false;
+    let isAnnounced = false;
+    node.close = () => {
+        if (isClosed) return;
+        isClosed = true;
+        HTMLDialogElement.prototype.close.call(node);
+        node.remove();
+        restoreCaret();
+        node.dispatchEvent(new Event('close'));
+    };
+    // Escape and a phone's Back gesture. A capturing listener can prevent this.
+    node.addEventListener('cancel', (event) => {
+        if (event.target === node && !event.defaultPrevented) node.close();
+    });
+    node.addEventListener('close', (event) => {
+        // Older browsers skip `cancel` if the user has not interacted with the dialog.
+        node.close();
+        if (isAnnounced) event.stopImmediatePropagation();
+        isAnnounced = true;
+    }, true);
+}
+
+/** After a dialog, Chromium can return the focus to a field without its caret, and ignore keys. */
+function restoreCaret() {
+    const focused = document.activeElement;
+    if (!focused?.matches('textarea, rich-text')) return;
+    focused.blur();
+    focused.focus();
+}
+
 /** Shows a dialog with a title and any content; gives its element. */
 export function dialog(title, ...content) {
     const id = `dialog${++serial}`;
-    const node = h('dialog', { 'aria-labelledby': id, onclose: () => node.remove() },
+    const node = h('dialog', { 'aria-labelledby': id },
         h('header', h('h2', { id }, title),
             h('button.bare', {
                 type: 'button', 'aria-label': t('common.close'), onclick: () => node.close(),
             }, icon('close'))),
         ...content);
+    closeAtOnce(node);
     document.body.append(node);
     node.showModal();
     return node;

@@ -163,7 +163,7 @@ export function settingsDialog(title, build, options) {
     node.addEventListener('cancel', async (event) => {
         event.preventDefault();
         if (await mayLeave()) node.close();
-    });
+    }, true);
     node.querySelector('input').focus();
     guardEdits(node, () => fields.isEdited);
 }

@@ -144,11 +144,3 @@ document.addEventListener('selectionchange', () => {
     const field = document.activeElement;
     if (field instanceof RichText) field.dispatchEvent(new Event('caretmove'));
 });
-
-// After a dialog, Chromium can return the focus to a field without its caret, and ignore keys.
-addEventListener('close', () => {
-    const field = document.activeElement;
-    if (!field?.matches('textarea, rich-text')) return;
-    field.blur();
-    field.focus();
-}, true);
