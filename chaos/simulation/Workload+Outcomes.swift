@@ -19,9 +19,10 @@ extension Workload {
             cluster.chance.happens(permille: 200)
             ? Self.forgettable : TelegramID(cluster.chance.number(1...6))
         let isRefund = cluster.chance.happens(permille: 250)
-        let entry = OutcomeEntry(
+        var entry = OutcomeEntry(
             isRefund ? "refund" : "sale", amount: Currency("EUR").flatMap { Money(units: 990, $0) },
             transactionID: Text("\(customer)-\(cluster.chance.number(1...3))"))
+        if isRefund, state.level >= .fifth { entry.refundID = Text("\(nextMessageID % 3)") }
         let session = state.latestSession(project: project, user: customer)
         switch (cluster.chance.number(0...3), session) {
         case (0, let id?): try submit(.outcomes(.record(id, by: agents[0], entry)))
@@ -61,7 +62,9 @@ extension FinalCheck {
             let session = try Session(id: SessionID(key.major), value: disk.rows[key] ?? [])
             missing.subtract(session.outcomes.map(\.id))
             for outcome in session.outcomes where !outcome.transactionID.isEmpty {
-                let name = "\(outcome.kind) \(outcome.transactionID) of project \(session.project)"
+                let name =
+                    "\(outcome.kind) \(outcome.transactionID)/\(outcome.refundID) "
+                    + "of project \(session.project)"
                 guard seen.insert(name).inserted else { throw Violation("\(name) is there twice") }
                 let indexed = state.sessions(
                     withTransaction: outcome.transactionID, in: session.project)

@@ -229,7 +229,11 @@ final class Workload {
                 key: ClickKey(epoch: 7, sequence: UInt64(cluster.chance.number(1...40))),
                 clickedAt: LogTime(milliseconds: 1_800_000_000_000))
         } else if let link, senderLevel >= .fourth, cluster.chance.happens(permille: 30) {
-            message.start = .code(CodeStart(link: link, value: "ad__7", clickID: "7"))
+            var start = CodeStart(link: link, value: "ad__7", clickID: "7")
+            if senderLevel >= .fifth {
+                start.clickHash = UInt64(truncatingIfNeeded: link.rawValue << 8 | id % 4) | 1 << 62
+            }
+            message.start = .code(start)
         }
         let update = InboundUpdate(project: project, updateID: id, content: .message(message))
         sent[id] = Sent(update)

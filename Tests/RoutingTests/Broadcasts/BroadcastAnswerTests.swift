@@ -100,6 +100,8 @@ import Wire
         record("sale", 1000, "a")
         let wrong = OutcomeID(record("sale", 50, "b"))
         #expect(revenue == ["1050 USD"])
+        record("refund", 9, "late")
+        #expect(revenue == ["1041 USD"])
         let change = OutcomeChange(amount: Money(units: 70, eur))
         m.world.done(.outcomes(.correct(wrong, in: m.session(1).id, by: m.boss, change)))
         m.world.pass(milliseconds: 86_400_001)

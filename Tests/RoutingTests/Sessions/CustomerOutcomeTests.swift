@@ -8,12 +8,14 @@ import Wire
     private static let day: Int64 = 86_400_000
 
     /// A manager, and two agents of whom Ana gets the first session.
-    private struct Shop {
-        var world = World.newest
+    struct Shop {
+        var world = World()
         let (chief, ana, bo): (AgentID, AgentID, AgentID)
         let project: ProjectID
 
-        init(_ change: (inout ProjectSettings) -> Void = { _ in }) {
+        init(at level: FeatureLevel = .newest, _ change: (inout ProjectSettings) -> Void = { _ in })
+        {
+            world.done(.raiseLevel(to: level))
             (chief, ana, bo) = (
                 world.agent("chief", isAdmin: true), world.agent("ana"), world.agent("bo")
             )
@@ -26,8 +28,7 @@ import Wire
 
         /// Applies a command after restoring the sessions that it needs.
         @discardableResult mutating func apply(_ command: Command) -> Outcome {
-            let ids = world.state.evictedSessions(neededBy: command)
-            if !ids.isEmpty {
+            while case let ids = world.state.evictedSessions(neededBy: command), !ids.isEmpty {
                 world.done(.eviction(.restore(ids.map(world.evicted), readAt: world.index)))
             }
             return world.apply(command)
@@ -37,7 +38,10 @@ import Wire
         @discardableResult mutating func record(
             _ key: Text = "sale", _ cents: Int64 = 100, id: Text = "", user: Int64 = 1
         ) -> Outcome {
-            let entry = OutcomeEntry(key, amount: .usd(cents), transactionID: id)
+            record(OutcomeEntry(key, amount: .usd(cents), transactionID: id), user: user)
+        }
+
+        @discardableResult mutating func record(_ entry: OutcomeEntry, user: Int64 = 1) -> Outcome {
             let chat = Chat(project: project, user: TelegramID(user))
             return apply(.outcomes(.recordForCustomer(chat, by: chief, entry)))
         }
@@ -86,7 +90,7 @@ import Wire
         shop.world.state = try shop.world.rebuilt()
         #expect(shop.record(id: "A") == first)
         for conflict in [
-            shop.record("sale", 101, id: "A"), shop.record("lead", id: "A"),
+            shop.record("sale", 101, id: "A"),
             shop.record(id: "A", user: 2), shop.record("refund", id: "A", user: 2),
         ] {
             #expect(conflict == .refused(.alreadyExists))

@@ -36,9 +36,12 @@ extension RandomWorld {
         }
         let user = Int64(dice.roll(1...25))
         let key = dice.pick(["lead", "sale", "refund"] as [Text])
-        let entry = OutcomeEntry(
+        var entry = OutcomeEntry(
             key, amount: .usd(Int64(dice.roll(1...2))),
             transactionID: dice.pick(["", Text("order-\(user)"), "shared"]))
+        if world.state.level >= .fifth, key == "refund", world.index % 3 != 0 {
+            entry.refundID = Text("refund-\(world.index % 3)")
+        }
         let chat = Chat(project: project, user: TelegramID(user))
         guard let id = world.state.latestSession(project: project, user: chat.user) else {
             // A what-if assumes that an unknown customer's outcome was accepted, so this one is.
@@ -52,6 +55,15 @@ extension RandomWorld {
         return .outcomes(.correct(outcome.id, in: id, by: agents[0], change))
     }
 
+    /// A link's code with a click ID, which level 5 recognises when it comes again.
+    func codeStart(of link: LinkID) -> Start {
+        var start = CodeStart(link: link, value: "a__b", clickID: "b")
+        if world.state.level >= .fifth, world.index % 3 != 0 {
+            start.clickHash = UInt64(truncatingIfNeeded: link.rawValue << 32 | world.index % 3)
+        }
+        return .code(start)
+    }
+
     /// Some messages report a payment or a refund.
     func payment(in content: InboundUpdate.Content) -> TelegramPayment? {
         guard isNewest, world.index % 9 == 0, case .message(let message) = content else {
@@ -63,6 +75,16 @@ extension RandomWorld {
 }
 
 extension Samples {
+    private static var repeatableStart: Command {
+        var start = CodeStart(link: LinkID(3), value: "v", clickID: "c", query: "q", fingerprint: 6)
+        start.clickHash = 7
+        let message = InboundMessage(
+            user: TelegramID(7), name: "", language: "", messageID: 1, kind: "", text: "",
+            start: .code(start))
+        return .update(
+            InboundUpdate(project: ProjectID(8), updateID: 1, content: .message(message)))
+    }
+
     static var outcomes: [Command] {
         let (project, agent, session) = (ProjectID(1), AgentID(2), SessionID(40))
         var types = OutcomeTypes([OutcomeType(key: "s", name: "S", kind: .sale)])
@@ -72,10 +94,13 @@ extension Samples {
         let entry = OutcomeEntry("s", amount: .usd(5), transactionID: "t")
         let chat = Chat(project: project, user: TelegramID(9))
         let change = OutcomeChange(amount: .some(nil), isVoided: true)
+        let refund = OutcomeEntry("s", transactionID: "t", refundID: "r")
         return [
             .outcomes(.setTypes(project, by: nil, types)),
             .outcomes(.record(session, by: agent, entry)),
             .outcomes(.recordForCustomer(chat, by: agent, OutcomeEntry("s"))),
+            .outcomes(.record(session, by: agent, refund)),
+            .outcomes(.recordForCustomer(chat, by: agent, refund)), repeatableStart,
             .outcomes(.correct(OutcomeID(41), in: session, by: agent, change)),
             .outcomes(.replayHolder(chat, by: agent)), .update(update),
         ]

@@ -377,7 +377,7 @@ struct RandomWorld {
         switch dice.roll(1...10) {
         case 1: .plain
         case 2: .text("ref")
-        case 5 where isNewest: .code(CodeStart(link: dice.pick(links), value: "a__b", clickID: "b"))
+        case 5 where isNewest: codeStart(of: dice.pick(links))
         case 3, 4:
             .click(
                 link: dice.pick(links),
