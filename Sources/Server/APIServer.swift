@@ -30,7 +30,8 @@ package final class APIServer: NodeDelegate {
         clicks = ClickHandler(node: node, services: services)
         updates = UpdateHandler(
             node: node, services: services, clicks: clicks, moderation: moderation)
-        botAPI = BotAPIHandler(context: context, calls: services.programCalls)
+        botAPI = BotAPIHandler(
+            context: context, calls: services.programCalls, files: services.botFiles)
         monitoring = MonitoringHandlers(
             context: context, stalls: services.stalls,
             operators: OperatorHandlers(context: context, passwords: passwords), routes: routes)

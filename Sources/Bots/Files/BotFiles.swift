@@ -31,6 +31,8 @@ package final class BotFiles {
         static let localLookup: Duration = .seconds(1800)
         /// Files that are asked for at once; further ones are refused.
         static let files = 192
+        /// Local files that one bot's program reads at once.
+        static let programFiles = 64
         /// Bytes of Telegram's words that are shown.
         static let reasonBytes = 300
     }
@@ -72,6 +74,7 @@ package final class BotFiles {
     private let downloads: BotClient
     private let local: LocalBotFiles?
     private let quota = Quota("files", each: Limits.files, total: Limits.files)
+    private let programQuota = Quota("files", each: Limits.programFiles, total: Limits.files)
 
     /// Asks the server of this client.
     init(loop: EventLoop, client: BotClient, local: LocalBotFiles?, stall: Duration) {
@@ -108,6 +111,20 @@ package final class BotFiles {
                 }
             }
         }
+    }
+
+    /// Opens a file of `telegram.filesDirectory` at the path of a bot program's download. The
+    /// result is nil without that setting, and for a path that cannot be a file of this bot.
+    package func openLocal(
+        at path: Text, token: Text, for requester: Requester,
+        completion: @escaping (Result<any FileSource, Failure>?) -> Void
+    ) {
+        guard let local, let relative = BotFilesDirectory.ownPath(path.utf8, token: token.utf8)
+        else { return completion(nil) }
+        guard let ticket = programQuota.take(for: requester) else {
+            return completion(.failure(.busy))
+        }
+        local.open(Text(relative), token: token, holding: ticket) { completion($0) }
     }
 
     private func cached(_ request: Request, holding ticket: Quota.Ticket) -> (any FileSource)? {

@@ -39,6 +39,20 @@ struct BotFilesDirectory: Sendable {
         }
     }
 
+    /// The path within a bot's own directory, for a path that its program asks for. That may be the
+    /// absolute path of a server in `--local` mode. Nil for the files at the top of the directory,
+    /// which are the server's databases.
+    static func ownPath(_ requested: [UInt8], token: [UInt8]) -> [UInt8]? {
+        let slash = UInt8(ascii: "/")
+        let withoutColon = token.map { $0 == UInt8(ascii: ":") ? UInt8(ascii: "~") : $0 }
+        var names = requested.split(separator: slash).map(Array.init)[...]
+        if let bot = names.firstIndex(where: { $0 == token || $0 == withoutColon }) {
+            names = names[(bot + 1)...]
+        }
+        let hasDots = names.contains { $0.allSatisfy { $0 == UInt8(ascii: ".") } }
+        return names.count < 2 || hasDots ? nil : Array(names.joined(separator: [slash]))
+    }
+
     /// Opens the file at a path that `getFile` returned. Without `--local`, the path is relative to
     /// the bot's directory. That is named after the token, with "~" for ":" on file systems that
     /// allow no colon.

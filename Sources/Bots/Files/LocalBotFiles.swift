@@ -14,8 +14,9 @@ final class LocalBotFiles {
     init(loop: EventLoop, directory: BotFilesDirectory) throws(TransportError) {
         self.loop = loop
         self.directory = directory
+        // Agents and bot programs each have a quota of files.
         pool = try WorkerPool(
-            name: "bot-files", threads: Self.threads, queueLimit: BotFiles.Limits.files)
+            name: "bot-files", threads: Self.threads, queueLimit: 2 * BotFiles.Limits.files)
     }
 
     /// Opens the file at a path that `getFile` returned.

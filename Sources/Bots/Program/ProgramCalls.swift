@@ -32,23 +32,29 @@ package final class ProgramCalls: Job {
         static let reportInterval: Duration = .milliseconds(50)
         /// The longest pause before waiting calls are examined again, in nanoseconds.
         static let recheck: Int64 = 250_000_000
+        /// A call that has waited this long is dropped if its client has gone, in nanoseconds. Some
+        /// clients close their side of the connection as soon as they have sent a call.
+        static let abandonAfter: Int64 = 500_000_000
     }
 
     /// A call to pass on.
     package struct Call {
         let request: HTTPRequest
         let token: Text
+        let hasClientGone: () -> Bool
         let refusal: () -> HTTPResponse?
         let completion: (HTTPResponse) -> Void
 
         /// The request's target is relative to the Bot API's URL. `refusal` is asked just before
         /// the call is written. `completion` gets Telegram's response, or an error in its format.
         package init(
-            _ request: HTTPRequest, token: Text, refusal: @escaping () -> HTTPResponse?,
+            _ request: HTTPRequest, token: Text, hasClientGone: @escaping () -> Bool,
+            refusal: @escaping () -> HTTPResponse?,
             completion: @escaping (HTTPResponse) -> Void
         ) {
             self.request = request
             self.token = token
+            self.hasClientGone = hasClientGone
             self.refusal = refusal
             self.completion = completion
         }
@@ -89,10 +95,14 @@ package final class ProgramCalls: Job {
     // MARK: Calls
 
     /// Sends a call that Telegram's rate limit does not count.
-    package func send(_ call: Call) {
+    package func send(_ call: Call) { send(call, since: node.loop.now) }
+
+    /// Once the call is written, it is completed whether or not its client still waits.
+    private func send(_ call: Call, since: Int64) {
         var refusal: HTTPResponse?
-        let begin = {
-            refusal = call.refusal()
+        let begin = { [loop = node.loop] in
+            refusal =
+                Self.isAbandoned(call, after: loop.now - since) ? Self.dropped : call.refusal()
             return refusal == nil
         }
         calls.relay(call.request, token: call.token, begin: begin) {
@@ -103,6 +113,7 @@ package final class ProgramCalls: Job {
     /// Sends a message as soon as the bot's budget allows, in the order of arrival.
     package func send(_ call: Call, withinBudgetOf project: ProjectID) {
         let bot = bot(project)
+        if bot.waiting.count >= Limits.waiting { dropAbandoned(bot) }
         guard bot.waiting.count < Limits.waiting else {
             return call.completion(Self.retry(behind: bot))
         }
@@ -132,6 +143,28 @@ package final class ProgramCalls: Job {
         return .botUnavailable(BotToken.redacted(Text(reason)).string)
     }
 
+    // MARK: Clients that have gone
+
+    /// A client that has timed out repeats its call, so sending this one would deliver it twice.
+    private static func isAbandoned(_ call: Call, after nanoseconds: Int64) -> Bool {
+        nanoseconds >= Limits.abandonAfter && call.hasClientGone()
+    }
+
+    private static var dropped: HTTPResponse {
+        .botUnavailable("the call was not sent: the client closed its connection")
+    }
+
+    private func dropAbandoned(_ bot: Bot) {
+        let now = node.loop.now
+        var abandoned: [Call] = []
+        bot.waiting.removeAll { call, since in
+            guard Self.isAbandoned(call, after: now - since) else { return false }
+            abandoned.append(call)
+            return true
+        }
+        for call in abandoned { call.completion(Self.dropped) }
+    }
+
     // MARK: The budget
 
     private static func retry(behind bot: Bot) -> HTTPResponse {
@@ -147,6 +180,7 @@ package final class ProgramCalls: Job {
 
     /// Sends the waiting calls for which there is room, and sets a timer for the rest.
     private func release(_ bot: Bot) {
+        dropAbandoned(bot)
         let (now, replies) = (node.loop.now, readyReplies(of: bot.project))
         // A completion can bring the client's next call, which enters here again.
         while bot.timer == nil, let (call, since) = bot.waiting.first {
@@ -164,7 +198,7 @@ package final class ProgramCalls: Job {
                 call.completion(refusal)
             } else {
                 spend(bot)
-                send(call)
+                send(call, since: since)
             }
         }
         report(bot)

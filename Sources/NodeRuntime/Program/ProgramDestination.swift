@@ -14,12 +14,18 @@ final class ProgramDestination: ImmediateDestination {
         let id: Int64
         let webhook: ProgramWebhook?
         var retry = RetryState()
+        /// Why the last attempt failed, if its response had a `Retry-After`.
+        var postponedBy: Text?
     }
 
     /// The pauses stay short, because customers wait for a program that has just restarted.
     private static let retryPolicy = RetryPolicy(
         pausesMilliseconds: [500, 1_000, 1_000, 2_000, 2_000, 5_000, 5_000, 10_000],
         expiryMilliseconds: ProgramBacklog.Limits.milliseconds)
+    /// The longest `Retry-After`, as at Telegram.
+    private static let maxPauseSeconds: UInt32 = 3_600
+    /// How often an update that waits for its `Retry-After` is recorded as still failing.
+    private static let reminderInterval: Duration = .seconds(2)
     /// The largest response whose method is carried out.
     private static let maxResponseBytes = 10 << 20
     /// The outdated backoffs that may accumulate before they are removed.
@@ -29,6 +35,9 @@ final class ProgramDestination: ImmediateDestination {
     private unowned let node: any JobContext
     private let delegate: any NodeDelegate
     private var backoffs: [DeliveryKey: Backoff] = [:]
+    /// The `Retry-After` of the failed attempts that are not counted yet.
+    private var pauses: [DeliveryKey: UInt32] = [:]
+    private var isReminding = false
     private var backoffsToKeep = ProgramDestination.maxOutdatedBackoffs
 
     init(node: any JobContext, delegate: any NodeDelegate) {
@@ -97,6 +106,7 @@ final class ProgramDestination: ImmediateDestination {
     func interpret(_ response: HTTPResponse, for key: DeliveryKey, sequence: Int64) -> AttemptResult
     {
         guard (200..<300).contains(response.status) else {
+            pauses[key] = response.retryAfterSeconds(at: node.clusterTime)
             return .failed(reason: Text("Wrong response from the webhook: \(response.status)"))
         }
         delegate.runMethod(in: response, of: ProjectID(key.endpoint)) {
@@ -113,10 +123,11 @@ final class ProgramDestination: ImmediateDestination {
             var failed: [Int64] = []
             var failure: Text?
             for attempt in attempts {
+                let pause = pauses.removeValue(forKey: attempt.key)
                 if attempt.report.result == .delivered {
                     delivered.append(attempt.report.sequence)
                 } else if isWanted(attempt.key, sequence: attempt.report.sequence) {
-                    countFailure(attempt)
+                    countFailure(attempt, pauseSeconds: pause)
                     failure = attempt.report.result.reason
                     if program(attempt.key).backlog[attempt.report.sequence]?.isOverdue == false {
                         failed.append(attempt.report.sequence)
@@ -138,17 +149,58 @@ final class ProgramDestination: ImmediateDestination {
         }
     }
 
-    private func countFailure(_ attempt: FinishedAttempt) {
+    private func countFailure(_ attempt: FinishedAttempt, pauseSeconds: UInt32?) {
         let (key, id) = (attempt.key, attempt.report.sequence)
         var backoff = Backoff(id: id, webhook: program(key).webhook)
         if let known = self.backoff(key), known.id == id { backoff = known }
         var report = attempt.report
         report.failures = backoff.retry.failures
         _ = backoff.retry.count(report, at: node.logTime, policy: Self.retryPolicy)
+        backoff.postponedBy = nil
+        if let pauseSeconds {
+            let pause = Int64(min(pauseSeconds, Self.maxPauseSeconds)) * 1000
+            let end = node.logTime.adding(milliseconds: pause)
+            backoff.retry.notBefore = max(end, backoff.retry.notBefore ?? end)
+            backoff.postponedBy = report.result.reason
+            keepReminding()
+        }
         backoffs[key] = backoff
         guard backoffs.count > backoffsToKeep else { return }
         backoffs = backoffs.filter { self.backoff($0.key) != nil }
         backoffsToKeep = backoffs.count + Self.maxOutdatedBackoffs
+    }
+
+    private func keepReminding() {
+        guard !isReminding else { return }
+        isReminding = true
+        node.after(Self.reminderInterval) { [weak self] in
+            self?.isReminding = false
+            self?.remindOfPostponed()
+        }
+    }
+
+    /// Only a repeated failure brings a person, and a customer must not wait for that through a
+    /// long `Retry-After`. So the pause counts as a failure that lasts.
+    private func remindOfPostponed() {
+        guard node.officeEpoch != nil else { return }
+        let time = node.logTime
+        let postponed = backoffs.filter {
+            $1.postponedBy != nil && $1.retry.notBefore ?? time > time && backoff($0) != nil
+        }
+        for (endpoint, each) in Dictionary(grouping: postponed, by: \.key.endpoint) {
+            let project = ProjectID(endpoint)
+            // The next reminder makes up for a lost one.
+            if node.state.level >= .fifth {
+                let backlog = node.state.program(of: project).backlog
+                let ids = each.map(\.value.id).filter { backlog[$0]?.isOverdue == false }
+                if !ids.isEmpty { node.submit(.program(.failDeliveries(project, ids))) { _ in } }
+            }
+            let failure = each.first?.value.postponedBy
+            node.submit(.program(.finishDeliveries(project, delivered: [], failure: failure))) {
+                _ in
+            }
+        }
+        if !postponed.isEmpty { keepReminding() }
     }
 
     /// A backoff ends when its update leaves the backlog or the webhook changes.

@@ -90,7 +90,7 @@ final class WebPushDestination: ImmediateDestination {
         case 401, 403:
             return .failed(reason: Text("\(answer); check the node setting hooks.pushContact"))
         default:
-            pauses[key] = response.header("Retry-After").flatMap { seconds(until: $0.string) }
+            pauses[key] = response.retryAfterSeconds(at: node.clusterTime)
             return .failed(reason: Text(answer))
         }
     }
@@ -109,13 +109,6 @@ final class WebPushDestination: ImmediateDestination {
             }
             completion(true)
         }
-    }
-
-    /// `Retry-After` is a number of seconds or a date.
-    private func seconds(until retryAfter: String) -> UInt32? {
-        let date = HTTPDate.milliseconds(retryAfter)
-        let seconds = date.map { ($0 - node.clusterTime.milliseconds + 999) / 1000 }
-        return (seconds ?? Int64(retryAfter)).map(UInt32.init(clamping:))
     }
 
     private func isDue(_ notice: PushNotice, _ device: PushDevice) -> Bool {

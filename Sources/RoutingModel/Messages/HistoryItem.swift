@@ -71,8 +71,7 @@ public struct HistoryItem: Hashable, Sendable {
         /// The conversation went from the bot to a person; see the decision. If an agent took it,
         /// there is none, and the item of that action follows.
         case handover(Handover)
-        /// An agent gave the session to the bot.
-        /// From level 5, `.automatic` means that the program took it back.
+        /// An agent gave the session to the bot, or (`.automatic`, level 5) the bot took it back.
         case returnedToBot(by: AgentID)
         /// The session was completed while the bot had it: by an agent, or (nil) by itself.
         case botEnded(by: AgentID?)

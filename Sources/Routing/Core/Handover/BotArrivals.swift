@@ -4,10 +4,15 @@ import Wire
 extension RoutingState {
     /// A customer whom a person has asks for one. As with a message, neither a Complete that is on
     /// its way nor auto-complete or a snooze may bury that.
-    mutating func noteRequestForPerson(in chat: Chat, recordsPress: Bool = false) {
+    mutating func noteRequestForPerson(
+        in chat: Chat, recordsPress: Bool = false, byProgram: Bool = false
+    ) {
         var session = sessions[latest[chat]!]!
         let slot = roomSlots[chat.project]!
+        // A program that repeats its call can still take the chat back.
+        let staysSilent = byProgram && session.isSilentSinceHandover && !session.isAnswered
         noteWriting(in: &session)
+        session.isSilentSinceHandover = staysSilent
         if recordsPress, !isFloodingAside(&session, writtenAt: nil, in: slot) {
             record(.callback(data: BotButton.agent), in: &session)
         }

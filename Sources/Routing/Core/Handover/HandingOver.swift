@@ -36,11 +36,8 @@ extension RoutingState {
         guard !rooms[slot].barred.contains(chat.user) else { return .refused(.forbidden) }
         let known = latest[chat].flatMap { sessions[$0] }
         if let known, isWithPerson(chat) {
-            // A repeated call adds nothing to a wait in which nothing has happened.
-            let isRepeated =
-                known.state == .unassigned && known.isSilentSinceHandover && !known.isAnswered
-            if level >= .fifth, request.cause == .program, !isRepeated {
-                noteRequestForPerson(in: chat)
+            if level >= .fifth, request.cause == .program {
+                noteRequestForPerson(in: chat, byProgram: true)
             }
             return .done(id: known.id.rawValue)
         }

@@ -10,6 +10,9 @@ public enum TakeBackObjection: Hashable, Sendable {
 
 // A program takes back a chat that waits for an agent (level 5).
 extension RoutingState {
+    /// How long a node may take to record that a poll has returned an update.
+    private static let pollReportMilliseconds: Int64 = 2_000
+
     /// Why the program cannot have a session that is queued or assigned; nil if it can.
     ///
     /// Ask this before submitting `ProgramCommand.takeBack` with the session's version. The command
@@ -47,12 +50,21 @@ extension RoutingState {
         session.hasMessageUnseenByProgram = false
         guard session.isSilentSinceHandover else { return }
         let program = program(of: session.project)
-        let unseen = program.backlog.updates(in: session.user.rawValue).filter {
-            $0.update.isConversation && ($0.isLapsed || $0.id > program.takenThrough)
-        }
+        let messages = program.backlog.updates(in: session.user.rawValue)
+            .filter(\.update.isConversation)
         // A program asks for a person before it confirms the message that made it ask.
-        let isBeingHandled = cause == .program && unseen.count == 1 && !unseen[0].isLapsed
-        session.hasMessageUnseenByProgram = !unseen.isEmpty && !isBeingHandled
+        if cause == .program, messages.count == 1, mayBeHandling(messages[0], program) { return }
+        session.hasMessageUnseenByProgram = messages.contains {
+            $0.isLapsed || $0.id > program.takenThrough
+        }
+    }
+
+    /// Whether a program can have received an update without the cluster knowing that yet.
+    private func mayBeHandling(_ queued: QueuedUpdate, _ program: Program) -> Bool {
+        guard !queued.isLapsed else { return false }
+        guard program.webhook == nil else { return queued.failingSince == nil }
+        return program.isPolling
+            && now.time < queued.at.adding(milliseconds: Self.pollReportMilliseconds)
     }
 
     /// The program never gets a handover command, nor the words that follow it.

@@ -12,17 +12,18 @@ import Wire
 final class BotAPIHandler: ContextUser {
     let context: APIContext
     let polls: ProgramPolls
+    let history: ProgramHistory
     var gate = ProgramGate()
     private let calls: ProgramCalls
-    private let history: ProgramHistory
+    private let files: BotFiles
     /// Uploads, and the parts of downloads that a program has not read yet.
     private let memory = Quota("bytes", each: 192 << 20, total: 256 << 20)
 
     /// A larger body is parsed on a worker thread.
     private static let maxInlineBodyBytes = 32 << 10
 
-    init(context: APIContext, calls: ProgramCalls) {
-        (self.context, self.calls) = (context, calls)
+    init(context: APIContext, calls: ProgramCalls, files: BotFiles) {
+        (self.context, self.calls, self.files) = (context, calls, files)
         polls = ProgramPolls(node: context.node, loop: context.loop)
         history = ProgramHistory(node: context.node, loop: context.loop, log: context.log)
     }
@@ -35,9 +36,7 @@ final class BotAPIHandler: ContextUser {
             exchange.suspendIdleTimeout()
             switch path.target {
             case .method(let name): serveMethod(name, of: bot, exchange)
-            case .file(let file):
-                ProgramDownload(exchange, quota: memory, bot: bot)
-                    .start(path: file, through: calls)
+            case .file(let file): serveFile(at: file, of: bot, exchange)
             }
         }
     }
@@ -73,7 +72,7 @@ final class BotAPIHandler: ContextUser {
             guard let arguments, let method = arguments["method"].flatMap(ProgramMethod.init),
                 !method.name.hasPrefix("get"), UpdateMethod(rawValue: method.name) == nil
             else { return completion() }
-            run(method, arguments, request, of: bot) { [self] answer in
+            run(method, arguments, request, of: bot, client: nil) { [self] answer in
                 if answer.status != 200 {
                     // Nobody else learns of this failure.
                     log.warning(
@@ -155,6 +154,22 @@ final class BotAPIHandler: ContextUser {
         }
     }
 
+    // MARK: Files
+
+    /// A self-hosted Bot API server serves no files, so its directory comes first.
+    private func serveFile(at path: [UInt8], of bot: ProgramBot, _ exchange: Exchange) {
+        let decoded = Text(URLEncoding.decode(path))
+        files.openLocal(at: decoded, token: bot.token, for: bot.requester) { [self] result in
+            switch result {
+            case .success(let file)?: LocalProgramFile(file, exchange).start()
+            case .failure(.busy)?: exchange.respond(.botRetry(afterSeconds: 1))
+            // Telegram's own server, or a web server in front, may have the file.
+            case .failure?, nil:
+                ProgramDownload(exchange, quota: memory, bot: bot).start(path: path, through: calls)
+            }
+        }
+    }
+
     // MARK: Methods
 
     private func serveMethod(_ name: Text, of bot: ProgramBot, _ exchange: Exchange) {
@@ -173,7 +188,9 @@ final class BotAPIHandler: ContextUser {
             }
             guard let own = UpdateMethod(rawValue: method.name) else {
                 polls.noteCall(of: bot.project)
-                return run(method, arguments, request, of: bot, respond: exchange.respond)
+                return run(
+                    method, arguments, request, of: bot, client: exchange, respond: exchange.respond
+                )
             }
             guard !arguments.isMalformed else { return exchange.respond(.botMalformed) }
             let call = ProgramCall(project: bot.project, arguments: arguments, exchange: exchange)
@@ -194,13 +211,16 @@ final class BotAPIHandler: ContextUser {
         if !workers.queries.submit(on: loop, read, completion: completion) { completion(nil) }
     }
 
-    /// Carries out any method but those about updates.
+    /// Carries out any method but those about updates. A webhook's response has no `client`.
     private func run(
         _ method: ProgramMethod, _ arguments: BotArguments, _ request: HTTPRequest,
-        of bot: ProgramBot, respond: @escaping (HTTPResponse) -> Void
+        of bot: ProgramBot, client: Exchange?, respond: @escaping (HTTPResponse) -> Void
     ) {
         guard method.name != "requestagent" else {
             return requestAgent(arguments, in: bot.project, respond: respond)
+        }
+        guard method.name != "takebackchat" else {
+            return takeBackChat(arguments, in: bot.project, respond: respond)
         }
         guard method.name != "setcustomerprofile" else {
             return setCustomerProfile(arguments, in: bot.project, respond: respond)
@@ -211,7 +231,9 @@ final class BotAPIHandler: ContextUser {
             method: request.method,
             target: Array("/bot\(bot.token)/\(method.written)".utf8) + query, body: request.body)
         relayed.headers.append(["Content-Type"], from: request.headers)
-        let call = ProgramCalls.Call(relayed, token: bot.token) { [self] in
+        let call = ProgramCalls.Call(relayed, token: bot.token) {
+            client?.hasClientFinished ?? false
+        } refusal: { [self] in
             method.speaks ? refusalToSpeak(method, arguments, in: bot.project) : nil
         } completion: { [self] response in
             for (user, message) in BotMessage.all(by: method, arguments, response) {

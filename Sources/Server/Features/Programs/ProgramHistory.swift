@@ -20,6 +20,8 @@ final class ProgramHistory {
         static let queuedDespiteDamage = submitted / 2
         /// The pause after a refusal.
         static let pause: Duration = .seconds(1)
+        /// How often the held edits are examined.
+        static let tick: Duration = .milliseconds(100)
         /// The least time between two warnings, in nanoseconds.
         static let warningInterval: Int64 = 10_000_000_000
     }
@@ -29,6 +31,8 @@ final class ProgramHistory {
     private let log: Log
     /// In the order of their numbers, which is that of the calls.
     private var queue: [(number: UInt64, command: Command)] = []
+    private var streams = EditStreams()
+    private var isTicking = false
     private var nextNumber: UInt64 = 0
     private var submitted = 0
     private var isPaused = false
@@ -40,6 +44,35 @@ final class ProgramHistory {
     }
 
     func record(_ message: BotMessage, in chat: Chat) {
+        // Below level 5, nothing could put the edits that different nodes have held in order.
+        guard node.level >= .fifth else { return enqueue(message, in: chat) }
+        var message = message
+        if message.action == .edited { message.editedAt = node.clusterTime }
+        enqueue(streams.take(message, in: chat, now: loop.now))
+        if isLeaving { enqueue(streams.flushAll()) }
+        keepTicking()
+    }
+
+    /// Submits a chat's held edits now.
+    func flush(_ chat: Chat) { enqueue(streams.flush(chat)) }
+
+    private var isLeaving: Bool { node.isDraining || node.isStopping }
+
+    private func keepTicking() {
+        guard !isTicking, !streams.isEmpty else { return }
+        isTicking = true
+        _ = loop.schedule(after: Limits.tick) { [self] in
+            isTicking = false
+            enqueue(isLeaving ? streams.flushAll() : streams.due(now: loop.now))
+            keepTicking()
+        }
+    }
+
+    private func enqueue(_ records: [EditStreams.Record]) {
+        for (chat, message) in records { enqueue(message, in: chat) }
+    }
+
+    private func enqueue(_ message: BotMessage, in chat: Chat) {
         guard queue.count + submitted < Limits.pending else { return noteLoss("too many wait") }
         queue.append((nextNumber, .botCall(.record(chat, message))))
         nextNumber += 1

@@ -30,6 +30,9 @@ final class ProgramPolls {
         static let emptyPause: Duration = .milliseconds(100)
         /// Attempts to become the call that waits.
         static let claims = 3
+        /// The delay of a conflict that follows another within this time, as at Telegram. Two
+        /// pollers would otherwise displace each other as fast as the cluster can commit.
+        static let conflictSeconds: Int64 = 3
     }
 
     private final class Poll {
@@ -52,6 +55,8 @@ final class ProgramPolls {
         var taken: Int64 = 0
         var skipped: Int64 = 0
         var isReporting = false
+        /// From when a conflict is answered at once, on the loop's clock.
+        var nextConflict = Int64.min
     }
 
     private let node: NodeHandle
@@ -89,18 +94,30 @@ final class ProgramPolls {
         if node.state.program(of: project).isWorking { report(project) }
     }
 
+    /// Submits now which updates this node has returned, so that a handover that follows knows what
+    /// the program has seen.
+    func reportFetched(of project: ProjectID) {
+        let program = node.state.program(of: project)
+        guard program.isPolling, progress[project]?.taken ?? 0 > program.takenThrough else {
+            return
+        }
+        submit(currentReport(project), of: project) { _ in
+            // Without it, the program may merely be unable to take the chat back.
+        }
+    }
+
     // MARK: A new call
 
     /// Commits a first call and new `allowed_updates`, which decide what the backlog holds.
     private func register(_ call: ProgramCall) {
         let program = node.state.program(of: call.project)
-        guard program.webhook == nil else { return call.respond(.webhookIsActive) }
+        guard program.webhook == nil else { return answer(call, .webhookIsActive) }
         let allowed = call.allowedUpdates ?? program.allowedUpdates
         if program.isPolling, allowed == program.allowedUpdates { return begin(call) }
         var report = PollReport()
         report.allowedUpdates = allowed
         submit(report, of: call.project) { [self] failure in
-            if let failure { call.respond(failure) } else { begin(call) }
+            if let failure { answer(call, failure) } else { begin(call) }
         }
     }
 
@@ -123,7 +140,7 @@ final class ProgramPolls {
             wait(call, seconds: seconds)
         } else if confirms {
             // A program confirms this way before it exits, so no later call would repeat it.
-            submit(currentReport(project), of: project) { call.respond($0 ?? .noUpdates) }
+            submit(currentReport(project), of: project) { [self] in answer(call, $0 ?? .noUpdates) }
         } else {
             _ = loop.schedule(after: Limits.emptyPause) { call.respond(.noUpdates) }
             report(project)
@@ -216,7 +233,18 @@ final class ProgramPolls {
         guard waiting[poll.call.project] === poll else { return }
         waiting[poll.call.project] = nil
         poll.timeout?.cancel()
-        poll.call.respond(response)
+        answer(poll.call, response)
+    }
+
+    /// Responds to a call, and delays a repeated conflict.
+    private func answer(_ call: ProgramCall, _ response: HTTPResponse) {
+        guard response.status == 409 else { return call.respond(response) }
+        guard loop.now < progress[call.project]?.nextConflict ?? .min else {
+            progress[call.project, default: Progress()].nextConflict =
+                loop.now + Limits.conflictSeconds * 1_000_000_000
+            return call.respond(response)
+        }
+        _ = loop.schedule(after: .seconds(Limits.conflictSeconds)) { call.respond(response) }
     }
 
     private func keepTicking() {

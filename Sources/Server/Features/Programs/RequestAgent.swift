@@ -22,7 +22,10 @@ extension BotAPIHandler {
             return respond(Self.response(to: error.refusal))
         }
         if let problem = node.refusalOfChanges { return respond(.botUnavailable(problem.sentence)) }
-        node.submit(.bot(.handOver(Chat(project: project, user: user), request))) { answer in
+        let chat = Chat(project: project, user: user)
+        history.flush(chat)
+        polls.reportFetched(of: project)
+        node.submit(.bot(.handOver(chat, request))) { answer in
             switch answer {
             case .applied(_, .refused(.wrongState)) where !self.state.hasProgram(project):
                 respond(.programIsOff)
