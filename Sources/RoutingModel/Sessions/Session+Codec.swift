@@ -103,7 +103,7 @@ extension Session {
         static let reportedClickAt = Extras(rawValue: 1 << 23)
         static let outcomes = Extras(rawValue: 1 << 21)
         static let translated = Extras(rawValue: 1 << 26)
-        static let replyLanguage = Extras(rawValue: 1 << 16)
+        static let replyLanguage = Extras(rawValue: 1 << 25)
         static let refusedCalls = Extras(rawValue: 1 << 28)
         static let deletedMessages = Extras(rawValue: 1 << 29)
         static let undelivered = Extras(rawValue: 1 << 27)
