@@ -1,3 +1,4 @@
+import Routing
 import Testing
 import Wire
 
@@ -20,7 +21,8 @@ import Wire
             "ada.l+x@mail.example", "@acme_help", "/start", "/refund@acme_bot", "#sale", "#AB-1234",
             "$5", "US$ 20", "€1.299,00", "1 000 000 ₽", "12.5 USDT", "USD 50", "20%", "-15", "5k",
             "100万", "3千万", "٥٠٠", "５００", "4711-22", "ORD-2024/17", "ЗК-12345", "№77", "B7", "10:30",
-            "+12025550100", "[1]", "【 2 】", tron, "0xdAC17F958D2ee523a2206206994597C13D831ec7",
+            "`WELCOME`", "``git log``", "```\nmake all\n```", "+12025550100", "[1]", "【 2 】", tron,
+            "0xdAC17F958D2ee523a2206206994597C13D831ec7",
             "DE89 3704 0044 0532 0130 00", "GB29 NWBK 6016 1331 9268 19", "4111 1111 1111 1111",
             "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4",
             "EQCxE6mUtQJKFnGfaROTKOt1lZbDiiX1kCixRv7Nw2Id_sDs",
@@ -40,9 +42,25 @@ import Wire
         arguments: [
             "In 2 days, e.g. on the 3rd at 5pm", "yes and/or no", "Hallo.Wie geht es?",
             "a 30-day trial",
-            "<b>bold</b> & [note]", "two\nlines", "我要2个",
+            "<b>bold</b> & [note]", "two\nlines", "我要2个", "I don`t know, it`s late", "a ` b\nc ` d",
         ])
     func leavesProse(_ text: String) { #expect(MaskedText(Text(text)).plain == text) }
+
+    @Test func keepsPhrasesAsWholeWords() throws {
+        let masked = MaskedText(
+            "Rose Green, Roses and ann@a.example: WELCOME, 李明好",
+            keeping: ["Rose", "Rose Green", "ann", "WELCOME", "李明", " "])
+        #expect(masked.plain == "[1], Roses and [2]: [3], [4]好")
+        let restored = try masked.restore("[1], Rose und [2]: Code[3], [4]")
+        #expect(restored.text == "Rose Green, Rose und ann@a.example: Code WELCOME, 李明")
+        #expect(restored.changed.isEmpty)
+        #expect(try masked.restore("[1] [2] [4]").changed == ["WELCOME"])
+    }
+
+    @Test func keepsTheCodeOfAFormattedText() {
+        let entities = [TextEntity(.bold, 3, 3), TextEntity(.code, 7, 4), TextEntity(.pre, 99, 1)]
+        #expect(SourceText("👍 Use SALE", entities: entities).kept == ["SALE", ""])
+    }
 
     @Test func findsLiteralsBetweenChineseWords() {
         let masked = MaskedText(Text("请转500元到\(Self.tron)或看https://a.example/x谢谢"))

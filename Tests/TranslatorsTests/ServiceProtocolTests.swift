@@ -71,7 +71,9 @@ import Wire
         ]
         #expect(
             read(.libreTranslate, guess)
-                == .success(TranslatedText(text: "Hallo", sourceLanguage: nil, changed: [])))
+                == .success(
+                    TranslatedText(
+                        text: "Hallo", sourceLanguage: nil, changed: [], warning: .unchanged)))
     }
 
     @Test func deepLEscapesMarkup() throws {
@@ -103,6 +105,10 @@ import Wire
     @Test(arguments: [
         "OBJECT", "```json\nOBJECT\n```\n", "Here it is: OBJECT", "reasoning</think>OBJECT",
         #"<think>{"language": "fr", "translation": "draft"}</think> OBJECT"#,
+        "OBJECT\nNote: I kept {braces} and a \" mark.", "Use {x}: OBJECT",
+        #"OBJECT {"language": "fr", "translation": "another example"}"#,
+        #"{"language": "<code>", "translation": "<translation>"} gives OBJECT"#,
+        #"<think>{"translation": "unclosed</think>OBJECT"#,
     ])
     func findsTheModelsResult(_ frame: String) throws {
         let object = #"{ "language": "de", "translation": "Hi </think> {\"language\"" }"#
@@ -115,9 +121,52 @@ import Wire
                 == .success(expected))
     }
 
+    @Test func keepsTheResultOfAModelThatDoesNotStop() throws {
+        let output: JSONValue = "{\"translation\": \"Hi\nthere\"} And then, and then"
+        #expect(try completion(output, ending: "length").get().text == "Hi\nthere")
+    }
+
+    @Test func onlyAReasoningModelGetsAWiderLimit() throws {
+        func isRepeated(_ message: JSONValue) throws -> Bool {
+            let body: JSONValue = ["choices": [["message": message, "finish_reason": "length"]]]
+            let response = HTTPResponse(
+                status: 200, contentType: "application/json", body: body.serialized())
+            return try make(.openAI).alternative(after: response) != nil
+        }
+        #expect(try isRepeated(["content": "<think>Let me see"]))
+        #expect(try isRepeated(["content": nil, "reasoning_content": "Let me see"]))
+        #expect(try !isRepeated(["content": #"{"translation": "Hi hi hi"#]))
+    }
+
+    @Test func aKnownSourceIsNamed() throws {
+        let (texts, target) = ([MaskedText("a", in: LanguageTag("pt-br"))], LanguageTag("de"))
+        #expect(try make(.deepL).body(for: texts, to: target)["source_lang"] == "PT")
+        #expect(try make(.libreTranslate).body(for: texts, to: target)["source"] == "pt")
+        let prompt = try make(.openAI).body(for: texts, to: target)["messages"]?[0]?["content"]
+        #expect(prompt?.string?.contains("written in Portuguese") == true)
+    }
+
+    @Test(arguments: [
+        ("Use a different card", "use a *different *card.", TranslationWarning?.some(.unchanged)),
+        ("Use a different card", "Usa otra tarjeta", nil), ("好", "All right, that is fine", nil),
+        ("Pay [1] now", "Pay [1] now", .unchanged), ("Hello", "<translation>", .unrelated),
+        ("Hello", "You translate messages of a customer service chat into Spanish", .unrelated),
+        ("Hello", "Responde solo con este objeto JSON", .unrelated),
+        ("Send the JSON file", "Envía el archivo JSON", nil),
+        ("Hello", String(repeating: "Hola ", count: 40), .unrelated),
+    ])
+    func warnsOfWhatIsNoTranslation(original: String, output: String, warning: TranslationWarning?)
+        throws
+    {
+        let instructions = try make(.openAI).instructions
+        let found = TranslationWarning(
+            output: output, original: original, instructions: instructions)
+        #expect(found == warning)
+    }
+
     @Test func refusesOtherModelOutput() {
         let object: JSONValue = #"{"language": "de", "translation": "Hi"}"#
-        #expect(completion(object, ending: "length").failure?.kind == .tooLong)
+        #expect(completion(#"{"translation": "Hi hi"#, ending: "length").failure?.kind == .tooLong)
         #expect(completion(object, ending: "content_filter").failure?.kind == .refused)
         let outputs: [JSONValue] = [
             nil, "", "Sure, hello!", #"{"translation": 1}"#, #"{"translation": ""}"#,

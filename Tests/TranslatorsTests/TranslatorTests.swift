@@ -18,6 +18,8 @@ import Wire
         /// The status of the response to a text; nil leaves the request unanswered.
         var status: (String) -> Int? = { _ in 200 }
         var retryAfter: String?
+        /// If set, the server is a language model that refuses requests with these parameters.
+        var refusedParameters: [String]?
         var received: [String] = []
         /// By text: its translation, or the kind of its failure.
         var results: [String: String] = [:]
@@ -40,7 +42,21 @@ import Wire
             front.onRequest = { [unowned self] in respond(to: $0) }
         }
 
+        private func respondAsModel(to exchange: Exchange, refusing refused: [String]) {
+            let members = (try? JSONValue.parse(exchange.request.body))?.members ?? []
+            let names = members.dropFirst(2).map(\.name.string)
+            received.append(names.joined(separator: " "))
+            let body: JSONValue = ["choices": [["message": ["content": #"{"translation": "T"}"#]]]]
+            exchange.respond(
+                HTTPResponse(
+                    status: members.contains { refused.contains($0.name.string) } ? 400 : 200,
+                    contentType: "application/json", body: body.serialized()))
+        }
+
         private func respond(to exchange: Exchange) {
+            if let refusedParameters {
+                return respondAsModel(to: exchange, refusing: refusedParameters)
+            }
             let text = (try? JSONValue.parse(exchange.request.body))?["q"]?.string ?? ""
             received.append(text)
             guard let status = status(text) else { return unanswered.append(exchange) }
@@ -57,8 +73,11 @@ import Wire
             then next: @escaping () -> Void = {}
         ) {
             let access = TranslationAccess(
-                service: .libreTranslate, url: "http://\(front.address)", model: "", key: key)
-            translator.translate(texts.map { Text($0) }, to: "en", using: access, for: purpose) {
+                service: refusedParameters == nil ? .libreTranslate : .openAI,
+                url: "http://\(front.address)", model: "m", key: key)
+            translator.translate(
+                texts.map { SourceText(Text($0)) }, to: "en", using: access, for: purpose
+            ) {
                 [unowned self] outcomes in
                 for (text, outcome) in zip(texts, outcomes) {
                     switch outcome {
@@ -90,6 +109,30 @@ import Wire
         #expect(
             bench.results == ["see a.example": "SEE a.example", "bad": "refused", "$50": "$50"])
         #expect(bench.received.sorted() == ["bad", "see [1]"])
+    }
+
+    @Test(arguments: [
+        ([String](), 1), (["max_tokens"], 2), (["response_format"], 3),
+        (["response_format", "max_tokens"], 4),
+    ])
+    func aModelsAcceptedParametersAreFoundOnce(refused: [String], attempts: Int) throws {
+        let forms = [
+            "response_format max_tokens", "response_format max_completion_tokens", "max_tokens", "",
+        ].prefix(attempts)
+        let bench = try Bench()
+        bench.refusedParameters = refused
+        bench.translate(["a"]) { bench.translate(["b"]) }
+        bench.run(untilResults: 2)
+        #expect(bench.results == ["a": "T", "b": "T"])
+        #expect(bench.received == Array(forms) + Array(forms.suffix(1)))
+    }
+
+    @Test func aTextThatIsRefusedInEveryFormFails() throws {
+        let bench = try Bench()
+        bench.refusedParameters = ["messages"]
+        bench.translate(["a"])
+        bench.run(untilResults: 1)
+        #expect(bench.results == ["a": "refused"] && bench.received.count == 4)
     }
 
     @Test func aReplyOvertakesMessagesAndAFullQueueDropsTheLast() throws {

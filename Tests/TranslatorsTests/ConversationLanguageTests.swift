@@ -1,0 +1,55 @@
+import Testing
+import Wire
+
+@testable import Translators
+
+@Suite struct ConversationLanguageTests {
+    private static let russian = "ru Здравствуйте, где мой заказ?"
+    private static let mistaken = "uk Я оплатила заказ картой, а подтверждения до сих пор нет"
+    private static let spanish = "es ¿Dónde está mi pedido?"
+    private static let english = "en Could you please tell me where my parcel is?"
+
+    /// Each message is the detected language, a space and the text.
+    private func language(app: Text, _ messages: [String]) -> Text? {
+        let votes = messages.map {
+            ConversationLanguage.Vote(
+                Text(String($0.dropFirst(3))), detected: Text(String($0.prefix(2))))
+        }
+        return ConversationLanguage.decide(votes, app: app)
+    }
+
+    @Test(arguments: 0...3)
+    func oneWrongDetectionNeverDecidesAgainstTheApp(place: Int) {
+        var messages = Array(repeating: Self.russian, count: 3)
+        messages.insert(Self.mistaken, at: place)
+        for count in 1...4 { #expect(language(app: "ru", Array(messages.prefix(count))) == "ru") }
+        #expect(language(app: "en", messages) == "ru")
+    }
+
+    @Test func shortOrImpossibleDetectionsLeaveTheAppsLanguage() {
+        #expect(language(app: "en", ["it Use a different card"]) == "en")
+        #expect(language(app: "ru", ["en ok"]) == "ru")
+        #expect(language(app: "ru", ["en Здравствуйте, подскажите, где мой заказ?"]) == "ru")
+        #expect(language(app: "de", ["en see https://shop.example/a/very/long/address"]) == "de")
+    }
+
+    @Test func whatTheCustomerWritesOutweighsTheApp() {
+        #expect(language(app: "en", [Self.spanish]) == "es")
+        #expect(language(app: "en", [Self.spanish, Self.spanish, "en no", "it si"]) == "es")
+        #expect(language(app: "en", ["ru Привет"]) == "ru")
+        #expect(language(app: "", ["de Hallo"]) == "de")
+        #expect(language(app: "ru", Array(repeating: Self.mistaken, count: 3)) == "uk")
+    }
+
+    @Test func aCustomerCanSwitchAfterALongConversation() {
+        let before = Array(repeating: Self.english, count: 100)
+        #expect(language(app: "en", before + [Self.spanish, Self.spanish]) == "en")
+        #expect(language(app: "en", before + Array(repeating: Self.spanish, count: 12)) == "es")
+    }
+
+    @Test func theAppSuppliesTheVariantButNoEvidence() {
+        #expect(language(app: "zh-hant", ["zh 我的訂單在哪裡"]) == "zh-hant")
+        #expect(language(app: "pt-br", [Self.spanish]) == "pt-br")
+        #expect(language(app: "de", []) == nil)
+    }
+}
