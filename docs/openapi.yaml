@@ -8016,9 +8016,11 @@ components:
             - `notAllowed`: Telegram returned 403 for another reason. Check that the customer wrote to this bot and that
               the bot is not restricted.
             - `badToken`: The bot token is missing, unreadable or rejected by Telegram. Set a new token and resend.
+            - `walletBlocked`: The wallet rule found an unapproved address when the message was to be sent. Approve the
+              address and resend, or send a new message.
             - `refused`: Telegram rejected the request. Fix the error described in `failure`.
           type: string
-          enum: [blockedBot, deactivated, chatNotFound, notAllowed, badToken, refused]
+          enum: [blockedBot, deactivated, chatNotFound, notAllowed, badToken, walletBlocked, refused]
         advice: {type: string, description: A human-readable suggestion for resolving the failure.}
         outbox:
           $ref: '#/components/schemas/ID'
@@ -8473,7 +8475,7 @@ components:
             `roundhouse recover` set `backupRestored` on every unfinished broadcast, including drafts.
           type: [string, 'null']
           enum: [segmentMissing, segmentOutdated, botUnavailable, fileRejected, messageRejected, projectArchived,
-            backupRestored, null]
+            backupRestored, walletBlocked, null]
         warning:
           type: string
           description: >-
@@ -8491,6 +8493,7 @@ components:
             sent: {type: integer, description: Messages that Telegram accepted.}
             uncertain: {type: integer, description: Messages that may have arrived. They cannot be sent again.}
             failed: {type: integer, description: Messages that failed for another reason than `blocked`.}
+            walletBlocked: {type: integer, description: Those of `failed` that the wallet rule blocked. Counted from level 5.}
             blocked: {type: integer, description: Customers who turned out to have blocked the bot or deleted their account.}
             skipped:
               type: integer
@@ -8782,7 +8785,11 @@ components:
         unchanged, and a response omits it while it is off and has no addresses. A match is recorded as the rule
         `wallet:TRON`, `wallet:Ethereum`, `wallet:Bitcoin` or `wallet:TON`. It needs feature level 4.
         It also reads file names and the language of code blocks. With `block`, a member without the Manage
-        permission cannot put an unapproved address into a customer field (422).
+        permission cannot put an unapproved address into a customer field (422). Each message is checked again when it
+        is sent, and fails with the `failureCode` `walletBlocked`. That applies to all messages with `block`, to
+        automatic messages and menus also with `confirm`, and to broadcasts with any action. With `block` or `confirm`,
+        publishing a menu or changing an automatic message that has an unapproved address gives `text_blocked`. A bot
+        program's calls are not checked.
       type: object
       required: [action]
       properties:
