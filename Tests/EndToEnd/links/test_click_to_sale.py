@@ -102,7 +102,7 @@ def test_an_ad_click_becomes_revenue_a_postback_and_a_broadcast(new_cluster, sta
                  {**SALE, "amount": "5.05", "transactionId": "order-2"})
         assert admin.get(broadcast)["report"] == {
             "sent": 1, "uncertain": 0, "failed": 0, "blocked": 0, "skipped": 0, "unsubscribed": 0,
-            "answered": 1, "revenue": [{"currency": "USD", "amount": "5.05"}]}
+            "walletBlocked": 0, "answered": 1, "revenue": [{"currency": "USD", "amount": "5.05"}]}
         wait_until("the link has both sales", lambda: revenue() == [("ad", "24.95", "USD")])
         assert (received(buyer).count(OFFER), received(visitor)) == (1, ["Welcome"])
 
