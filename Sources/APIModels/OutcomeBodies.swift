@@ -87,17 +87,21 @@ extension API {
         return Text(key)
     }
 
+    /// The currency with a code in any letter case.
+    package static func checkedCurrency(_ code: String, _ field: String) throws(Problem) -> Currency
+    {
+        guard let currency = Currency(Text(code.unpadded.uppercased())) else {
+            throw .invalidField(
+                field, .choice,
+                "must be an ISO 4217 code such as USD, XTR for Telegram Stars, or a supported "
+                    + "cryptocurrency such as USDT.")
+        }
+        return currency
+    }
+
     /// `amount` is nil if it is absent, and `.some(nil)` if it has the wrong JSON type.
-    fileprivate static func money(_ amount: String??, _ code: String?) throws(Problem) -> Money? {
-        var currency: Currency?
-        if let code {
-            currency = Currency(Text(code.unpadded.uppercased()))
-            guard currency != nil else {
-                throw .invalidField(
-                    "currency", .choice,
-                    "must be an ISO 4217 code such as USD, XTR for Telegram Stars, or a supported "
-                        + "cryptocurrency such as USDT.")
-            }
+    static func money(_ amount: String??, _ code: String?) throws(Problem) -> Money? {
+        let currency = try code.map { code throws(Problem) in try checkedCurrency(code, "currency")
         }
         guard let amount else {
             if currency == nil { return nil }

@@ -26,6 +26,8 @@ extension API {
         var attributionDays: Int64
         @Null var payment: String?
         @Null var refund: String?
+        @Null var reportingCurrency: String?
+        var rates: [String: String] = [:]
         var etag: String?
 
         package init(of project: ProjectID, in state: RoutingState) {
@@ -34,18 +36,25 @@ extension API {
             attributionDays = stored.attributionDays
             payment = stored.payment?.string
             refund = stored.refund?.string
+            reportingCurrency = stored.exchange?.currency.code.string
+            for rate in stored.exchange?.rates ?? [] {
+                rates[rate.currency.code.string] = rate.decimal
+            }
             etag = state.etag(of: Setting(.outcomeTypes, of: project))
         }
     }
 
     /// `PUT /api/v1/projects/{id}/outcome-types`. An absent field stays as it is.
     package struct OutcomeTypesBody: Decodable {
-        private enum CodingKeys: CodingKey { case types, attributionDays, payment, refund }
+        private enum CodingKeys: CodingKey {
+            case types, attributionDays, payment, refund, reportingCurrency, rates
+        }
 
         private let types: [OutcomeTypeBody]?
         private let attributionDays: Int64?
         private let payment: String??
         private let refund: String??
+        private let exchange: ExchangeRatesBody
 
         package init(from decoder: any Decoder) throws {
             let body = try decoder.container(keyedBy: CodingKeys.self)
@@ -53,6 +62,9 @@ extension API {
             attributionDays = try body.decodeIfPresent(Int64.self, forKey: .attributionDays)
             payment = try body.decodeClearable(String.self, forKey: .payment)
             refund = try body.decodeClearable(String.self, forKey: .refund)
+            exchange = ExchangeRatesBody(
+                currency: try body.decodeClearable(String.self, forKey: .reportingCurrency),
+                rates: try body.decodeIfPresent([String: AmountBody].self, forKey: .rates))
         }
 
         /// The types that a project is to have instead of `old`.
@@ -70,6 +82,7 @@ extension API {
                 in: OutcomeLimits.attributionDays)
             new.payment = try Self.key(payment, or: old.payment, "payment", of: .sale, in: new)
             new.refund = try Self.key(refund, or: old.refund, "refund", of: .refund, in: new)
+            new.exchange = try exchange.rates(after: old.exchange)
             return new
         }
 

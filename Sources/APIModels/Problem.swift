@@ -16,6 +16,9 @@ package struct Problem: Error, Encodable {
     var rule: Rule?
     /// The path of the offending field, or the name of the parameter or header.
     var field: String?
+    /// The line of an imported file, and the content of the offending cell.
+    var line: Int?
+    var value: String?
     /// The moderation rule that the text matches.
     var moderation: API.ModerationMark?
     /// Reasons of a transfer that needs confirmation, or of a refused claim.

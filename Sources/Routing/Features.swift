@@ -486,12 +486,13 @@ extension RoutingState {
 
     /// Whether a deleted project has queues that `removeQueues` has not reached.
     func hasQueuesLeft(in project: ProjectID) -> Bool {
-        !hooks(of: project).isEmpty || hasDestinations(project)
+        !hooks(of: project).isEmpty || hasDestinations(project) || !adSpend(of: project).isEmpty
     }
 
     mutating func removeQueues(of project: ProjectID, _ budget: inout Int) {
         removeHooks(of: project, &budget)
         removeDestinations(of: project, &budget)
+        removeSpend(of: project, &budget)
     }
 }
 

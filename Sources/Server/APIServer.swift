@@ -98,6 +98,7 @@ package final class APIServer: NodeDelegate {
             ProgramStatusHandlers(context: context, intake: intake),
             PushHandlers(context: context),
             RatingHandlers(context: context),
+            SpendHandlers(context: context, fileSender: services.fileSender),
             TranslationHandlers(context: context, translator: services.translator),
             AssignmentHandlers(context: context),
             AuditHandlers(context: context),

@@ -75,6 +75,8 @@ struct ConfigurationExport {
         "login", "name", "isAdmin", "isActive", "openLimit", "newPerMinute",
     ]
     static let outcomeFields = ["types", "attributionDays", "payment", "refund"]
+    /// Only in the export of a project with a reporting currency.
+    static let rateFields = ["reportingCurrency", "rates"]
     private static let deskFields = [
         "tags", "cannedReplies", "welcome", "privacyNotice", "nobodyAvailable", "outOfHours",
     ]
@@ -151,8 +153,10 @@ struct ConfigurationExport {
         let path = "/api/v1/projects/\(project)/outcome-types"
         guard let found = try client.getIfSupported(path) else { return nil }
         let hasDefaultWindow = found["attributionDays"]?.int == OutcomeTypes().attributionDays
-        if found["types"] == [], hasDefaultWindow { return nil }
-        return .object(Self.outcomeFields.map { .init(Text($0), found[$0] ?? .null) })
+        let hasRates = found["reportingCurrency"]?.string != nil
+        if found["types"] == [], hasDefaultWindow, !hasRates { return nil }
+        let fields = Self.outcomeFields + (hasRates ? Self.rateFields : [])
+        return .object(fields.map { .init(Text($0), found[$0] ?? .null) })
     }
 
     /// Segments with the codes of their links. One that no longer fits its project is marked.

@@ -224,9 +224,10 @@ final class ConfigurationImport {
             noteRemoved("moderation rule", from: old?["rules"], by: part["rules"], "text", bot)
         }
         let noOutcomes: JSONValue = ["types": []]
-        if let part = wanted["outcomeTypes"],
-            !(found?["outcomeTypes"] ?? noOutcomes).says(part.value)
-        {
+        let outcomes = found?["outcomeTypes"] ?? noOutcomes
+        let rates = wanted["outcomeTypes"]?.value["rates"]?.members
+        let dropsRate = (rates?.count ?? .max) < (outcomes["rates"]?.members?.count ?? 0)
+        if let part = wanted["outcomeTypes"], dropsRate || !outcomes.says(part.value) {
             try step("outcome types of", bot, "changed", part) {
                 try send(.put, path("outcome-types"), part.value)
             }

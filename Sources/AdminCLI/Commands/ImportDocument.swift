@@ -140,7 +140,8 @@ struct ImportDocument {
             }
         }
         if let outcomes = project["outcomeTypes"] {
-            try checkFields(of: outcomes, among: ConfigurationExport.outcomeFields)
+            let fields = ConfigurationExport.outcomeFields + ConfigurationExport.rateFields
+            try checkFields(of: outcomes, among: fields)
         }
         if let translation = project[TranslationExport.part] {
             try checkFields(of: translation, among: TranslationExport.fields + ["apiKey"])

@@ -11,6 +11,9 @@ package struct ClickReport: Sendable {
         case browser, system, device
         case node, hour, day
 
+        /// Whether advertisers type its values, as UTM parameters.
+        var isTyped: Bool { [.source, .medium, .campaign, .term, .content].contains(self) }
+
         /// Nil for a unit of time.
         var ofClicks: ClickProperty? {
             switch self {
@@ -58,18 +61,22 @@ package struct ClickReport: Sendable {
     /// The gaps of the whole range, and of each period. `findGaps` fills them.
     private(set) var gaps: [ReportGap] = []
     private(set) var periodGaps: [[ReportGap]] = []
-    /// Nil for a project without outcomes.
+    /// The names of the groups; nil unless they ignore letter case.
+    private(set) var spellings: Spellings?
+    /// Nil for a project without outcomes and ad spend.
     package var revenue: NamedRevenue?
 
-    /// Reads a report. `series` adds the clicks of every hour or day in a range.
+    /// Reads a report. `series` adds the clicks of every hour or day in a range. `ignoresCase`
+    /// merges UTM values under their most clicked spelling.
     package static func read(
         _ store: ReportStore, _ query: LinkQuery, by property: Property?, zone: Zone = .utc,
-        series: (interval: SeriesInterval, span: Range<Int64>)? = nil
+        series: (interval: SeriesInterval, span: Range<Int64>)? = nil, ignoresCase: Bool = false
     ) throws(StorageError) -> ClickReport {
         let periods = series.map { $0.interval.periods(of: $0.span, in: zone) } ?? []
         var report = try store.readLinks(query) { (reader) throws(StorageError) in
             try ClickReport(reader, query, property, zone, series?.interval, periods)
         }
+        if ignoresCase, property?.isTyped == true { report.mergeSpellings() }
         report.limitGroups()
         return report
     }
@@ -139,6 +146,15 @@ package struct ClickReport: Sendable {
         case .hour: return "\(time.prefix(13)):00\(time.dropFirst(23))"
         case .day: return String(time.prefix(10))
         }
+    }
+
+    private mutating func mergeSpellings() {
+        var (names, merged) = (Spellings(), [String: ClickCount]())
+        for group in groups.sorted(by: { ($1.count.total, $0.name) < ($0.count.total, $1.name) }) {
+            let name = group.name == Self.deletedName ? group.name : names.name(of: group.name)
+            merged[name, default: ClickCount()] += group.count
+        }
+        (groups, spellings) = (merged.map { (name: $0, count: $1) }, names)
     }
 
     private mutating func limitGroups() {

@@ -128,6 +128,7 @@ extension API.LinkReport: ReportTables {
         case .revenue: outcomes.rowsByLink
         case .revenueGroups: outcomes.rowsByValue
         case .revenueAgents: outcomes.rowsByAgent
+        case .revenueDays: outcomes.rowsByDay
         }
     }
 }
@@ -167,6 +168,7 @@ extension API.LinksReport: ReportTables {
         case .revenue: outcomes.rowsByLink
         case .revenueGroups: outcomes.rowsByValue
         case .revenueAgents: outcomes.rowsByAgent
+        case .revenueDays: outcomes.rowsByDay
         }
     }
 }

@@ -21,6 +21,8 @@ package enum ReportPart: String, CaseIterable {
     case revenueGroups
     /// The same by agent.
     case revenueAgents
+    /// The same by day.
+    case revenueDays
 }
 
 /// A report that can be had as tables.
@@ -42,7 +44,7 @@ extension ReportTables {
     /// A part as a CSV file.
     package func csv(_ part: ReportPart) -> [UInt8] {
         let rows = table(part)
-        let signed = rows[0].indices.filter { rows[0][$0].hasPrefix(API.RevenueSection.netPrefix) }
+        let signed = rows[0].indices.filter { API.RevenueSection.isSigned(column: rows[0][$0]) }
         return CSV.bytes(rows, numberColumns: Set(signed))
     }
 }

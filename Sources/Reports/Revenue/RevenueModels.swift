@@ -10,12 +10,13 @@ package struct NamedRevenue: Sendable {
     fileprivate let links: [API.Named?]
     fileprivate let agents: [API.Named?]
 
-    /// Nil if the project has no outcome types and the report has no outcomes.
+    /// Nil if the project has no outcome types and the report has no outcomes or ad spend.
     package init?(_ report: RevenueReport, of project: ProjectID, in state: RoutingState) {
-        for id in [project] + report.total.counts.keys.map(\.project) {
+        for id in [project] + report.typeIDs.map(\.project) {
             types[id] = state.outcomeTypes(of: id)
         }
-        guard report.total.count > 0 || types[project]?.types.isEmpty == false else { return nil }
+        let hasFigures = report.total.count > 0 || !report.total.spend.isEmpty
+        guard hasFigures || types[project]?.types.isEmpty == false else { return nil }
         (self.report, self.project) = (report, project)
         links = report.links.map { row in
             guard let link = row.key.flatMap(state.link) else { return nil }
@@ -23,6 +24,14 @@ package struct NamedRevenue: Sendable {
             return API.Named(id: "\(link.id)", name: name, lifecycle: link.lifecycle)
         }
         agents = report.agents.map { $0.key.map { state.named($0) } }
+    }
+
+    /// The project's rates. Without any, spend can still be compared with revenue in its own
+    /// currency. Nil if there is neither.
+    fileprivate var rates: ExchangeRates? {
+        let spent = report.total.spend.keys.sorted()
+        let currency = report.currencies.first(where: spent.contains) ?? spent.first
+        return types[project]?.exchange ?? currency.map { ExchangeRates(to: $0) }
     }
 
     /// Types of different projects, and a removed type and its successor, are merged by key.
@@ -33,10 +42,16 @@ package struct NamedRevenue: Sendable {
 
     /// The project's types, followed by the others that the report counts.
     fileprivate var listedTypes: [OutcomeType] {
-        let counted = report.total.counts.keys
+        let counted = report.typeIDs
             .sorted { ($0.project, $1.number) < ($1.project, $0.number) }.map(type)
         var keys: Set<Text> = []
         return ((types[project]?.types ?? []) + counted).filter { keys.insert($0.key).inserted }
+    }
+}
+
+extension RevenueReport {
+    fileprivate var typeIDs: Set<RevenueSums.TypeID> {
+        Set(total.counts.keys).union(customers.keys)
     }
 }
 
@@ -58,6 +73,10 @@ extension API {
             /// By the key of the type, without zeros.
             var counts: [String: Int] = [:]
             var revenue: [Amounts] = []
+            /// Absent if there is none.
+            var spend: [SpendTotal]?
+            /// Absent if the project has no reporting currency and the report no ad spend.
+            var returns: Returns?
         }
         struct OfLink: Encodable {
             @Null var link: Named?
@@ -71,6 +90,16 @@ extension API {
             var value: String
             var figures: Figures
         }
+        struct OfDay: Encodable {
+            var day: String
+            var figures: Figures
+        }
+        /// A step of the funnel.
+        struct Step: Encodable {
+            var type: String
+            var customers: Int
+            var unidentified: Int
+        }
 
         var touch: String
         var types: [TypeView]
@@ -80,9 +109,13 @@ extension API {
         var links: [OfLink]
         var groups: [OfValue]
         var agents: [OfAgent]
+        var days: [OfDay]
+        /// Absent if the report has no ad spend.
+        var paid: Figures?
+        var funnel: [Step]
 
         init(_ named: NamedRevenue) {
-            let report = named.report
+            let (report, rates) = (named.report, named.rates)
             var keys: [RevenueSums.TypeID: String] = [:]
             for id in report.total.counts.keys { keys[id] = named.type(id).key.string }
             func figures(_ sums: RevenueSums) -> Figures {
@@ -98,6 +131,8 @@ extension API {
                             refunds: currency.decimal(amounts.refunds),
                             net: currency.decimal(amounts.net)))
                 }
+                figures.spend = sums.spend.isEmpty ? nil : SpendTotal.all(sums.spend)
+                figures.returns = rates.map { Returns(sums, $0) }
                 return figures
             }
             touch = report.touch.rawValue
@@ -113,6 +148,16 @@ extension API {
             agents = zip(named.agents, report.agents).map {
                 OfAgent(agent: $0, figures: figures($1.value))
             }
+            days = report.days.map { OfDay(day: $0.key, figures: figures($0.value)) }
+            paid = report.paid.spend.isEmpty ? nil : figures(report.paid)
+            funnel = named.listedTypes.filter { $0.kind != .refund }.map { type in
+                let parts = report.customers.filter { named.type($0.key).key == type.key }.values
+                let unidentified = parts.reduce(0) { $0 + $1.unidentified }
+                return Step(
+                    type: type.key.string,
+                    customers: Set(parts.flatMap(\.known)).count + unidentified,
+                    unidentified: unidentified)
+            }
         }
     }
 }
@@ -120,12 +165,20 @@ extension API {
 // MARK: CSV
 
 extension API.RevenueSection {
-    /// Begins the columns whose numbers can be negative.
-    static let netPrefix = "net."
+    private static let netPrefix = "net."
+
+    /// Whether a column's numbers can be negative.
+    static func isSigned(column: String) -> Bool {
+        column.hasPrefix(netPrefix) || Returns.signedColumns.contains(column)
+    }
+
+    private var spendCurrencies: [String] { (total.spend ?? []).map(\.currency) }
 
     var columns: [String] {
-        types.map { "count.\($0.key)" }
-            + currencies.flatMap { ["gross.\($0)", "refunds.\($0)", Self.netPrefix + $0] }
+        let revenue = currencies.flatMap { ["gross.\($0)", "refunds.\($0)", Self.netPrefix + $0] }
+        let spend = spendCurrencies.map { "spend.\($0)" }
+        return types.map { "count.\($0.key)" } + revenue + spend
+            + (total.returns == nil ? [] : Returns.columns)
     }
 
     func cells(_ figures: Figures) -> [String] {
@@ -133,8 +186,13 @@ extension API.RevenueSection {
         for each in figures.revenue {
             amounts[each.currency] = [each.gross, each.refunds, each.net]
         }
-        return types.map { "\(figures.counts[$0.key] ?? 0)" }
-            + currencies.flatMap { amounts[$0] ?? ["0", "0", "0"] }
+        let revenue = currencies.flatMap { amounts[$0] ?? ["0", "0", "0"] }
+        let spend = spendCurrencies.map { code in
+            figures.spend?.first { $0.currency == code }?.amount ?? ""
+        }
+        let blanks = total.returns == nil ? [] : Returns.columns.map { _ in "" }
+        return types.map { "\(figures.counts[$0.key] ?? 0)" } + revenue + spend
+            + (figures.returns?.cells ?? blanks)
     }
 }
 
@@ -148,6 +206,8 @@ extension API.RevenueSection? {
     }
 
     var rowsByValue: [[String]] { rows(["value"]) { $0.groups.map { ([$0.value], $0.figures) } } }
+
+    var rowsByDay: [[String]] { rows(["day"]) { $0.days.map { ([$0.day], $0.figures) } } }
 
     var rowsByAgent: [[String]] {
         rows(["agent", "name"]) {

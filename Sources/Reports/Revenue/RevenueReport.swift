@@ -3,7 +3,7 @@ import Base
 import Routing
 import Storage
 
-/// Outcomes counted by type, and their amounts added up by currency.
+/// Outcomes counted by type, and their amounts and the ad spend added up by currency.
 struct RevenueSums: Sendable {
     /// An outcome type of one project.
     struct TypeID: Hashable, Sendable {
@@ -24,6 +24,8 @@ struct RevenueSums: Sendable {
 
     private(set) var counts: [TypeID: Int] = [:]
     private(set) var amounts: [Currency: Amounts] = [:]
+    /// In minor units.
+    private(set) var spend: [Currency: Int128] = [:]
 
     /// The number of outcomes.
     var count: Int { counts.values.reduce(0, +) }
@@ -36,7 +38,12 @@ struct RevenueSums: Sendable {
         add(Amounts(gross: gross, refunds: refunds, count: row.count), in: currency)
     }
 
+    mutating func add(spend amount: Money) {
+        spend[amount.currency, default: 0] += Int128(amount.units)
+    }
+
     mutating func add(_ other: RevenueSums) {
+        spend.merge(other.spend, uniquingKeysWith: +)
         counts.merge(other.counts, uniquingKeysWith: +)
         for (currency, amounts) in other.amounts { add(amounts, in: currency) }
     }
@@ -49,6 +56,13 @@ struct RevenueSums: Sendable {
     }
 }
 
+/// The customers who have an outcome of some type.
+struct Customers: Sendable {
+    var known: Set<Int64> = []
+    /// The outcomes of deleted sessions, whose customers cannot be told apart.
+    var unidentified = 0
+}
+
 /// The outcomes and revenue of a link report, read from reports.db. Each breakdown adds up to the
 /// total, and lists the highest net revenue first.
 package struct RevenueReport: Sendable {
@@ -58,6 +72,12 @@ package struct RevenueReport: Sendable {
     let touch: RevenueQuery.Touch
     private(set) var total = RevenueSums()
     private(set) var attributed = RevenueSums()
+    /// The sum of the links that have ad spend.
+    private(set) var paid = RevenueSums()
+    /// The customers whom the report's clicks led to a lead or a sale.
+    private(set) var customers: [RevenueSums.TypeID: Customers] = [:]
+    /// The local days with an outcome or ad spend, oldest first.
+    private(set) var days: [(key: String, value: RevenueSums)] = []
     /// The currency with the most sales and refunds first.
     private(set) var currencies: [Currency] = []
     private(set) var links: [(key: LinkID?, value: RevenueSums)] = []
@@ -65,31 +85,54 @@ package struct RevenueReport: Sendable {
     /// Hours and days are in order of time instead.
     private(set) var groups: [(key: String, value: RevenueSums)] = []
 
-    /// Reads a report whose `groups` are by `property`.
+    /// Reads a report whose `groups` and time zone are those of `clicks`.
     package init(
-        _ query: RevenueQuery, by property: ClickReport.Property?, zone: Zone, _ store: ReportStore
+        _ query: RevenueQuery, like clicks: ClickReport, spend: [SpendEntry], _ store: ReportStore
     ) throws(StorageError) {
+        let (property, zone) = (clicks.property, clicks.zone)
         touch = query.touch
         var byLink: [LinkID?: RevenueSums] = [:]
         var byAgent: [AgentID?: RevenueSums] = [:]
         var byValue: [String: RevenueSums] = [:]
         var byTime: [Int64: RevenueSums] = [:]
+        var byDay: [Int64: RevenueSums] = [:]
+        var spellings = clicks.spellings
         let grouping = property.map { $0.ofClicks.map(RevenueQuery.Grouping.property) ?? .quarter }
         try query.forEach(by: grouping, in: store) { row in
             byLink[row.link, default: RevenueSums()].add(row)
             byAgent[row.agent, default: RevenueSums()].add(row)
+            byDay[zone.day(of: row.at), default: RevenueSums()].add(row)
             switch row.value {
             case .none where grouping == nil: break
             case .none: byValue[Self.unattributed, default: RevenueSums()].add(row)
             case .deleted: byValue[ClickReport.deletedName, default: RevenueSums()].add(row)
-            case .text(let value): byValue[value, default: RevenueSums()].add(row)
+            case .text(let value):
+                byValue[spellings?.name(of: value) ?? value, default: RevenueSums()].add(row)
             case .time(let start): byTime[start, default: RevenueSums()].add(row)
             }
+        }
+        for entry in spend {
+            guard let amount = entry.amount else { continue }
+            byLink[entry.link, default: RevenueSums()].add(spend: amount)
+            byDay[entry.day, default: RevenueSums()].add(spend: amount)
         }
         for (link, sums) in byLink {
             total.add(sums)
             if link != nil { attributed.add(sums) }
+            if !sums.spend.isEmpty { paid.add(sums) }
         }
+        var customers: [RevenueSums.TypeID: Customers] = [:]
+        try query.forEachOfClicks(in: store) { project, number, kind, customer, count in
+            let type = RevenueSums.TypeID(project: project, number: number, kind: kind)
+            if let customer {
+                customers[type, default: Customers()].known.insert(customer)
+            } else {
+                customers[type, default: Customers()].unidentified += count
+            }
+        }
+        self.customers = customers
+        days = Self.newest(
+            byDay.sorted { $0.key < $1.key }.map { (SpendEntry.text(ofDay: $0.key), $0.value) })
         currencies = total.amounts.sorted { ($1.value.count, $0.key) < ($0.value.count, $1.key) }
             .map(\.key)
         links = ranked(byLink, last: [nil]) { $0?.rawValue ?? 0 }
@@ -134,6 +177,13 @@ package struct RevenueReport: Sendable {
             if periods.last?.key != name { periods.append((name, RevenueSums())) }
             periods[periods.count - 1].value.add(sums)
         }
+        return newest(periods)
+    }
+
+    /// Combines the periods beyond the limit.
+    private static func newest(_ periods: [(key: String, value: RevenueSums)])
+        -> [(key: String, value: RevenueSums)]
+    {
         let limit = ClickReport.Limits.times
         guard periods.count > limit else { return periods }
         var rest = RevenueSums()

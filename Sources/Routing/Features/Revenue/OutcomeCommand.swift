@@ -44,9 +44,10 @@ extension Command {
 extension OutcomeCommand: CommandFamily {
     var traits: CommandTraits {
         switch self {
-        case .setTypes(let id, let by, _):
+        case .setTypes(let id, let by, let types):
             CommandTraits(
-                .fourth, by: by, audit: (.changedOutcomeTypes, .outcomeTypes(of: id)),
+                types.exchange == nil ? .fourth : .fifth, by: by,
+                audit: (.changedOutcomeTypes, .outcomeTypes(of: id)),
                 on: .setting(Setting(.outcomeTypes, of: id)))
         case .record(_, let by, let entry), .recordForCustomer(_, let by, let entry):
             CommandTraits(entry.refundID.isEmpty ? .fourth : .fifth, by: by)
@@ -187,6 +188,10 @@ extension AuditSubject {
             facts.add("attributionDays", outcomes.attributionDays)
             facts.add("paymentOutcome", outcomes.payment ?? "")
             facts.add("refundOutcome", outcomes.refund ?? "")
+            facts.add("reportingCurrency", outcomes.exchange?.currency.code ?? "")
+            for rate in outcomes.exchange?.rates ?? [] {
+                facts.add(Text("exchangeRate \(rate.currency.code)"), Text(rate.decimal))
+            }
         }
     }
 

@@ -49,15 +49,18 @@ struct LinkReportHandlers: Handlers {
             link.map { .link($0.id, of: project.id) } ?? .project(project.id),
             in: question.asked.clamped(to: counted), uniqueHours: question.uniqueHours)
         let coverage = CoverageQuery(.links, of: project, link: link, in: state, at: logTime)
-        let revenueQuery = revenueQuery(query.scope, question, call)
+        let (spend, linkID) = (state.adSpend(of: project.id), link?.id)
+        let revenueQuery = revenueQuery(query.scope, question, hasSpend: !spend.isEmpty, call)
         let index = "\(appliedIndex)"
         // CSV has no field that could mark a result as partial.
         call.readReport(acceptsPartial: question.table == nil) { store throws(StorageError) in
             var report = try ClickReport.read(
-                store, query, by: question.property, zone: question.zone, series: question.series)
+                store, query, by: question.property, zone: question.zone, series: question.series,
+                ignoresCase: question.ignoresCase)
             try report.findGaps(coverage, in: question.asked, hasExpiredClicks: hasExpired, store)
             let revenue = try revenueQuery.map { query throws(StorageError) in
-                try RevenueReport(query, by: question.property, zone: question.zone, store)
+                try RevenueReport(
+                    query, like: report, spend: spend.entries(on: question.days, of: linkID), store)
             }
             return (report, revenue)
         } completion: { (found: (clicks: ClickReport, revenue: RevenueReport?), isWhole) in
@@ -73,15 +76,16 @@ struct LinkReportHandlers: Handlers {
         }
     }
 
-    /// Nil if the report can have no outcomes. Another project's count only for its managers.
+    /// Nil if the report can have no outcomes or ad spend. Another project's outcomes count only
+    /// for its managers.
     private func revenueQuery(
-        _ scope: LinkQuery.Scope, _ question: LinkQuestion, _ call: APICall
+        _ scope: LinkQuery.Scope, _ question: LinkQuestion, hasSpend: Bool, _ call: APICall
     ) -> RevenueQuery? {
         var projects = Set(
             state.projects.map(\.id).filter {
                 state.outcomeTypes(of: $0).wasUsed && call.mayManage($0)
             })
-        guard !projects.isEmpty else { return nil }
+        guard hasSpend || !projects.isEmpty else { return nil }
         let links: [LinkID]
         switch scope {
         case .link(let link, let project):
@@ -100,6 +104,7 @@ struct LinkReportHandlers: Handlers {
 struct LinkQuestion {
     let asked: Range<Int64>
     let property: ClickReport.Property?
+    let ignoresCase: Bool
     let uniqueHours: Int
     let touch: RevenueQuery.Touch
     /// The part that is asked for as a table; nil: all of it, as JSON.
@@ -108,9 +113,18 @@ struct LinkQuestion {
     /// The requested series, if any.
     private(set) var series: (interval: SeriesInterval, span: Range<Int64>)?
 
+    /// The local days that the range touches.
+    var days: ClosedRange<Int64> {
+        let first = asked.lowerBound == .min ? .min : zone.day(of: asked.lowerBound)
+        let last = asked.upperBound == .max ? .max : zone.day(of: asked.upperBound - 1)
+        // Where clocks go back across midnight, a later moment can have an earlier day.
+        return min(first, last)...max(first, last)
+    }
+
     init(_ call: APICall, now: LogTime) throws(Problem) {
         asked = try call.span
         property = try call.choice("by", of: ClickReport.Property.allCases, \.rawValue)
+        ignoresCase = try call.number("ignoreCase", default: 0, in: 0...1) == 1
         uniqueHours = try call.number(
             "uniqueHours", default: 24, in: 1...LinkQuery.maxUniqueHours)
         guard let touch = RevenueQuery.Touch(rawValue: call.parameter("touch") ?? "last") else {

@@ -38,6 +38,8 @@ package struct RevenueQuery: Sendable {
         package let value: Value
         package let count: Int
         package let units: Int128
+        /// When they were recorded, in milliseconds since 1970.
+        package let at: Int64
     }
 
     package let touch: Touch
@@ -61,14 +63,50 @@ package struct RevenueQuery: Sendable {
     package func forEach(
         by grouping: Grouping?, in store: ReportStore, _ visit: (Row) -> Void
     ) throws(StorageError) {
+        let columns =
+            "type, kind, currency, exponent, agent, \(touch)_link, \(value(grouping)), count, high,"
+            + " low, at"
+        try read(columns, where: "at >= ? AND at < ?", [span.lowerBound, span.upperBound], store) {
+            if let row = Self.row($0, grouping) { visit(row) }
+        }
+    }
+
+    /// Visits the leads and sales that credit a click in the range on one of `links`, whenever
+    /// they were recorded. `customer` is nil for `count` outcomes of deleted sessions.
+    package func forEachOfClicks(
+        in store: ReportStore,
+        _ visit: (ProjectID, _ type: UInt32, OutcomeType.Kind, _ customer: Int64?, _ count: Int) ->
+            Void
+    ) throws(StorageError) {
+        // The clock of the node that took a click may be ahead of log time.
+        let earliest = max(span.lowerBound, 0) - Self.clockAllowanceMilliseconds
+        let (links, bounds) = (Set(links), [earliest, span.lowerBound, span.upperBound])
+        try read(
+            "type, kind, \(touch)_link, customer, count",
+            where: "at >= ? AND \(touch)_at >= ? AND \(touch)_at < ?", bounds, store
+        ) { row in
+            guard let kind = OutcomeType.Kind(rawValue: UInt8(clamping: row.integer(2))),
+                kind != .refund, links.contains(LinkID(row.integer(3)))
+            else { return }
+            visit(
+                ProjectID(row.integer(0)), UInt32(clamping: row.integer(1)), kind,
+                row.integer(4) == 0 ? nil : row.integer(4), Int(row.integer(5)))
+        }
+    }
+
+    private static let clockAllowanceMilliseconds: Int64 = 3_600_000
+
+    /// Visits the project, followed by `columns`, of the covered rows that pass a filter.
+    private func read(
+        _ columns: String, where filter: String, _ bounds: [Int64], _ store: ReportStore,
+        _ visit: (Statement) -> Void
+    ) throws(StorageError) {
         try store.read(RevenueTable.self) { (table) throws(StorageError) in
-            func read(_ condition: String, _ numbers: [Int64], _ visit: (Row) -> Void)
+            func read(_ condition: String, _ numbers: [Int64], _ visit: (Statement) -> Void)
                 throws(StorageError)
             {
-                let bounds = [span.lowerBound, span.upperBound]
-                try table.sql.run(statement(condition, grouping), numbers + bounds) {
-                    if let row = Self.row($0, grouping) { visit(row) }
-                }
+                let query = "SELECT project, \(columns) FROM revenue \(condition) AND \(filter)"
+                try table.sql.run(query, numbers + bounds) { visit($0) }
             }
             let ofLink = "INDEXED BY revenue_by_\(touch) WHERE \(touch)_link = ? AND project"
             let home: Int64
@@ -84,24 +122,21 @@ package struct RevenueQuery: Sendable {
                 // Two index ranges skip the link's own project, which has most of its outcomes.
                 for comparison in ["<", ">"] {
                     try read("\(ofLink) \(comparison) ?", [link.rawValue, home]) {
-                        if others.contains($0.project) { visit($0) }
+                        if others.contains(ProjectID($0.integer(0))) { visit($0) }
                     }
                 }
             }
         }
     }
 
-    private func statement(_ condition: String, _ grouping: Grouping?) -> String {
-        let value =
-            switch grouping {
-            case nil: "NULL"
-            case .quarter: "at - at % \(KeptTotals.width)"
-            case .property(let property):
-                "(SELECT \(property.column) FROM link_clicks"
-                    + " WHERE epoch = \(touch)_epoch AND sequence = \(touch)_sequence)"
-            }
-        return "SELECT project, type, kind, currency, exponent, agent, \(touch)_link,"
-            + " \(value), count, high, low FROM revenue \(condition) AND at >= ? AND at < ?"
+    private func value(_ grouping: Grouping?) -> String {
+        switch grouping {
+        case nil: "NULL"
+        case .quarter: "at - at % \(KeptTotals.width)"
+        case .property(let property):
+            "(SELECT \(property.column) FROM link_clicks"
+                + " WHERE epoch = \(touch)_epoch AND sequence = \(touch)_sequence)"
+        }
     }
 
     private static func row(_ row: Statement, _ grouping: Grouping?) -> Row? {
@@ -121,6 +156,7 @@ package struct RevenueQuery: Sendable {
             currency: code.isEmpty ? nil : Currency(code: code, exponent: Int(row.integer(4))),
             agent: agent == 0 ? nil : AgentID(agent), link: link == 0 ? nil : LinkID(link),
             value: value, count: Int(row.integer(8)),
-            units: Int128(row.integer(9)) << RevenueTable.lowBits + Int128(row.integer(10)))
+            units: Int128(row.integer(9)) << RevenueTable.lowBits + Int128(row.integer(10)),
+            at: row.integer(11))
     }
 }

@@ -2,20 +2,22 @@ import Routing
 import Wire
 
 /// The table `revenue` in reports.db: one row per outcome that is not voided, or per
-/// `OutcomeTotal` in a row of `KeptTotals`. It holds no customer data.
+/// `OutcomeTotal` in a row of `KeptTotals`. `customer` is the user of the session, which an
+/// erasure replaces, and 0 in kept totals. Their clicks have the time of the totals.
 ///
 /// The `source` of a row is its session. For kept totals it is the negated project, and `part` is
 /// the minor key of their row. An absent agent, link or click is 0. An amount is split into `high`
 /// and `low` bits, because a kept total can exceed 64 bits.
 struct RevenueTable: ReportAggregate {
-    static let version = 1
+    static let version = 2
     static let schema =
         [
             "CREATE TABLE revenue(project INTEGER, at INTEGER, source INTEGER, part INTEGER,"
                 + " place INTEGER, type INTEGER, kind INTEGER, agent INTEGER, exponent INTEGER,"
                 + " count INTEGER, high INTEGER, low INTEGER, first_link INTEGER,"
                 + " last_link INTEGER, first_epoch INTEGER, first_sequence INTEGER,"
-                + " last_epoch INTEGER, last_sequence INTEGER, currency TEXT,"
+                + " last_epoch INTEGER, last_sequence INTEGER, customer INTEGER,"
+                + " first_at INTEGER, last_at INTEGER, currency TEXT,"
                 + " PRIMARY KEY(project, at, source, part, place)) WITHOUT ROWID",
             "CREATE INDEX revenue_by_source ON revenue(source, part)",
         ]
@@ -25,7 +27,7 @@ struct RevenueTable: ReportAggregate {
     /// The number of bits in `low`.
     static let lowBits = 32
     private static let insert =
-        "INSERT INTO revenue VALUES(\(String(repeating: "?, ", count: 18))?)"
+        "INSERT INTO revenue VALUES(\(String(repeating: "?, ", count: 21))?)"
 
     let sql: StatementCache
 
@@ -40,7 +42,9 @@ struct RevenueTable: ReportAggregate {
             for outcome in session.outcomes {
                 guard let total = OutcomeTotal(outcome) else { continue }
                 let when = [session.project.rawValue, outcome.at.milliseconds]
-                try insert(total, when + [id.rawValue, 0, outcome.id.rawValue], outcome.credit)
+                try insert(
+                    total, when + [id.rawValue, 0, outcome.id.rawValue], outcome.credit,
+                    customer: session.user.rawValue, at: outcome.at.milliseconds)
             }
         } else if case .keptTotals(let project, let minor, let totals, _, _) = change {
             let source = [-project.rawValue, minor]
@@ -48,13 +52,15 @@ struct RevenueTable: ReportAggregate {
             guard let totals, let at = totals.linkSpan?.lowerBound else { return }
             for (place, total) in totals.outcomeTotals.enumerated() {
                 try insert(
-                    total, [project.rawValue, at] + source + [Int64(place)], OutcomeCredit())
+                    total, [project.rawValue, at] + source + [Int64(place)], OutcomeCredit(),
+                    customer: 0, at: at)
             }
         }
     }
 
     private func insert(
-        _ total: OutcomeTotal, _ primaryKey: [Int64], _ credit: OutcomeCredit
+        _ total: OutcomeTotal, _ primaryKey: [Int64], _ credit: OutcomeCredit, customer: Int64,
+        at: Int64
     ) throws(StorageError) {
         let key = total.key
         let high = total.units >> Self.lowBits
@@ -67,6 +73,8 @@ struct RevenueTable: ReportAggregate {
         for click in [credit.firstTouch?.key, credit.lastTouch?.key] {
             numbers += [click?.epoch ?? 0, click?.sequence ?? 0].map(Int64.init(bitPattern:))
         }
+        numbers.append(customer)
+        numbers += [credit.firstTouch, credit.lastTouch].map { $0?.clickedAt.milliseconds ?? at }
         try sql.run(Self.insert, numbers, [key.currency?.code ?? ""])
     }
 }

@@ -1,0 +1,156 @@
+import APIModels
+import Base
+import Bots
+import HTTP
+import NodeRuntime
+import Routing
+import Wire
+
+/// A project's ad spend, for its managers.
+struct SpendHandlers: Handlers {
+    let context: APIContext
+    let fileSender: FileSender
+
+    /// How far ahead a day may be. A later one is a typing error or a misread date.
+    private static let daysAhead: Int64 = 366
+
+    func addRoutes(to routes: Routes) {
+        routes.api(.get, "/projects/*/spend", scope: .read, list)
+        routes.api(.post, "/projects/*/spend", scope: .manage, set)
+        routes.api(.post, "/projects/*/spend/import", scope: .manage, upload: admit) {
+            call throws(Problem) in try call.withBodyHash(importFile)
+        }
+    }
+
+    private var lastDay: Int64 {
+        min(Zone.utc.day(of: logTime.milliseconds) + Self.daysAhead, AdSpend.days.upperBound - 1)
+    }
+
+    private func links(of project: ProjectID) -> [LinkID: Link] {
+        let links = state.links.filter { $0.settings.project == project }
+        return Dictionary(uniqueKeysWithValues: links.map { ($0.id, $0) })
+    }
+
+    /// The link in the query, if there is one.
+    private func link(_ call: APICall, of project: ProjectID) throws(Problem) -> LinkID? {
+        guard let id: LinkID = try call.id(named: "link") else { return nil }
+        guard state.link(id)?.settings.project == project else {
+            throw .invalidParameter("link", .reference, "must be a link of this project.")
+        }
+        return id
+    }
+
+    private func list(_ call: APICall) throws(Problem) {
+        let project = try call.managedProject().id
+        func day(_ name: Text) throws(Problem) -> Int64? {
+            guard let text = call.parameter(name) else { return nil }
+            if let day = RFC3339.day(text) { return day }
+            throw .invalidParameter("\(name)", .format, "must be a date such as 2026-03-01.")
+        }
+        let (first, last) = (try day("firstDay") ?? .min, try day("lastDay") ?? .max)
+        guard first <= last else {
+            throw .invalidParameter("firstDay", .order, "must not be after the parameter lastDay.")
+        }
+        let (link, form) = (try link(call, of: project), try call.csv)
+        let limit = try call.number("limit", default: 100, in: 1...APICall.maxThings)
+        let cursor = try call.cursor(of: 2, separator: "-")
+        try call.hold(quotas.reports)
+        let (spend, links) = (state.adSpend(of: project), links(of: project))
+        let newestFirst: @Sendable () -> [SpendEntry] = {
+            spend.entries(on: first...last, of: link).sorted {
+                ($1.day, $0.link) < ($0.day, $1.link)
+            }
+        }
+        if let form {
+            return call.respondLarge(contentType: CSV.contentType) {
+                form.prefix + API.SpendView.csv(newestFirst(), links)
+            }
+        }
+        call.offLoop { () -> [SpendEntry] in
+            let rest = newestFirst().drop { entry in
+                cursor.map { ($0[0], entry.link.rawValue) <= (entry.day, $0[1]) } ?? false
+            }
+            return Array(rest.prefix(limit + 1))
+        } completion: { found in
+            let page = Array(found.prefix(limit))
+            let next = found.count > limit ? page.last.map { "\($0.day)-\($0.link)" } : nil
+            call.respond(items: page, next: next) { API.SpendView($0, links) }
+        }
+    }
+
+    private func set(_ call: APICall) throws(Problem) {
+        let project = try call.managedProject().id
+        let entries = try call.body(API.SpendBody.self)
+            .entries(of: project, lastDay: lastDay, in: state)
+        submit(entries, of: project, call) { API.SpendResult(entries, changed: $0) }
+    }
+
+    private func admit(_ byteCount: Int, _ call: APICall) throws(Problem) -> UploadShare {
+        _ = try call.managedProject()
+        guard byteCount <= SpendImport.maxBytes else { throw Self.tooLarge }
+        guard let share = fileSender.room.share(of: byteCount, for: call.caller.agent) else {
+            throw .noRoomForFiles
+        }
+        return share
+    }
+
+    private func importFile(_ call: APICall) throws(Problem) {
+        let project = try call.managedProject().id
+        let file = call.exchange.request.body
+        guard file.count <= SpendImport.maxBytes else { throw Self.tooLarge }
+        guard node.level >= .fifth else { throw .needsLevel }
+        let options = try importOptions(call, of: project)
+        let isPreview = try call.number("preview", default: 0, in: 0...1) == 1
+        try call.hold(quotas.reports)
+        let (links, lastDay) = (links(of: project), lastDay)
+        call.offLoop(in: workers.reports) { () -> Result<SpendImport, Problem> in
+            Result { () throws(Problem) in
+                try SpendImport(file, links: Array(links.values), lastDay: lastDay, options)
+            }
+        } completion: { result throws(Problem) in
+            let read = try result.get()
+            guard isPreview else {
+                return submit(read.entries, of: project, call) {
+                    API.SpendResult(read, changed: $0, links)
+                }
+            }
+            let spend = state.adSpend(of: project)
+            let changed = read.entries.count { spend.amount(of: $0.link, on: $0.day) != $0.amount }
+            call.respond(API.SpendResult(read, changed: changed, links))
+        }
+    }
+
+    private func importOptions(_ call: APICall, of project: ProjectID) throws(Problem)
+        -> SpendImport.Options
+    {
+        var options = SpendImport.Options()
+        options.link = try link(call, of: project)
+        if let code = call.parameter("currency") {
+            options.currency = try API.checkedCurrency(code, "currency")
+        }
+        options.dateOrder = try call.choice("dateOrder", of: WrittenDay.Order.allCases, \.rawValue)
+        options.decimalMark = try call.choice(
+            "decimalMark", of: WrittenAmount.Mark.allCases, \.rawValue)
+        options.skipsUnknownLinks =
+            try call.choice("unknownLinks", of: ["refuse", "skip"], { $0 }) == "skip"
+        return options
+    }
+
+    private func submit(
+        _ entries: [SpendEntry], of project: ProjectID, _ call: APICall,
+        result: @escaping (_ changed: Int) -> API.SpendResult
+    ) {
+        call.submit(
+            .adSpend(.set(project, by: call.caller.agent, entries)),
+            refused: { $0 == .invalid(SpendCommand.full) ? Self.full : nil },
+            done: { call.respond(result(Int($0))) })
+    }
+
+    private static let full = Problem.invalid(
+        "A project can have at most \(AdSpend.maxEntries) entries of ad spend.", .limit,
+        field: "items", hint: "Remove old entries by setting their amounts to 0.")
+    private static let tooLarge = Problem(
+        413, "too_large", "File too large",
+        detail: "A file of ad spend can be at most \(SpendImport.maxBytes >> 20) MiB.",
+        hint: "Split it by date, or remove the columns that are not imported.")
+}
