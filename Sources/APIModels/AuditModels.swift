@@ -129,7 +129,8 @@ extension API.AuditView.Subject {
         case .createdHook, .changedHook, .removedHook:
             kind = "hook"
             known = state.hook(HookID(number))?.settings.url.string
-        case .createdDestination, .changedDestination, .removedDestination, .exportedConversions:
+        case .createdDestination, .changedDestination, .removedDestination, .exportedConversions,
+            .resentConversion:
             kind = "conversionDestination"
             known =
                 state.conversionDestination(ConversionDestinationID(number))?.settings.name.string

@@ -3,8 +3,8 @@ import Replica
 import Routing
 import Wire
 
-/// Checks after every committed command that an event is queued once for a destination, keeps its
-/// event ID while it waits, and is counted exactly once when it leaves the queue.
+/// Checks after every committed command that an event is queued once for a destination unless it is
+/// resent, keeps its event ID while it waits, and is counted once when it leaves the queue.
 ///
 /// It applies the log to a state of its own.
 struct ConversionWatch {
@@ -60,7 +60,9 @@ struct ConversionWatch {
         let event = Queued(trigger: trigger, eventID: conversion.eventID)
         if let known = queued[id, default: [:]].updateValue(event, forKey: conversion.sequence) {
             guard known == event else { throw Violation("at \(index) \(known.eventID) changes") }
-        } else if conversion.kind != .outcome, !reported[id, default: []].insert(event).inserted {
+        } else if conversion.kind != .outcome, !conversion.isRepeat,
+            !reported[id, default: []].insert(event).inserted
+        {
             throw Violation("at \(index) \(event.eventID) is queued a second time")
         }
     }

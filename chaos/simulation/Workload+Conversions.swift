@@ -20,6 +20,11 @@ extension Workload {
             }
         }
         switch cluster.chance.number(0...199) {
+        case 110..<120 where state.level >= .fifth:
+            guard let last = state.conversionAttempts(of: id).last(where: \.isSkipped) else {
+                return
+            }
+            try submit(.conversions(.resend(id, sequence: last.sequence, by: nil)))
         case 0..<120:
             let reports = state.conversionLanes.prefix(10).compactMap { id, lane in
                 state.nextConversion(for: id, in: lane, after: 0).map { conversion in
@@ -27,7 +32,8 @@ extension Workload {
                         sequence: conversion.sequence,
                         failures: state.retryState(for: id, in: lane).failures,
                         result: cluster.chance.pick([
-                            .delivered, .delivered, .failed(reason: "500"), .gone(reason: "gpc"),
+                            .delivered, .delivered, .failed(reason: "500"),
+                            .gone(reason: "noAmount"),
                         ]))
                     return ConversionReport(id, attempt)
                 }
@@ -43,8 +49,9 @@ extension Workload {
             try submit(.outcomes(.recordForCustomer(chat, by: agents[0], entry)))
         case 185..<190: try submit(.conversions(.test(id, by: nil)))
         case 190..<199:
+            settings.sendsNetAmounts = state.level >= .fifth
             settings.isEnabled = cluster.chance.happens(permille: 900)
-            try submit(.conversions(.update(id, by: nil, settings, sealedSecret: [])))
+            try submit(.conversions(.update(id, by: nil, settings, sealedSecret: [7])))
         default: try submit(.conversions(.remove(id, by: nil)))
         }
     }

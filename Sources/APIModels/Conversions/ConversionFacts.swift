@@ -10,10 +10,12 @@ package enum ConversionSkip: Error, Hashable, CaseIterable {
     case notChosen
     case tooOld
     case noAmount
+    case noRate
+    case alreadySent
 
     package static let allCases =
         ReportableClick.Reason.allCases.map(withheld)
-        + [.noClickID, .corrected, .notChosen, .tooOld, .noAmount]
+        + [.noClickID, .corrected, .notChosen, .tooOld, .noAmount, .noRate, .alreadySent]
 
     /// The API's name of the case, which histories store.
     package var word: String {
@@ -23,7 +25,9 @@ package enum ConversionSkip: Error, Hashable, CaseIterable {
         case .corrected: "corrected"
         case .notChosen: "notChosen"
         case .tooOld: "tooOld"
-        case .noAmount: "noAmount"
+        case .noAmount: ConversionRecord.noAmount.string
+        case .noRate: ConversionRecord.noRate.string
+        case .alreadySent: "alreadySent"
         }
     }
 
@@ -36,11 +40,13 @@ package enum ConversionSkip: Error, Hashable, CaseIterable {
         case .withheld(.erased): "the customer was erased"
         case .withheld(.expired): "retention has removed the click or the session"
         case .withheld(.notKept): "the click was stored without its click IDs"
-        case .noClickID: "the click has no click ID that this destination uses"
+        case .noClickID: "no click has a click ID that this destination uses"
         case .corrected: "the outcome was voided or changed to another type"
         case .notChosen: "the event was removed from the destination"
         case .tooOld: "Meta accepts no event older than 7 days"
-        case .noAmount: "Meta accepts a Purchase only with an amount in an ISO 4217 currency"
+        case .noAmount: "a Purchase needs an amount in an ISO 4217 currency, or a rate to one"
+        case .noRate: "the amounts have several currencies, and an exchange rate is missing"
+        case .alreadySent: "Meta already has this event for the outcome or its order"
         }
     }
 }
@@ -69,46 +75,127 @@ package struct ConversionFacts {
     package var transactionID: Text = ""
     /// Nil unless the destination sends contact details.
     package var contact: Contact?
+    /// The same for all outcomes of an order. Other events have their event ID.
+    package var orderID: String?
+    /// Nil for a test, and unless the destination gets net amounts.
+    package var orderNet: NetRevenue?
+    package var clickNet: NetRevenue?
+    /// The status of a net amount that has none of its own.
+    package var fallbackStatus: Text?
+    /// Whether the platform may have an amount that this conversion must replace.
+    package var isRepeat = false
 }
 
 extension ConversionFacts {
-    /// Collects the facts from the current state and the click's stored row. Returns nil while the
-    /// click has not arrived.
+    /// The rows that the leader has read from state.db for a conversion.
+    package struct Stored: Sendable {
+        /// The customer's sessions, and those of others that have the outcome's transaction ID.
+        package let sessions: [Session]
+        package let clicks: [Click]
+
+        package init(sessions: [Session], clicks: [Click]) {
+            (self.sessions, self.clicks) = (sessions, clicks)
+        }
+    }
+
+    /// Collects the facts from the current state and the stored rows. `kinds` are the click IDs
+    /// that the destination uses. Returns nil while a click has not arrived.
     package init?(
-        _ conversion: Conversion, to destination: ConversionDestination, click stored: Click?,
-        in state: RoutingState, at now: LogTime
+        _ conversion: Conversion, to destination: ConversionDestination,
+        kinds: [ClickTracking.Kind], _ stored: Stored, in state: RoutingState, at now: LogTime
     ) throws(ConversionSkip) {
         self.init(
-            name: "test", eventID: conversion.eventID, at: conversion.at, clickedAt: conversion.at)
+            name: "test", eventID: conversion.eventID, at: conversion.datedAt ?? conversion.at,
+            clickedAt: conversion.at)
         guard let subject = conversion.subject else {
             isTest = true
             for kind in ClickTracking.Kind.allCases { tracking[kind] = "test" }
             return
         }
+        guard let session = state.session(subject.session) else { throw .withheld(.expired) }
+        guard !state.isForgotten(session) else { throw .withheld(.erased) }
+        let (settings, types) = (destination.settings, state.outcomeTypes(of: session.project))
+        let sessions = stored.sessions.map { state.session($0.id) ?? $0 }
+        let journey = CustomerJourney(
+            sessions.filter { $0.user == session.user && !state.isForgotten($0) }, types)
+        let clicks = ConversionClicks(in: journey, kinds: kinds) { touch in
+            let row = stored.clicks.first { $0.key == touch.key }
+            return state.reportableClick(of: touch, in: session.id, stored: row, at: now)
+        }
+        let outcome = subject.outcome.flatMap(session.outcome)
+        let order = outcome.map(journey.order)
+        let found =
+            order.flatMap { settings.sendsNetAmounts ? clicks.click(of: $0) : nil }
+            ?? outcome.map { clicks.click(of: $0) } ?? clicks.click(of: conversion)
         let click: Click
-        switch state.reportableClick(
-            of: subject.touch, in: subject.session, stored: stored, at: now)
-        {
-        case .click(let found): click = found
+        switch found {
+        case .click(let chosen): click = chosen
         case .pending: return nil
         case .withheld(let reason): throw .withheld(reason)
         }
-        guard let session = state.session(subject.session) else { throw .withheld(.expired) }
-        guard let name = destination.settings.name(of: subject.trigger) else { throw .notChosen }
-        if let id = subject.outcome {
-            guard let outcome = session.outcome(id), !outcome.isVoided,
-                let type = state.outcomeTypes(of: session.project).type(number: outcome.type),
-                subject.trigger == .outcome(type.key)
-            else { throw .corrected }
-            (at, amount, transactionID) = (outcome.at, outcome.amount, outcome.transactionID)
-            eventID = outcome.transactionEventID(in: session.project) ?? eventID
+        if let outcome, let order {
+            try take(outcome, of: order, subject.trigger, destination, types)
+            if settings.kind == .meta {
+                try adjustForMeta(outcome, conversion, destination.id, among: sessions, at: now)
+                amount = amount.flatMap(types.inISOCurrency)
+            }
+        } else {
+            guard subject.outcome == nil else { throw .corrected }
+            guard let name = settings.name(of: subject.trigger) else { throw .notChosen }
+            (self.name, eventID) = (name, subject.eventID(for: click.key))
+        }
+        if settings.sendsNetAmounts {
+            orderNet = NetRevenue(of: order.map { [$0] } ?? [], settings, types)
+            clickNet = NetRevenue(of: clicks.orders(of: click), settings, types)
+            isRepeat = conversion.isRepeat && outcome != nil
         }
         // A click is dated by the clock of the node that answered it.
-        (self.name, at, clickedAt) = (name, max(at, click.at), click.at)
+        (at, clickedAt) = (max(at, click.at), click.at)
         (address, userAgent) = (click.address, click.userAgent)
         tracking = click.tracking ?? tracking
         linkCode = state.link(click.link)?.settings.code ?? ""
-        if destination.settings.sendsContactDetails { contact = Contact(of: session, in: state) }
+        if settings.sendsContactDetails { contact = Contact(of: session, in: state) }
+    }
+
+    private mutating func take(
+        _ outcome: CustomerOutcome, of order: CustomerJourney.Order,
+        _ trigger: ConversionRule.Trigger, _ destination: ConversionDestination,
+        _ types: OutcomeTypes
+    ) throws(ConversionSkip) {
+        let (settings, project) = (destination.settings, destination.project)
+        let current = outcome.isVoided ? nil : settings.name(of: outcome, types)
+        if settings.sendsNetAmounts {
+            guard settings.name(of: trigger) != nil || settings.follows(refundOf: order, types)
+            else { throw .notChosen }
+            name = current ?? NetRevenue(of: [order], settings, types).status ?? NetRevenue.rejected
+            fallbackStatus = outcome.kind == .lead && current != nil ? nil : NetRevenue.rejected
+        } else {
+            guard settings.name(of: trigger) != nil else { throw .notChosen }
+            guard let current, let type = types.type(number: outcome.type),
+                trigger == .outcome(type.key)
+            else { throw .corrected }
+            name = current
+        }
+        (at, transactionID) = (outcome.at, outcome.transactionID)
+        amount = outcome.isVoided ? nil : outcome.amount
+        eventID = outcome.transactionEventID(in: project) ?? eventID
+        orderID = order.id(in: project)
+    }
+
+    /// Meta gets an event once for an order, even if its sale was voided and recorded again.
+    private mutating func adjustForMeta(
+        _ outcome: CustomerOutcome, _ conversion: Conversion, _ id: ConversionDestinationID,
+        among sessions: [Session], at now: LogTime
+    ) throws(ConversionSkip) {
+        let hasOrder = !outcome.transactionID.isEmpty && outcome.kind != .refund
+        let versions = sessions.flatMap(\.outcomes).filter {
+            $0.id == outcome.id || (hasOrder && $0.transactionID == outcome.transactionID)
+        }
+        if versions.contains(where: { [name] in $0.isReported(as: name, to: id) }) {
+            throw .alreadySent
+        }
+        if outcome.asRecorded.kind == .sale { eventID = orderID ?? eventID }
+        if MetaEvent.isTooOld(at, at: now) { at = conversion.datedAt ?? at }
     }
 }
 

@@ -104,6 +104,7 @@ extension API.DestinationBody {
                     "url", .conflict, "has a placeholder for contact details, which are not sent.",
                     hint: "Set sendContactDetails, or remove {email}, {phone} and {telegram_id}.")
             }
+            settings.sendsNetAmounts = parsed.usesNetAmounts
             (template, settings.host) = (parsed, Text(parsed.url.service.authority))
         }
         if let text = accessToken?.unquoted {

@@ -9,15 +9,25 @@ package enum MetaEvent {
     private static let maxAgeMilliseconds: Int64 = 7 * 86_400_000
     /// The digits of a phone number with its country code.
     private static let phoneDigits = 7...15
+    /// The error codes that are not about one event: outages, rate limits, and problems of the
+    /// token or the account.
+    private static let destinationErrors: [ClosedRange<Int64>] = [
+        1...4, 10...10, 17...17, 32...32, 102...102, 190...190, 200...299, 341...341, 368...368,
+        613...613, 80000...80099,
+    ]
+
+    static func isTooOld(_ time: LogTime, at now: LogTime) -> Bool {
+        time <= now.adding(milliseconds: -maxAgeMilliseconds)
+    }
 
     /// The JSON body with one event. The token is in the body, which keeps it out of proxies' logs.
     package static func body(
         _ facts: ConversionFacts, _ settings: ConversionSettings, token: Text, at now: LogTime
     ) throws(ConversionSkip) -> [UInt8] {
         guard !facts.tracking[.fbclid].isEmpty else { throw .noClickID }
-        guard facts.at > now.adding(milliseconds: -maxAgeMilliseconds) else { throw .tooOld }
+        guard !isTooOld(facts.at, at: now) else { throw .tooOld }
         let amount = facts.amount.flatMap { $0.currency.isISO ? $0 : nil }
-        guard amount != nil || facts.name != "Purchase" else { throw .noAmount }
+        guard amount != nil || facts.name != ConversionRule.metaPurchase else { throw .noAmount }
         var json = JSONWriter()
         json.beginObject()
         json.key("data")
@@ -85,6 +95,17 @@ package enum MetaEvent {
         digits = digits.dropFirst(digits.hasPrefix("+") ? 1 : digits.hasPrefix("00") ? 2 : 0)
         let isValid = digits.allSatisfy { $0.isASCII && $0.isNumber } && !digits.hasPrefix("0")
         return isValid && phoneDigits.contains(digits.count) ? String(digits) : nil
+    }
+
+    /// Whether Meta has refused the event itself for good. An expired token or a wrong pixel ID is
+    /// not transient either, but affects every event, so those wait for a manager to fix it.
+    package static func isFinalRefusal(status: Int, body: [UInt8]) -> Bool {
+        guard let error = (try? JSONValue.parse(body))?["error"],
+            error["is_transient"]?.bool == false, status != 429
+        else { return false }
+        guard let code = error["code"]?.int else { return true }
+        let isUnknownPixel = code == 100 && error["error_subcode"]?.int == 33
+        return !isUnknownPixel && !destinationErrors.contains { $0.contains(Int64(code)) }
     }
 
     /// Why Meta refused a request. Its own message is left out, because it can repeat the token.

@@ -14,12 +14,28 @@ package struct PostbackTemplate {
         case transactionID = "transaction_id"
         case time, link, email, phone
         case telegramID = "telegram_id"
+        case orderID = "order_id"
+        case status
+        case netAmount = "net_amount"
+        case netCurrency = "net_currency"
+        case clickStatus = "click_status"
+        case clickNetAmount = "click_net_amount"
+        case clickNetCurrency = "click_net_currency"
 
         var clickIDKind: ClickTracking.Kind? {
             self == .clickID ? .custom : ClickTracking.Kind.allCases.first { $0.word == rawValue }
         }
 
         var isContactDetail: Bool { [.email, .phone, .telegramID].contains(self) }
+
+        var isOfClickNet: Bool {
+            [.clickStatus, .clickNetAmount, .clickNetCurrency].contains(self)
+        }
+        var isOfNet: Bool { isOfClickNet || [.status, .netAmount, .netCurrency].contains(self) }
+
+        func net(in facts: ConversionFacts) -> NetRevenue? {
+            isOfClickNet ? facts.clickNet : isOfNet ? facts.orderNet : nil
+        }
 
         func value(in facts: ConversionFacts) -> Text {
             switch self {
@@ -35,6 +51,13 @@ package struct PostbackTemplate {
             case .email: facts.contact?.email ?? ""
             case .phone: facts.contact?.phone ?? ""
             case .telegramID: facts.contact.map { Text("\($0.telegramID)") } ?? ""
+            case .orderID: Text(facts.orderID ?? facts.eventID)
+            case .status, .clickStatus: net(in: facts)?.status ?? facts.fallbackStatus ?? facts.name
+            case .netAmount, .clickNetAmount:
+                // An empty value would leave the tracker with the amount from before a correction.
+                net(in: facts)?.total.map { Text($0.currency.decimal($0.units)) }
+                    ?? (facts.isRepeat ? "0" : "")
+            case .netCurrency, .clickNetCurrency: net(in: facts)?.total?.currency.code ?? ""
             }
         }
     }
@@ -75,12 +98,25 @@ package struct PostbackTemplate {
     /// Whether it has a placeholder that stays empty unless contact details are sent.
     package var usesContactDetails: Bool { parts.contains(where: \.placeholder.isContactDetail) }
 
+    /// Whether it has a placeholder that follows refunds and corrections.
+    package var usesNetAmounts: Bool { parts.contains(where: \.placeholder.isOfNet) }
+
+    /// The feature level from which every leader knows its placeholders.
+    package var level: FeatureLevel {
+        usesNetAmounts || parts.contains { $0.placeholder == .orderID } ? .fifth : .fourth
+    }
+
+    /// The click IDs that it sends.
+    package var clickIDKinds: [ClickTracking.Kind] { parts.compactMap(\.placeholder.clickIDKind) }
+
     /// The path and query of a conversion's request.
     package func target(for facts: ConversionFacts) throws(ConversionSkip) -> String {
-        let kinds = parts.compactMap(\.placeholder.clickIDKind)
+        let kinds = clickIDKinds
         guard kinds.isEmpty || kinds.contains(where: { !facts.tracking[$0].isEmpty }) else {
             throw .noClickID
         }
+        let nets = parts.compactMap { $0.placeholder.net(in: facts) }
+        if nets.contains(where: { $0.hasAmount && $0.total == nil }) { throw .noRate }
         return parts.reduce(into: String(prefix)) { target, part in
             target += Self.percentEncoded(part.placeholder.value(in: facts)) + part.text
         }

@@ -35,7 +35,12 @@ struct ConversionSender: Destination {
     }
 
     func next(for key: DeliveryKey, after sequence: Int64) -> Int64? {
-        node.state.nextConversion(for: key.destination, in: key.ordering, after: sequence)?.sequence
+        guard
+            let next = node.state.nextConversion(
+                for: key.destination, in: key.ordering, after: sequence)
+        else { return nil }
+        // Only the commit of the conversions before it shows whether a repeat is still needed.
+        return next.isRepeat && conversion(key, sequence) != nil ? nil : next.sequence
     }
 
     func retryState(of key: DeliveryKey) -> RetryState {
@@ -56,17 +61,17 @@ struct ConversionSender: Destination {
     private func prepare(
         _ key: DeliveryKey, _ sequence: Int64, reads: Int, _ completion: @escaping Prepared
     ) {
-        let clicks = conversion(key, sequence)?.subject?.touch.map { [$0.key] } ?? []
+        let reading = ConversionReading(conversion(key, sequence)?.subject, in: node.state)
         let reader = node.stores.reader
         let started = node.workers.queries.attempt(on: node.loop) { () throws(StorageError) in
-            try reader.clicks(clicks).first
+            try reading.read(reader)
         } completion: { stored in
             guard !node.isStopping else { return }
             do throws(RequestFailure) {
-                guard case .success(let click) = stored else {
+                guard case .success(let rows) = stored else {
                     throw RequestFailure("the leader could not read the click from state.db")
                 }
-                if let request = try request(key, sequence, click) {
+                if let request = try request(key, sequence, rows) {
                     return completion(.success(request))
                 }
                 guard reads > 1 else { throw RequestFailure("the click is not replicated yet") }
@@ -80,7 +85,7 @@ struct ConversionSender: Destination {
     }
 
     /// Nil while the click has not arrived.
-    private func request(_ key: DeliveryKey, _ sequence: Int64, _ click: Click?)
+    private func request(_ key: DeliveryKey, _ sequence: Int64, _ stored: ConversionFacts.Stored)
         throws(RequestFailure) -> OutgoingRequest?
     {
         guard let conversion = conversion(key, sequence),
@@ -91,20 +96,20 @@ struct ConversionSender: Destination {
             throw RequestFailure("this cluster cannot decrypt the URL or token; enter it again")
         }
         let (settings, now) = (destination.settings, node.logTime)
+        let template = settings.kind == .postback ? try? PostbackTemplate(secret.string) : nil
         var request: OutgoingRequest?
         do throws(ConversionSkip) {
             guard
                 let facts = try ConversionFacts(
-                    conversion, to: destination, click: click, in: node.state, at: now)
+                    conversion, to: destination, kinds: template?.clickIDKinds ?? [.fbclid], stored,
+                    in: node.state, at: now)
             else { return nil }
             if settings.kind == .meta, let meta = ServiceURL(node.configuration.hooks.metaURL) {
                 request = OutgoingRequest(
                     .post, meta, target: "\(meta.path)/\(settings.pixelID)/events",
                     body: try MetaEvent.body(facts, settings, token: secret, at: now))
                 request?.http.headers.append("Content-Type", "application/json")
-            } else if settings.kind == .postback,
-                let template = try? PostbackTemplate(secret.string)
-            {
+            } else if let template {
                 request = OutgoingRequest(
                     .get, template.url.service, target: try template.target(for: facts))
             }
@@ -122,7 +127,12 @@ struct ConversionSender: Destination {
         guard node.state.conversionDestination(key.destination)?.settings.kind == .meta else {
             return .failed(reason: Text("the receiver answered \(response.status)"))
         }
-        return .failed(reason: MetaEvent.failure(status: response.status, body: response.body))
+        let reason = MetaEvent.failure(status: response.status, body: response.body)
+        // Below level 5 a refused conversion could not be resent, so it is retried.
+        let isFinal =
+            node.state.level >= .fifth
+            && MetaEvent.isFinalRefusal(status: response.status, body: response.body)
+        return isFinal ? .gone(reason: reason) : .failed(reason: reason)
     }
 
     func commit(_ attempts: [FinishedAttempt], completion: @escaping (Bool) -> Void) {

@@ -1,5 +1,6 @@
 import Routing
 import Storage
+import Wire
 
 /// Finds the conversions of a Google destination in the sessions of state.db, in bounded steps on
 /// the query thread. Nothing is stored for the file, so it follows corrections and erasures.
@@ -31,6 +32,9 @@ package struct ConversionScan: Sendable {
         }
     }
 
+    /// A click that has an ID for Google, and the first cells of its lines.
+    private typealias GoogleClick = (touch: Touch, click: Click, cells: [UInt8])
+
     /// The place in a history that is searched for the moments at which clicks reached a person.
     private struct Walk {
         let session: Session
@@ -50,6 +54,8 @@ package struct ConversionScan: Sendable {
     private var position: Int64? = 0
     private var waiting: ArraySlice<Session> = []
     private var walk: Walk?
+    /// The journey that was read last, and the session with which it ends.
+    private var journey: (session: SessionID, value: CustomerJourney)?
     /// The clicks with a Google ID that have reached a person, from one window before `span` on.
     private var reached: Set<ClickKey> = []
     private var rowsRead = 0
@@ -91,13 +97,28 @@ package struct ConversionScan: Sendable {
     private mutating func take(_ session: Session, _ reader: StateReader) throws(StorageError) {
         var seen: Set<ClickKey> = []
         for touch in session.startingTouches where seen.insert(touch.key).inserted {
-            try add(.started, in: session, touch, at: touch.startedAt, reader)
+            guard let name = name(of: .started, at: touch.startedAt),
+                let found = try googleClick(among: [touch], reader)
+            else { continue }
+            add(.started, named: name, in: session, found, at: touch.startedAt)
         }
         for outcome in session.outcomes where !outcome.isVoided {
-            guard let touch = outcome.credit.lastTouch, let type = types.type(number: outcome.type)
+            guard let type = types.type(number: outcome.type),
+                let name = name(of: .outcome(type.key), at: outcome.at),
+                session.customersLastTouch != nil || outcome.credit.lastTouch != nil
             else { continue }
-            try add(
-                .outcome(type.key), in: session, touch, at: outcome.at, outcome: outcome, reader)
+            let journey = try journey(to: session, reader)
+            guard let found = try googleClick(among: journey.touches(for: outcome), reader)
+            else { continue }
+            // A sale that is recorded again keeps its order's ID, so that Google counts it once.
+            let orderID =
+                outcome.asRecorded.kind == .sale
+                ? journey.order(of: outcome).id(in: session.project)
+                : outcome.transactionEventID(in: session.project)
+                    ?? Conversion.Subject.eventID(outcome.credit.lastTouch?.key, "\(outcome.id)")
+            add(
+                .outcome(type.key), named: name, in: session, found, at: outcome.at,
+                amount: outcome.amount, orderID: orderID)
         }
         guard destination.settings.name(of: .reachedPerson) != nil, session.assignedAt != nil,
             session.openedAt < span.upperBound, let last = session.customersLastTouch,
@@ -122,47 +143,70 @@ package struct ConversionScan: Sendable {
                 walk.touch = touch
             }
             guard walk.facts.hasOwner, let touch = walk.touch.take() else { continue }
-            if touch.clickedAt >= windowStart(before: item.at), try isFirstReach(touch, reader) {
-                try add(.reachedPerson, in: walk.session, touch, at: item.at, reader)
-            }
+            try reach(from: touch, in: walk.session, at: item.at, reader)
             if touch.startedAt == walk.session.customersLastTouch?.startedAt { return }
         }
         if rows.count == Limits.page { self.walk = walk }
     }
 
-    private mutating func isFirstReach(
-        _ touch: Touch, _ reader: StateReader
-    ) throws(StorageError) -> Bool {
-        try googleClick(of: touch, reader) != nil && reached.insert(touch.key).inserted
+    /// An agent has the customer, whose last touch is `touch`.
+    private mutating func reach(
+        from touch: Touch, in session: Session, at time: LogTime, _ reader: StateReader
+    ) throws(StorageError) {
+        let since = windowStart(before: time)
+        guard touch.clickedAt >= since else { return }
+        let touches = try journey(to: session, reader).touches(from: touch, since: since)
+        guard let found = try googleClick(among: touches, reader),
+            reached.insert(found.touch.key).inserted, let name = name(of: .reachedPerson, at: time)
+        else { return }
+        add(.reachedPerson, named: name, in: session, found, at: time)
     }
 
     private func windowStart(before time: LogTime) -> LogTime {
         time.adding(milliseconds: -types.attributionMilliseconds)
     }
 
+    /// The conversion action of an event; nil if the file does not have the event.
+    private func name(of trigger: ConversionRule.Trigger, at time: LogTime) -> Text? {
+        span.contains(time) ? destination.settings.name(of: trigger) : nil
+    }
+
+    private mutating func journey(to session: Session, _ reader: StateReader) throws(StorageError)
+        -> CustomerJourney
+    {
+        if let journey, journey.session == session.id { return journey.value }
+        let earlier = try reader.sessions(
+            from: session.previous, limit: CustomerJourney.maxSessions - 1)
+        rowsRead += earlier.count
+        let value = CustomerJourney([session] + earlier, types)
+        journey = (session.id, value)
+        return value
+    }
+
     private mutating func add(
-        _ trigger: ConversionRule.Trigger, in session: Session, _ touch: Touch, at time: LogTime,
-        outcome: CustomerOutcome? = nil, _ reader: StateReader
-    ) throws(StorageError) {
-        guard span.contains(time), let name = destination.settings.name(of: trigger),
-            let (click, cells) = try googleClick(of: touch, reader)
-        else { return }
+        _ trigger: ConversionRule.Trigger, named name: Text, in session: Session,
+        _ found: GoogleClick, at time: LogTime, amount: Money? = nil, orderID: String? = nil
+    ) {
         let subject = Conversion.Subject(
-            trigger: trigger, session: session.id, touch: touch, outcome: outcome?.id)
+            trigger: trigger, session: session.id, touch: found.touch, outcome: nil)
         let line = GoogleConversions.line(
-            cells, name: name, at: time, amount: outcome?.amount,
-            orderID: outcome?.transactionEventID(in: session.project) ?? subject.eventID)
-        lines.append(Line(subject: subject, click: click, bytes: line))
+            found.cells, name: name, at: time, amount: amount.flatMap(types.inISOCurrency),
+            orderID: orderID ?? subject.eventID)
+        lines.append(Line(subject: subject, click: found.click, bytes: line))
         bytes += line.count
     }
 
-    /// The customer's own click, if it has an ID for Google.
+    /// The first of the customer's own clicks that has an ID for Google, unless an opt-out precedes
+    /// it in the list.
     private mutating func googleClick(
-        of touch: Touch, _ reader: StateReader
-    ) throws(StorageError) -> (click: Click, cells: [UInt8])? {
-        guard touch.via == .own else { return nil }
-        rowsRead += 1
-        guard let click = try reader.clicks([touch.key]).first else { return nil }
-        return GoogleConversions.cells(of: click).map { (click, $0) }
+        among touches: [Touch], _ reader: StateReader
+    ) throws(StorageError) -> GoogleClick? {
+        for touch in touches where touch.via == .own {
+            rowsRead += 1
+            guard let click = try reader.clicks([touch.key]).first else { continue }
+            if click.tracking?.hasOptedOut == true { return nil }
+            if let cells = GoogleConversions.cells(of: click) { return (touch, click, cells) }
+        }
+        return nil
     }
 }

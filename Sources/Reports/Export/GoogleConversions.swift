@@ -27,11 +27,10 @@ package enum GoogleConversions {
         return kinds.flatMap { ($0 == chosen ? tracking[$0].utf8 : []) + [UInt8(ascii: ",")] }
     }
 
-    /// One conversion. Google accepts only ISO 4217 currencies, so other amounts are left out.
+    /// One conversion. `amount` must be in an ISO 4217 currency.
     static func line(
         _ cells: [UInt8], name: Text, at time: LogTime, amount: Money?, orderID: String
     ) -> [UInt8] {
-        let amount = amount?.currency.isISO == true ? amount : nil
         let utc = "\(time.text.prefix(10)) \(time.text.dropFirst(11).prefix(8))+0000"
         return cells
             + CSV.bytes([

@@ -131,6 +131,8 @@ public struct AuditLine: Hashable, Sendable {
         case changedDestination = 125
         /// A conversion destination was deleted.
         case removedDestination = 126
+        /// A conversion was queued again.
+        case resentConversion = 127
     }
     /// A field that is otherwise since.
     public struct Change: Hashable, Sendable {

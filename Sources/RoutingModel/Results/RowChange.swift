@@ -159,6 +159,8 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case conversion = 185
     /// The latest attempts to send conversions: (destination).
     case conversionHistory = 186
+    /// The conversions that a history names or can resend: (destination, sequence).
+    case conversionRecord = 187
     /// Broadcasts: (broadcast).
     case broadcast = 188
     /// The cursor and counters of a broadcast: (broadcast).

@@ -86,6 +86,8 @@ public struct CustomerOutcome: Hashable, Sendable {
     package var isNamedByTransaction = false
     /// Level 5: how often its IDs were recorded before, so that its event ID is a new one.
     package var revision: UInt32 = 0
+    /// Level 5: digests of the destinations and names under which Meta has accepted it.
+    package var reportMarks: [UInt64] = []
 
     package init(
         id: OutcomeID, at: LogTime, source: Source, type: UInt32, kind: OutcomeType.Kind,
@@ -115,6 +117,7 @@ public struct CustomerOutcome: Hashable, Sendable {
         var outcome = self
         (outcome.transactionID, outcome.original) = ("", nil)
         (outcome.isNamedByTransaction, outcome.refundID, outcome.revision) = (false, "", 0)
+        outcome.reportMarks = []
         return outcome
     }
 }
@@ -137,6 +140,7 @@ extension CustomerOutcome: Coded {
         .init(4, \.credit, default: OutcomeCredit()), .init(5, \.isVoided, default: false),
         .init(6, \.original), .init(7, \.isNamedByTransaction, default: false),
         .init(8, \.refundID, default: ""), .init(9, \.revision, default: 0),
+        .init(12, \.reportMarks, default: []),
     ])
 
     package func encode(into writer: inout ByteWriter) {

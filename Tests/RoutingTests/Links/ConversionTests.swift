@@ -92,7 +92,7 @@ import Wire
         shop.start(1)
         #expect(shop.triggers == [.started, .reachedPerson, .started, .reachedPerson])
         #expect(Set(shop.waiting.map(\.eventID)).count == 4)
-        #expect(Set(shop.waiting.map(\.lane)).count == 2)
+        #expect(Set(shop.waiting.map(\.lane)).count == 1)
         try shop.check()
     }
 
@@ -140,7 +140,7 @@ import Wire
         #expect(failing() == [0] && shop.waiting.count == 2)
     }
 
-    @Test func `A failure delays only its click, counts once, and ends with a change or a day`()
+    @Test func `A failure delays only its customer, counts once, and ends with a change or a day`()
         throws
     {
         var shop = Shop()

@@ -12,19 +12,23 @@ extension RandomWorld {
             name: Text("tracker \(dice.roll(1...2))"), kind: .postback,
             events: triggers.map { ConversionRule($0, name: "lead") })
         settings.isEnabled = !dice.once(in: 5)
+        settings.sendsNetAmounts = world.state.level >= .fifth && settings.name == "tracker 2"
         guard let id = world.state.conversionDestinations(of: project).first?.id else {
             return .conversions(.create(project, by: nil, settings, sealedSecret: [7]))
         }
         switch dice.roll(1...8) {
         case 1: return .conversions(.remove(id, by: dice.pick(agents)))
         case 2: return .conversions(.update(id, by: nil, settings, sealedSecret: []))
+        case 4 where world.state.features.revenue.records[id] != nil:
+            let sequence = dice.pick(world.state.conversionAttempts(of: id)).sequence
+            return .conversions(.resend(id, sequence: sequence, by: nil))
         case 3, 4: return .conversions(.test(id, by: nil))
         default: break
         }
         let reports = (world.state.features.revenue.queues[id]?.all.keys.sorted() ?? []).map {
             sequence in
             let result: AttemptResult = dice.pick([
-                .delivered, .failed(reason: "500"), .gone(reason: "gpc"),
+                .delivered, .failed(reason: "500"), .gone(reason: "noAmount"),
             ])
             return ConversionReport(
                 id,

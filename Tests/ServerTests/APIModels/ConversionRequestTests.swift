@@ -67,6 +67,24 @@ import Wire
         #expect(throws: ConversionSkip.noClickID) { try body() }
     }
 
+    @Test(
+        arguments: [
+            (400, #""code":100,"error_subcode":2804003,"is_transient":false"#, true),
+            (400, #""is_transient":false"#, true), (400, #""code":100"#, false),
+            (400, #""code":100,"is_transient":true"#, false),
+            (400, #""code":190,"error_subcode":463,"is_transient":false"#, false),
+            (400, #""code":100,"error_subcode":33,"is_transient":false"#, false),
+            (403, #""code":200,"is_transient":false"#, false),
+            (400, #""code":80004,"is_transient":false"#, false),
+            (429, #""code":100,"is_transient":false"#, false),
+        ] as [(Int, String, Bool)])
+    func `Only a lasting refusal of the event itself is final`(
+        status: Int, fields: String, isFinal: Bool
+    ) {
+        let body = Array(#"{"error":{\#(fields)}}"#.utf8)
+        #expect(MetaEvent.isFinalRefusal(status: status, body: body) == isFinal)
+    }
+
     @Test func `Contact details that Meta cannot match are left out`() {
         #expect(MetaEvent.normalized(phone: "0049 (30) 123-4567") == "49301234567")
         for phone: Text in ["030 1234567", "+12", "call 49301234567", "+٤٩٣٠١٢٣٤٥٦٧", ""] {

@@ -24,9 +24,16 @@ public struct Conversion: Hashable, Sendable {
 
         /// The ID by which the platform recognises a repetition. It depends only on what happened.
         /// `CustomerOutcome.transactionEventID` takes precedence.
-        public var eventID: String {
-            let click = touch.map { "\(String($0.key.epoch, radix: 16))-\($0.key.sequence)" }
-            return "\(click ?? "0")-\(outcome.map { "\($0)" } ?? trigger.kind.word)"
+        public var eventID: String { eventID(for: touch?.key) }
+
+        /// The event ID if the conversion is reported for another click than that of `touch`.
+        public func eventID(for click: ClickKey?) -> String {
+            Self.eventID(click, outcome.map { "\($0)" } ?? trigger.kind.word)
+        }
+
+        /// The event ID of a click and an outcome's ID or a trigger's name.
+        public static func eventID(_ click: ClickKey?, _ event: String) -> String {
+            "\(click.map { "\(String($0.epoch, radix: 16))-\($0.sequence)" } ?? "0")-\(event)"
         }
     }
 
@@ -64,15 +71,24 @@ public struct Conversion: Hashable, Sendable {
     /// Its backoff, which holds while the destination has `edition`.
     var retry = RetryState()
     var edition: UInt32 = 0
+    /// Level 5: the click that names its lane, in place of the subject's.
+    var laneClick: ClickKey?
+    /// Level 5: `reachedPerson` can be reported for an earlier click from this time on.
+    var clicksSince: LogTime?
+    /// Level 5: whether it follows a correction or is resent.
+    public internal(set) var isRepeat = false
+    /// Level 5: the time of a resent event, or the time at which an outcome got its amount.
+    public internal(set) var datedAt: LogTime?
 
     /// Its type.
     public var kind: Kind { subject?.trigger.kind ?? .test }
 
     /// The conversions of one click share a lane and are sent in order, because trackers keep the
-    /// latest status. A conversion that keeps failing delays only its own lane.
+    /// latest status. A customer's postbacks all use the lane of their first click, because any of
+    /// them can be reported for an earlier click. A failing conversion delays only its own lane.
     public var lane: Int64 {
         guard let subject else { return Self.testLane }
-        let click = subject.touch.map { $0.key.epoch &+ $0.key.sequence } ?? 0
+        let click = (laneClick ?? subject.touch?.key).map { $0.epoch &+ $0.sequence } ?? 0
         return Int64(truncatingIfNeeded: click << 1 | 1)
     }
 
@@ -109,7 +125,8 @@ extension Conversion.Subject: Coded {
 extension Conversion {
     private static let extras = ExtraFields<Conversion>([
         .init(1, \.retry.failures, default: 0), .init(2, \.retry.notBefore),
-        .init(3, \.edition, default: 0),
+        .init(3, \.edition, default: 0), .init(4, \.laneClick), .init(5, \.clicksSince),
+        .init(6, \.isRepeat, default: false), .init(7, \.datedAt),
     ])
 
     func encoded() -> [UInt8] {

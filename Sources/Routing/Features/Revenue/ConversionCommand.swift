@@ -38,6 +38,8 @@ public enum ConversionCommand: Hashable, Sendable {
     case finish([ConversionReport])
     /// Records in the audit log that the file for a range of times is downloaded.
     case recordExport(ConversionDestinationID, by: AgentID, from: Text, to: Text)
+    /// Queues a conversion of the history again. The outcome has its new sequence number.
+    case resend(ConversionDestinationID, sequence: Int64, by: AgentID?)
 }
 
 extension Command {
@@ -48,11 +50,11 @@ extension Command {
 extension ConversionCommand: CommandFamily {
     var traits: CommandTraits {
         switch self {
-        case .create(_, let by, _, _):
-            CommandTraits(.fourth, by: by, audit: (.createdDestination, .destination(nil)))
-        case .update(let id, let by, _, _):
+        case .create(_, let by, let settings, _):
+            CommandTraits(settings.level, by: by, audit: (.createdDestination, .destination(nil)))
+        case .update(let id, let by, let settings, _):
             CommandTraits(
-                .fourth, by: by, audit: (.changedDestination, .destination(id)),
+                settings.level, by: by, audit: (.changedDestination, .destination(id)),
                 on: .setting(Setting(.conversionDestination, of: id)))
         case .remove(let id, let by):
             CommandTraits(
@@ -65,17 +67,28 @@ extension ConversionCommand: CommandFamily {
                 .fourth, by: by, audit: (.exportedConversions, .destination(id, isChanged: false))
             )
             .adding([AuditFact(field: "from", value: from), AuditFact(field: "to", value: to)])
+        case .resend(let id, let sequence, let by):
+            CommandTraits(
+                .fifth, by: by, audit: (.resentConversion, .destination(id, isChanged: false))
+            )
+            .adding([AuditFact(field: "delivery", value: Text("\(id)-\(sequence)"))])
         }
     }
 
     var forJournal: Command {
         switch self {
-        case .create, .update, .remove, .test, .finish, .recordExport: .advance
+        case .create, .update, .remove, .test, .finish, .recordExport, .resend: .advance
         }
     }
 
     var customerTraces: [CustomerTrace] { [] }
-    func evictedSessions(in state: RoutingState) -> [SessionID] { [] }
+    func evictedSessions(in state: RoutingState) -> [SessionID] {
+        guard case .resend(let id, let sequence, _) = self,
+            let session = state.conversionSubject(sequence, of: id)?.session
+        else { return [] }
+        return [session].filter(state.isEvicted)
+    }
+
     func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
 
     func apply(to state: inout RoutingState) -> Outcome {
@@ -91,6 +104,7 @@ extension ConversionCommand: CommandFamily {
             state.conversionDestination(id).map {
                 state.isManager(by, of: $0.project) ? .done(id: id.rawValue) : .refused(.forbidden)
             } ?? .refused(.notFound)
+        case .resend(let id, let sequence, let by): state.resendConversion(sequence, to: id, by: by)
         }
     }
 
@@ -101,6 +115,7 @@ extension ConversionCommand: CommandFamily {
         case test = 56
         case finish = 57
         case recordExport = 44
+        case resend = 58
     }
 
     func encode(into writer: inout ByteWriter) {
@@ -114,6 +129,7 @@ extension ConversionCommand: CommandFamily {
         case .finish(let reports): put(.finish, reports, into: &writer)
         case .recordExport(let id, let by, let from, let to):
             put(.recordExport, id, by, from, to, into: &writer)
+        case .resend(let id, let sequence, let by): put(.resend, id, sequence, by, into: &writer)
         }
     }
 
@@ -129,6 +145,7 @@ extension ConversionCommand: CommandFamily {
         case .recordExport:
             self = .recordExport(
                 try r.take(), by: try r.take(), from: try r.take(), to: try r.take())
+        case .resend: self = .resend(try r.take(), sequence: try r.take(), by: try r.take())
         }
     }
 }

@@ -100,11 +100,14 @@ extension RoutingState {
                 features.revenue.queues[id]!.remove(conversion)
                 if features.revenue.queues[id]!.all.isEmpty { features.revenue.queues[id] = nil }
                 draft.applied.write(.conversion, id.rawValue, conversion.sequence, as: nil)
+                keepRecord(of: conversion, for: id)
+                if attempt.result == .delivered { markReported(conversion, to: id) }
             }
             changed.note(id)
             counted += 1
         }
         for id in changed {
+            trimRecords(of: id)
             writeDestination(id)
             draft.applied.write(
                 .conversionHistory, id.rawValue, as: features.revenue.histories[id]?.encodedAlone())
@@ -119,6 +122,8 @@ extension RoutingState {
         guard conversion.kind != .test else { return false }
         switch attempt.result {
         case .delivered: features.revenue.destinations[id]!.delivered += 1
+        case .gone where level >= .fifth && !attempt.isSkipped:
+            features.revenue.destinations[id]!.givenUp += 1
         case .gone: features.revenue.destinations[id]!.skipped += 1
         case .failed:
             guard Hook.retryPolicy.hasExpired(queuedAt: conversion.at, now: now.time) else {

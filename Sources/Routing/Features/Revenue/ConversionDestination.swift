@@ -12,6 +12,9 @@ public struct ConversionRule: Hashable, Sendable {
         case outcome(Text)
     }
 
+    /// The event that Meta accepts only with an amount.
+    public static let metaPurchase: Text = "Purchase"
+
     /// What counts as a conversion.
     public var trigger: Trigger
     /// The status or event name that the platform receives.
@@ -58,6 +61,11 @@ public struct ConversionSettings: Hashable, Sendable {
     public var pixelID: Text = ""
     /// Makes test events appear in Meta's Events Manager.
     public var testEventCode: Text = ""
+    /// Whether the postback URL has net amounts. It then gets every change of an order.
+    public var sendsNetAmounts = false
+
+    /// The feature level that these settings need.
+    var level: FeatureLevel { sendsNetAmounts ? .fifth : .fourth }
 
     /// Enabled settings of these parts.
     public init(name: Text, kind: Kind, events: [ConversionRule]) {
@@ -90,6 +98,8 @@ public struct ConversionDestination: Hashable, Sendable {
         static let sealedSecret = secret + 64
         /// Conversions that wait for one destination.
         public static let pending = 10_000
+        /// The refusal to resend one more.
+        public static let queueIsFull = Refusal.invalid("the number of waiting conversions")
         /// Visitors can cause any number of starts, so the rest of a queue is kept for outcomes.
         static let pendingBeforeOutcomes = pending / 2
     }
@@ -110,7 +120,7 @@ public struct ConversionDestination: Hashable, Sendable {
     public internal(set) var delivered: UInt64 = 0
     /// Conversions that could not or must not be sent.
     public internal(set) var skipped: UInt64 = 0
-    /// Conversions that failed for too long.
+    /// Conversions that the platform refused, or that failed for too long.
     public internal(set) var givenUp: UInt64 = 0
     /// Conversions that found the queue full.
     public internal(set) var dropped: UInt64 = 0
@@ -153,7 +163,7 @@ extension ConversionSettings: Coded {
     private static let extras = ExtraFields<ConversionSettings>([
         .init(1, \.isEnabled, default: true), .init(2, \.sendsContactDetails, default: false),
         .init(3, \.host, default: ""), .init(4, \.pixelID, default: ""),
-        .init(5, \.testEventCode, default: ""),
+        .init(5, \.testEventCode, default: ""), .init(6, \.sendsNetAmounts, default: false),
     ])
 
     package func encode(into writer: inout ByteWriter) {

@@ -1,5 +1,5 @@
-// Where events become conversions. The customer's last link decides. A project without
-// destinations costs one look-up in an empty or small dictionary.
+// Where events become conversions. The leader chooses their clicks when it sends them. A project
+// without destinations costs one look-up in an empty or small dictionary.
 extension RoutingState {
     /// Whether a project has a conversion destination, enabled or not.
     func hasDestinations(_ project: ProjectID) -> Bool {
@@ -29,37 +29,92 @@ extension RoutingState {
             else { continue }
             let window = outcomeTypes(of: session.project).attributionMilliseconds
             guard touch.clickedAt >= now.time.adding(milliseconds: -window) else { continue }
-            convert(.reachedPerson, in: session, touch: touch)
+            let since = max(
+                now.time.adding(milliseconds: -window),
+                session.reportedClickAt?.adding(milliseconds: 1) ?? LogTime(milliseconds: 0))
+            let clicksSince = level >= .fifth ? since : nil
+            convert(.reachedPerson, in: session, touch: touch, clicksSince: clicksSince)
             session.reportedClickAt = touch.clickedAt
             store(session)
         }
         features.revenue.converting.removeAll(keepingCapacity: true)
     }
 
-    /// An outcome was recorded (`old` is nil) or corrected. Platforms cannot take an event back, so
-    /// a correction is a new conversion only if it changes the type.
+    /// An outcome was recorded (`old` is nil) or corrected.
     mutating func convert(from old: CustomerOutcome?, to new: CustomerOutcome, in session: Session)
     {
-        guard hasDestinations(session.project), !new.isVoided, old?.type != new.type,
-            let type = outcomeTypes(of: session.project).type(number: new.type)
-        else { return }
-        convert(.outcome(type.key), in: session, touch: new.credit.lastTouch, outcome: new.id)
+        guard hasDestinations(session.project) else { return }
+        let types = outcomeTypes(of: session.project)
+        let isCorrection = level >= .fifth && old != nil
+        let datedAt = isCorrection && old?.amount == nil && new.amount != nil ? now.time : nil
+        for destination in sendingDestinations(of: session.project) {
+            guard let cause = reportedOutcome(from: old, to: new, for: destination, types),
+                let type = types.type(number: cause.type)
+            else { continue }
+            let subject = Conversion.Subject(
+                trigger: .outcome(type.key), session: session.id, touch: new.credit.lastTouch,
+                outcome: new.id)
+            queue(subject, in: session, for: destination) {
+                ($0.isRepeat, $0.datedAt) = (isCorrection, datedAt)
+            }
+        }
+    }
+
+    /// The version of an outcome whose type triggers a conversion; nil if there is none.
+    ///
+    /// A net amount replaces the one before it, so every change is sent. Other events cannot be
+    /// taken back, so a correction is sent only if the platform may lack its event.
+    private func reportedOutcome(
+        from old: CustomerOutcome?, to new: CustomerOutcome, for destination: ConversionDestination,
+        _ types: OutcomeTypes
+    ) -> CustomerOutcome? {
+        let settings = destination.settings
+        if settings.sendsNetAmounts {
+            return [new, old].compactMap(\.self).first {
+                settings.name(of: $0, types) != nil
+                    || ($0.kind == .refund && settings.firstSaleName(types) != nil)
+            }
+        }
+        guard !new.isVoided, let name = settings.name(of: new, types),
+            !new.isReported(as: name, to: destination.id)
+        else { return nil }
+        guard let old, old.type == new.type else { return new }
+        guard level >= .fifth, settings.kind == .meta else { return nil }
+        let gainsAmount = old.amount?.currency.isISO != true && new.amount != nil
+        return old.isVoided || (name == ConversionRule.metaPurchase && gainsAmount) ? new : nil
     }
 
     private mutating func convert(
-        _ trigger: ConversionRule.Trigger, in session: Session, touch: Touch?,
-        outcome: OutcomeID? = nil
+        _ trigger: ConversionRule.Trigger, in session: Session, touch: Touch,
+        clicksSince: LogTime? = nil
     ) {
         let subject = Conversion.Subject(
-            trigger: trigger, session: session.id, touch: touch, outcome: outcome)
-        for destination in conversionDestinations(of: session.project) {
-            let settings = destination.settings
-            guard settings.isEnabled, settings.kind != .google, settings.name(of: trigger) != nil,
-                queueConversion(subject, for: destination.id) == nil
-            else { continue }
-            features.revenue.destinations[destination.id]!.dropped += 1
-            features.revenue.full.note(destination.id)
+            trigger: trigger, session: session.id, touch: touch, outcome: nil)
+        for destination in sendingDestinations(of: session.project)
+        where destination.settings.name(of: trigger) != nil {
+            queue(subject, in: session, for: destination) { $0.clicksSince = clicksSince }
         }
+    }
+
+    private func sendingDestinations(of project: ProjectID) -> [ConversionDestination] {
+        conversionDestinations(of: project).filter {
+            $0.settings.isEnabled && $0.settings.kind != .google
+        }
+    }
+
+    /// Queues a conversion, or counts it as dropped.
+    private mutating func queue(
+        _ subject: Conversion.Subject, in session: Session, for destination: ConversionDestination,
+        _ complete: (inout Conversion) -> Void
+    ) {
+        let isOrdered = level >= .fifth && destination.settings.kind == .postback
+        let sequence = queueConversion(subject, for: destination.id) {
+            $0.laneClick = isOrdered ? session.customersFirstTouch?.key : nil
+            complete(&$0)
+        }
+        guard sequence == nil else { return }
+        features.revenue.destinations[destination.id]!.dropped += 1
+        features.revenue.full.note(destination.id)
     }
 
     /// Applies `ConversionCommand.test`.
@@ -79,18 +134,20 @@ extension RoutingState {
     }
 
     /// Returns the conversion's sequence number; nil if the queue has no room for it.
-    private mutating func queueConversion(
-        _ subject: Conversion.Subject?, for id: ConversionDestinationID
+    mutating func queueConversion(
+        _ subject: Conversion.Subject?, for id: ConversionDestinationID,
+        _ complete: (inout Conversion) -> Void = { _ in }
     ) -> Int64? {
         typealias Limits = ConversionDestination.Limits
         let limit = subject?.outcome == nil ? Limits.pendingBeforeOutcomes : Limits.pending
         guard subject == nil || conversionCount(for: id) < limit,
             features.revenue.queuedCount < HookDelivery.perEntry
         else { return nil }
-        let conversion = Conversion(
+        var conversion = Conversion(
             sequence: now.index * HookDelivery.perEntry + features.revenue.queuedCount,
             at: now.time,
             subject: subject)
+        complete(&conversion)
         features.revenue.queuedCount += 1
         store(conversion, for: id)
         return conversion.sequence

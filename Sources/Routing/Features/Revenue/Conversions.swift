@@ -41,6 +41,7 @@ extension RoutingState {
         // The host describes the secret, so a request that raced with a new URL cannot restore it.
         if secret.isEmpty {
             new.settings.host = old.settings.host
+            new.settings.sendsNetAmounts = old.settings.sendsNetAmounts
         } else {
             new.sealedSecret = secret
         }
@@ -58,6 +59,9 @@ extension RoutingState {
         guard isManager(by, of: project) else { return .refused(.forbidden) }
         for sequence in features.revenue.queues.removeValue(forKey: id)?.all.keys.sorted() ?? [] {
             draft.applied.write(.conversion, id.rawValue, sequence, as: nil)
+        }
+        for sequence in features.revenue.records.removeValue(forKey: id)?.keys.sorted() ?? [] {
+            draft.applied.write(.conversionRecord, id.rawValue, sequence, as: nil)
         }
         if features.revenue.histories.removeValue(forKey: id) != nil {
             draft.applied.write(.conversionHistory, id.rawValue, as: nil)
@@ -118,6 +122,8 @@ extension RoutingState {
             features.revenue.destinations.count == features.revenue.ofProject.values.joined().count)
         precondition(
             features.revenue.histories.keys.allSatisfy { features.revenue.destinations[$0] != nil })
+        precondition(
+            features.revenue.records.keys.allSatisfy { features.revenue.histories[$0] != nil })
         for (id, queue) in features.revenue.queues {
             precondition(features.revenue.destinations[id]!.settings.kind != .google)
             let tests = queue.lanes[Conversion.testLane]?.count ?? 0

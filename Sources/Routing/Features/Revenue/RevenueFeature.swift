@@ -14,6 +14,8 @@ struct RevenueFeature: Feature {
     /// Only those that are not empty.
     var queues: [ConversionDestinationID: ConversionQueue] = [:]
     var histories: [ConversionDestinationID: DeliveryHistory] = [:]
+    /// By sequence number, only for the destinations that have any.
+    var records: [ConversionDestinationID: [Int64: ConversionRecord]] = [:]
     /// In the current entry: the sessions that may have reached a person after a click, the number
     /// of queued conversions, and the destinations whose full queues refused one.
     var converting: [SessionID] = []
@@ -46,6 +48,11 @@ struct RevenueFeature: Feature {
             state, row throws(WireError) in
             state.features.revenue.queues[ConversionDestinationID(row.major), default: .init()]
                 .put(try Conversion(sequence: row.minor, value: row.value))
+        },
+        .conversionRecord: .loaded(.majorAndMinor, journal: .omit, customerData: false) {
+            state, row throws(WireError) in
+            let record = try ConversionRecord(sequence: row.minor, value: row.value)
+            state.features.revenue.records[.init(row.major), default: [:]][row.minor] = record
         },
         .conversionHistory: .loaded(.major, journal: .omit, customerData: false) {
             state, row throws(WireError) in

@@ -29,6 +29,7 @@ struct ConversionHandlers: Handlers {
         }
         routes.api(.post, path + "/*/test", scope: .manage, testDestination)
         routes.api(.get, path + "/*/deliveries", scope: .read, listConversionAttempts)
+        routes.api(.post, path + "/*/deliveries/*/resend", scope: .manage, resendConversion)
         routes.api(.get, path + "/*/conversions.csv", scope: .read, downloadConversions)
     }
 
@@ -47,6 +48,7 @@ struct ConversionHandlers: Handlers {
         let outcomes = call.dryRun == nil ? state.outcomeTypes(of: project).types.map(\.key) : nil
         let (settings, secret, template) = try call.body(API.DestinationBody.self)
             .checked(over: old, outcomes: outcomes)
+        if let template, node.level < template.level { throw .needsLevel }
         if let template { try context.checkIsPublic(template.url, for: "Postbacks cannot go") }
         let sealed = secret.map { secrets.seal($0, for: .conversionSecret) } ?? []
         let command: ConversionCommand =
@@ -78,21 +80,6 @@ struct ConversionHandlers: Handlers {
                 hint: "Set url or accessToken. For Google Ads, download the CSV file instead.")
         } done: { sequence in
             call.respond(API.PingView(delivery: "\(id)-\(sequence)"), status: 202)
-        }
-    }
-
-    private func listConversionAttempts(_ call: APICall) throws(Problem) {
-        let id = try managedDestination(call).id
-        let attempts = state.history(ofDestination: id).attempts
-        call.respond(items: Array(attempts.reversed()), next: nil) { attempt in
-            var view = API.AttemptView(
-                attempt, endpoint: id.rawValue,
-                event: Conversion.Kind(rawValue: attempt.kind)?.word ?? "")
-            if attempt.isSkipped {
-                (view.outcome, view.reason) = ("skipped", view.error)
-                view.error = ConversionSkip.allCases.first { $0.word == view.reason }?.explanation
-            }
-            return view
         }
     }
 }

@@ -5,6 +5,12 @@ import Wire
 extension API {
     /// One attempt of a delivery history.
     struct AttemptView: Encodable {
+        struct Customer: Encodable {
+            var id: String
+            var name: String
+            var username: String
+        }
+
         var at: String
         var delivery: String
         var event: String
@@ -16,6 +22,11 @@ extension API {
         @Null var nextTry: String?
         /// Why a conversion was skipped.
         var reason: String?
+        /// Only for conversions. The customer and session are absent after erasure or retention.
+        var customer: Customer?
+        var sessionId: String?
+        var canResend: Bool?
+        var isResent: Bool?
 
         /// `event` is the destination's name for the attempt's kind.
         init(_ attempt: DeliveryHistory.Attempt, endpoint: Int64, event: String) {

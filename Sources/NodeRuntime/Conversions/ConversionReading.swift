@@ -1,0 +1,48 @@
+import APIModels
+import Routing
+import Storage
+
+/// The sessions and clicks that one attempt of a conversion needs. Sessions in memory are taken
+/// from there, because state.db can lag. The query thread reads the others and the clicks.
+struct ConversionReading: Sendable {
+    private let touch: Touch?
+    /// The customer's latest sessions, newest first.
+    private var known: [Session] = []
+    /// The conversion's session, and those in memory that may have the outcome's transaction ID.
+    private var held: [Session] = []
+    /// Where the customer's sessions leave memory.
+    private var firstUnread: SessionID?
+    /// The evicted sessions that may have the outcome's transaction ID.
+    private var related: [SessionID] = []
+
+    /// A test has no subject, and needs nothing.
+    init(_ subject: Conversion.Subject?, in state: RoutingState) {
+        touch = subject?.touch
+        guard let subject, let own = state.session(subject.session) else { return }
+        firstUnread = state.latestSession(project: own.project, user: own.user)
+        while known.count < CustomerJourney.maxSessions,
+            let session = firstUnread.flatMap(state.session)
+        {
+            known.append(session)
+            firstUnread = session.previous
+        }
+        let transaction = subject.outcome.flatMap(own.outcome)?.transactionID ?? ""
+        let holders = [own.id] + state.sessions(withTransaction: transaction, in: own.project)
+        held = holders.compactMap(state.session)
+        related = holders.filter(state.isEvicted)
+    }
+
+    func read(_ reader: StateReader) throws(StorageError) -> ConversionFacts.Stored {
+        var sessions = known + held
+        sessions += try reader.sessions(
+            from: firstUnread, limit: CustomerJourney.maxSessions - known.count)
+        for id in related { sessions += try reader.sessions(from: id, limit: 1) }
+        var seen: Set<SessionID> = []
+        sessions = sessions.filter { seen.insert($0.id).inserted }
+        let touches = sessions.flatMap { session in
+            session.touches + session.outcomes.compactMap(\.credit.lastTouch)
+        }
+        let keys = Set((touches + (touch.map { [$0] } ?? [])).map(\.key))
+        return ConversionFacts.Stored(sessions: sessions, clicks: try reader.clicks(Array(keys)))
+    }
+}

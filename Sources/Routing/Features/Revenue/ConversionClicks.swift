@@ -1,0 +1,61 @@
+import Wire
+
+/// Chooses the click for which one destination gets a customer's conversions: the last one that has
+/// an ID of that platform.
+public struct ConversionClicks {
+    private let journey: CustomerJourney
+    private let kinds: [ClickTracking.Kind]
+    private let lookUp: (Touch) -> ReportableClick
+
+    /// `kinds` are the click IDs that the destination uses. If it uses none, any click will do.
+    public init(
+        in journey: CustomerJourney, kinds: [ClickTracking.Kind],
+        lookUp: @escaping (Touch) -> ReportableClick
+    ) {
+        (self.journey, self.kinds, self.lookUp) = (journey, kinds, lookUp)
+    }
+
+    /// The click of a conversion whose trigger is not an outcome.
+    public func click(of conversion: Conversion) -> ReportableClick {
+        guard let touch = conversion.subject?.touch else { return .withheld(.noClick) }
+        return choose(
+            conversion.clicksSince.map { journey.touches(from: touch, since: $0) } ?? [touch])
+    }
+
+    /// The click of a single outcome.
+    public func click(of outcome: CustomerOutcome) -> ReportableClick {
+        choose(journey.touches(for: outcome))
+    }
+
+    /// The click of an order whose net amount is reported.
+    public func click(of order: CustomerJourney.Order) -> ReportableClick {
+        choose(journey.touches(for: order))
+    }
+
+    /// The orders that the destination stores under the IDs of a click. A visitor who opens one ad
+    /// twice has two clicks with the same ID.
+    public func orders(of click: Click) -> [CustomerJourney.Order] {
+        journey.orders.filter { order in
+            guard case .click(let other) = self.click(of: order) else { return false }
+            guard !kinds.isEmpty else { return other.key == click.key }
+            return kinds.allSatisfy { other.tracking?[$0] == click.tracking?[$0] }
+        }
+    }
+
+    /// Without a suitable click, the result is that of the first touch. An opt-out also covers the
+    /// clicks before it.
+    private func choose(_ touches: [Touch]) -> ReportableClick {
+        for touch in touches {
+            let found = lookUp(touch)
+            switch found {
+            case .click(let click):
+                let hasID = kinds.contains { click.tracking?[$0].isEmpty == false }
+                if hasID || kinds.isEmpty { return found }
+            case .pending, .withheld(.gpc), .withheld(.erased): return found
+            case .withheld(.noClick), .withheld(.shared), .withheld(.expired), .withheld(.notKept):
+                continue
+            }
+        }
+        return touches.first.map(lookUp) ?? .withheld(.noClick)
+    }
+}

@@ -1,0 +1,84 @@
+import Wire
+
+/// The links and outcomes in one customer's sessions. Conversions take their click and their net
+/// amounts from it when they are sent, so a retry never carries an outdated amount.
+public struct CustomerJourney: Sendable {
+    /// The limit of sessions that are read, from the customer's latest back.
+    public static let maxSessions = 100
+
+    /// The customer's outcomes with one transaction ID, or a single outcome that has none.
+    public struct Order: Sendable {
+        /// Oldest first, and never empty.
+        let outcomes: [CustomerOutcome]
+
+        /// The same for the order's lead, sale and refunds. It is the event ID of the first sale,
+        /// under which a tracker may know the order already.
+        public func id(in project: ProjectID) -> String {
+            let first = outcomes.first { $0.asRecorded.kind == .sale } ?? outcomes[0]
+            guard first.transactionEventID(in: project) != nil else {
+                return Conversion.Subject.eventID(first.credit.lastTouch?.key, "\(first.id)")
+            }
+            var digest = Digest64()
+            digest.absorb(first.transactionID.utf8)
+            return "\(project)-transaction-\(String(digest.value, radix: 16))"
+        }
+
+        /// The sale that is not voided.
+        var sale: CustomerOutcome? { outcomes.last { $0.kind == .sale && !$0.isVoided } }
+    }
+
+    /// The project's outcome types, attribution window and exchange rates.
+    public let types: OutcomeTypes
+    /// The customer's own clicks, newest first.
+    public let touches: [Touch]
+    /// By the age of their first outcomes, oldest first.
+    let orders: [Order]
+
+    /// The journey through distinct sessions of one customer, which can be in any order.
+    public init(_ sessions: [Session], _ types: OutcomeTypes) {
+        let sessions = sessions.sorted { $0.id < $1.id }
+        self.types = types
+        touches = sessions.flatMap(\.touches).filter { $0.via == .own }.reversed()
+        var groups: [[CustomerOutcome]] = []
+        var places: [Text: Int] = [:]
+        for outcome in sessions.flatMap(\.outcomes).sorted(by: { $0.id < $1.id }) {
+            if let place = places[outcome.transactionID] {
+                groups[place].append(outcome)
+            } else {
+                if !outcome.transactionID.isEmpty { places[outcome.transactionID] = groups.count }
+                groups.append([outcome])
+            }
+        }
+        orders = groups.map(Order.init)
+    }
+
+    /// The order that has an outcome.
+    public func order(of outcome: CustomerOutcome) -> Order {
+        orders.first { $0.outcomes.contains { $0.id == outcome.id } } ?? Order(outcomes: [outcome])
+    }
+
+    /// `last`, and then the customer's touches before it that were clicked at `since` or later.
+    public func touches(from last: Touch, since: LogTime) -> [Touch] {
+        [last] + touches.filter { $0.startedAt <= last.startedAt && $0.clickedAt >= since }
+    }
+
+    /// The touches for which an outcome can be reported, newest first. A refund has its sale's.
+    public func touches(for outcome: CustomerOutcome) -> [Touch] {
+        ownTouches(for: outcome.kind == .refund ? order(of: outcome).sale ?? outcome : outcome)
+    }
+
+    /// The touches for which a whole order can be reported. Its first sale decides, so that a
+    /// tracker gets every later change for the click under which it stores the amount.
+    func touches(for order: Order) -> [Touch] {
+        let priced = order.outcomes.filter { $0.asRecorded.kind != .lead }
+        return (priced.isEmpty ? order.outcomes : priced).flatMap(ownTouches)
+    }
+
+    private func ownTouches(for outcome: CustomerOutcome) -> [Touch] {
+        let since = outcome.at.adding(milliseconds: -types.attributionMilliseconds)
+        guard let last = outcome.credit.lastTouch else {
+            return touches.filter { $0.startedAt < outcome.at && $0.clickedAt >= since }
+        }
+        return touches(from: last, since: since)
+    }
+}
