@@ -104,7 +104,7 @@ extension API.AuditView.Subject {
         case .changedTwoFactorPolicy: kind = "cluster"
         case .createdProject, .changedProject, .changedMembers, .changedDesk, .changedWebhook,
             .changedMenuDraft, .publishedMenu, .unpublishedMenu,
-            .changedCustomerSchema, .changedOutcomeTypes, .changedTranslation,
+            .changedCustomerSchema, .changedOutcomeTypes, .changedSpend, .changedTranslation,
             .createdSegment, .changedSegment, .removedSegment, .exportedCustomers,
             .changedModeration, .storedFile, .deletedFile, .archivedProject, .restoredProject,
             .deletedProject:

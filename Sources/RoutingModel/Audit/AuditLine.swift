@@ -93,6 +93,8 @@ public struct AuditLine: Hashable, Sendable {
         case changedCustomerSchema = 100
         /// A project's outcome types were changed.
         case changedOutcomeTypes = 118
+        /// A project's ad spend was changed.
+        case changedSpend = 121
         /// A project's translation settings were changed.
         case changedTranslation = 137
         /// An outcome was corrected.

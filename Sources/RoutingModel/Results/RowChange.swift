@@ -153,6 +153,8 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case outcomeTypes = 177
     /// Pages of the sessions with transaction IDs: (project, first hash of an ID).
     case transactionIndex = 178
+    /// Ad spend: (project, link and day).
+    case adSpend = 180
     /// Conversion destinations: (destination).
     case conversionDestination = 184
     /// Conversions that wait to be sent: (destination, sequence).

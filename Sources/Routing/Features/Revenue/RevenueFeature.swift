@@ -6,6 +6,8 @@ import Wire
 struct RevenueFeature: Feature {
     /// Only for the projects that ever set them.
     var outcomeTypes: [ProjectID: OutcomeTypes] = [:]
+    /// Only for the projects that have any.
+    var spend: [ProjectID: AdSpend] = [:]
     /// Hashes of transaction IDs and their sessions, for the projects that have some.
     var transactions: [ProjectID: PackedPairs] = [:]
     var destinations: [ConversionDestinationID: ConversionDestination] = [:]
@@ -27,7 +29,9 @@ struct RevenueFeature: Feature {
         ofProject[destination.project, default: []].append(destination.id)
     }
 
-    static let commands: [any CommandFamily.Type] = [ConversionCommand.self, OutcomeCommand.self]
+    static let commands: [any CommandFamily.Type] = [
+        ConversionCommand.self, OutcomeCommand.self, SpendCommand.self,
+    ]
     static let tables: [RowTable: TableDefinition] = [
         .outcomeTypes: .loaded(.major, journal: .omit, customerData: false) {
             state, row throws(WireError) in
@@ -38,6 +42,9 @@ struct RevenueFeature: Feature {
             state, row throws(WireError) in
             try state.features.revenue.transactions[ProjectID(row.major), default: PackedPairs()]
                 .load(firstKey: row.minor, bytes: row.value)
+        },
+        .adSpend: .loaded(.majorAndMinor, journal: .omit, customerData: false) {
+            state, row throws(WireError) in try state.loadSpend(row)
         },
         .conversionDestination: .loaded(.major, journal: .omit, customerData: false) {
             state, row throws(WireError) in
@@ -73,7 +80,7 @@ struct RevenueFeature: Feature {
         state.sessionsWithPendingConversions(in: project)
     }
     static func archive(_ project: ProjectID, in state: inout RoutingState) {}
-    /// `removeDestinations` follows over several entries.
+    /// `removeDestinations` and `removeSpend` follow over several entries.
     static func delete(_ project: ProjectID, in state: inout RoutingState) {}
     static func restoreBackup(lost: Int64, in state: inout RoutingState) {}
     static func resetTime(in state: inout RoutingState) {
