@@ -6,6 +6,7 @@ import { h, loadStyles } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { queued } from '../lib/modules.js';
 import { loadingNote, trouble } from '../lib/notice.js';
+import '../lib/pasted/textareas.js';
 import { reloadPage } from '../state/move.js';
 import { state, watch } from '../state/store.js';
 import { PAGES } from './pages.js';

@@ -15,6 +15,9 @@ import { choice, choose } from '../lib/theme.js';
 
 let loading = null;
 
+/** Whether the customer panel opens over the conversation. */
+const hasDrawer = () => matchMedia('(max-width: 1120px)').matches;
+
 function loadModules() {
     loading ??= Promise.all([
         import('./conversation/conversation.js'), import('./panel.js'), import('./actions.js'),
@@ -41,7 +44,7 @@ export function openDesk(main) {
     const root = h('div.desk', list.node, placeholder);
     /** { talk, panel, act } once their modules are loaded. */
     let rest = null;
-    /** Set while the composer is to get the focus: { address, focused }. */
+    /** Set while the composer or the note field is to get the focus. See `writeAt`. */
     let writing = null;
     let isClosed = false;
     root.dataset.panel = choice('panel');
@@ -49,7 +52,7 @@ export function openDesk(main) {
 
     function addRest([{ openConversation }, { openPanel }, { act }]) {
         if (isClosed) return;
-        rest = { talk: openConversation({ togglePanel }), panel: openPanel(), act };
+        rest = { talk: openConversation({ togglePanel }), panel: openPanel(drawRest), act };
         rest.panel.onClose(() => { root.dataset.drawer = 'no'; });
         placeholder.replaceWith(rest.talk.node, rest.panel.node);
         rest.talk.routed();
@@ -75,23 +78,30 @@ export function openDesk(main) {
         rest.panel.draw();
         const { id } = state.route;
         if (writing?.address !== location.hash || !writing.address.includes(`/${id}`)) return;
-        const { focused } = writing;
+        const { focused, isNote } = writing;
         const active = document.activeElement;
-        // The composer appears only when the session is known.
-        if (session(id)) writing = null;
-        const isInField = active.matches('input, textarea, rich-text');
-        if (active === focused || !isInField) rest.talk.focusComposer();
+        // The fields appear only when the session is known.
+        if (session(id) && (!isNote || rest.panel.isLoaded())) writing = null;
+        if (active !== focused && active.matches('input, textarea, rich-text')) return;
+        if (isNote) rest.panel.focusNote();
+        else rest.talk.focusComposer();
     }
 
-    /** Focuses the composer once an address is shown, unless the agent enters another field. */
-    function writeAt(address) {
-        writing = { address, focused: document.activeElement };
+    /** Focuses a field once an address is shown, unless the agent enters another one. */
+    function writeAt(address, isNote = false) {
+        writing = { address, isNote, focused: document.activeElement };
         drawRest();
     }
 
+    function writeNote() {
+        if (root.dataset[hasDrawer() ? 'drawer' : 'panel'] !== 'yes') togglePanel();
+        // While the panel loads, the note's first letters must not go into the reply.
+        document.activeElement.blur();
+        writeAt(location.hash, true);
+    }
+
     function togglePanel() {
-        const isNarrow = matchMedia('(max-width: 1120px)').matches;
-        if (isNarrow) {
+        if (hasDrawer()) {
             root.dataset.drawer = root.dataset.drawer === 'yes' ? 'no' : 'yes';
             if (root.dataset.drawer === 'yes') rest?.panel.node.focus();
         } else {
@@ -111,8 +121,9 @@ export function openDesk(main) {
     }
 
     const commands = {
-        list, togglePanel,
+        list, togglePanel, writeNote,
         write: () => writeAt(location.hash),
+        isAwaitingNote: () => writing?.isNote && writing.address === location.hash,
         act: (open, verb) => rest?.act(open, verb),
     };
     const keys = (event) => pressed(event, commands);

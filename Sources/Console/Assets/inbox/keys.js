@@ -25,10 +25,9 @@ function altKeyOf(event) {
     return PUNCTUATION[event.code] ?? /^(?:Key|Digit)(.)$/.exec(event.code)?.[1].toLowerCase();
 }
 
-/** Handles a keydown on the desk, which provides { list, write, act, togglePanel }. */
+/** Handles a keydown on the desk, whose commands are listed in `desk.js`. */
 export function pressed(event, desk) {
-    // A dialog that has closed keeps the focus until the browser paints.
-    if (event.defaultPrevented || event.target.closest('dialog[open], :popover-open')) return;
+    if (event.defaultPrevented || event.target.closest('dialog, :popover-open')) return;
     const isTyping = event.target.matches(FIELDS) && event.target.checkVisibility();
     const key = altKeyOf(event);
     let run = null;
@@ -57,8 +56,8 @@ function altCommand(key, desk, isRepeat) {
     return {
         j: step(1), k: step(-1), r: desk.write, i: desk.togglePanel, s: desk.list.focusSearch,
         u: () => go(`#/${state.route.area}`),
-        '/': showKeys,
-    }[key] ?? tabCommand(key);
+        n: state.route.id && desk.writeNote, '/': showKeys,
+    }[key] ?? tabCommand(key, desk);
 }
 
 function fieldCommand({ key, target }, { list }) {
@@ -77,15 +76,19 @@ function bareCommand({ key, target }, desk) {
     }
     if (state.route.id) {
         // The browser types the character into the field that has the focus after this handler.
-        desk.write();
+        if (!desk.isAwaitingNote()) desk.write();
         return null;
     }
-    return isEnabled && ({ '/': desk.list.focusSearch, '?': showKeys }[key] ?? tabCommand(key));
+    return isEnabled
+        && ({ '/': desk.list.focusSearch, '?': showKeys }[key] ?? tabCommand(key, desk));
 }
 
-function tabCommand(key) {
+function tabCommand(key, { list }) {
     const name = LISTS[Number(key) - 1];
-    return offeredLists().includes(name) && (() => go(`#/${name}`));
+    return offeredLists().includes(name) && (() => {
+        list.clearSearch();
+        go(`#/${name}`);
+    });
 }
 
 /** Shows an address at once. Setting `location.hash` would leave the next key to the old view. */

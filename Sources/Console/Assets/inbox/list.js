@@ -41,7 +41,7 @@ export function offeredLists() {
 
 /** Builds the column. `onOpened` is called when the agent opens a session by click or Enter. */
 export function openList({ onOpened }) {
-    const tabs = h('nav.tabs', { 'aria-label': t('list.tabs'), onclick: () => search?.clear() });
+    const tabs = h('nav.tabs', { 'aria-label': t('list.tabs'), onclick: clearSearch });
     const input = h('input', {
         type: 'search', maxlength: SEARCH_LENGTH, autocomplete: 'off',
         placeholder: t('search.placeholder'), 'aria-label': t('search.label'),
@@ -83,6 +83,12 @@ export function openList({ onOpened }) {
         use();
     }
 
+    function clearSearch() {
+        // The text may have been typed while the search was still loading.
+        input.value = '';
+        search?.clear();
+    }
+
     async function withSelection(use) {
         const loaded = await queued(() => import('./bulk/selection.js')).catch(alertNotLoaded);
         if (!loaded) return;
@@ -90,7 +96,7 @@ export function openList({ onOpened }) {
             selection = loaded.openSelection(rows.node, select);
             tabs.after(selection.node);
         }
-        search?.clear();
+        clearSearch();
         use();
         draw();
     }
@@ -131,7 +137,7 @@ export function openList({ onOpened }) {
     }
 
     return {
-        node, redraw, moveFocus: rows.moveFocus,
+        node, redraw, clearSearch, moveFocus: rows.moveFocus,
         routed() {
             // An open session has the page's heading.
             heading.hidden = Boolean(state.route.id);

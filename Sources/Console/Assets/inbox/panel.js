@@ -7,8 +7,8 @@ import { trouble } from '../lib/notice.js';
 import { reloadPage } from '../state/move.js';
 import { session, state } from '../state/store.js';
 
-/** Builds the panel. Returns { node, draw, onClose }. */
-export function openPanel() {
+/** Builds the panel. `onLoaded` must call `draw`. */
+export function openPanel(onLoaded) {
     let close = () => {};
     let drawDetails = null;
     let isRequested = false;
@@ -30,7 +30,7 @@ export function openPanel() {
             const problem = { title: t('panel.notLoaded'), detail: t('panel.notLoadedHint') };
             body.replaceChildren(trouble(problem, reloadPage));
         }
-        draw();
+        onLoaded();
     }
 
     function draw() {
@@ -40,5 +40,10 @@ export function openPanel() {
         drawDetails?.(each || null);
     }
 
-    return { node, draw, onClose: (callback) => { close = callback; } };
+    return {
+        node, draw,
+        onClose: (callback) => { close = callback; },
+        isLoaded: () => body.hasChildNodes(),
+        focusNote: () => body.querySelector('.about textarea')?.focus(),
+    };
 }

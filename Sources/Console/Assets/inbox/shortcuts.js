@@ -4,7 +4,7 @@ import { dialog } from '../lib/dialog.js';
 import { h, loadStyles } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { choice, choose } from '../lib/theme.js';
-import { hasBot, state } from '../state/store.js';
+import { LISTS, state } from '../state/store.js';
 import { doesEnterSend } from './conversation/sendkey.js';
 import { keyLabel, SHORTCUTS } from './conversation/toolbar.js';
 
@@ -22,7 +22,7 @@ export function showShortcuts(alt) {
     dialog(t('keys.title'), h('div.shortcut-groups',
         group(t('keys.navigation'), [
             [alt('j'), t('keys.next')], [alt('k'), t('keys.previous')],
-            [alt(hasBot() ? '1…7' : '1…6'), t('keys.tabs')], [alt('s'), t('search.label')],
+            [alt(`1…${LISTS.length}`), t('keys.tabs')], [alt('s'), t('search.label')],
             [alt('r'), t('keys.reply')], [alt('i'), t('keys.details')],
             [alt('u'), t('keys.close')], [alt('/'), t('keys.title')],
         ]),
@@ -31,6 +31,10 @@ export function showShortcuts(alt) {
             [doesEnterSend() ? 'Shift+Enter' : 'Enter', t('keys.newLine')],
             ['↑', t('keys.editLast')], [sendKey, t('keys.saveEdit')], ['/', t('canned.title')],
             [keyLabel('Shift+V'), t('keys.pastePlain')],
+        ]),
+        group(t('keys.notes'), [
+            [alt('n'), t('keys.note')], [keyLabel('Enter'), t('keys.saveTeamNote')],
+            [keyLabel('Shift+Enter'), t('keys.savePrivateNote')],
         ]),
         group(t('keys.formatting'), SHORTCUTS),
         group(t('keys.session'), [

@@ -2,6 +2,7 @@
 
 import { shortenedFileName } from '../lib/text.js';
 import { hasSeen, newKey, Problem, seenIndex, signedOut } from '../lib/api.js';
+import { checkReadable } from '../lib/attachable.js';
 import { credentials, nodeURL, whenNodeLeft } from '../lib/node.js';
 import { conclusively } from './outcome.js';
 
@@ -33,7 +34,8 @@ export function sendFiles(session, files, wanted, onProgress) {
 }
 
 /** Adds a file to a project's store. Gives the stored file, or throws a Problem. */
-export function storeFile(project, file, onProgress) {
+export async function storeFile(project, file, onProgress) {
+    await checkReadable(file);
     const query = new URLSearchParams({ name: plainName(file.name) });
     return upload(`/projects/${project}/files?${query}`, file, { key: newKey() }, onProgress);
 }

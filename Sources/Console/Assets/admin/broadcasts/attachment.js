@@ -1,14 +1,13 @@
 // The picture or file of a draft. A chosen file is uploaded at once; saving the draft keeps it.
 
-import { Problem } from '../../lib/api.js';
+import { objection, PICTURE_TYPES, refuse, STORED_BYTES } from '../../lib/attachable.js';
 import { h, icon, iconButton } from '../../lib/dom.js';
 import { sizeText } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { alertOf } from '../../lib/notice.js';
 import { storeFile } from '../../state/upload.js';
-import { MAX_BYTES, PICTURE_TYPES } from '../menus/picture.js';
 
-await Promise.all([loadTexts('broadcast'), loadTexts('projects')]);
+await Promise.all([loadTexts('broadcast'), loadTexts('menu'), loadTexts('projects')]);
 
 export function attachmentControl(editor) {
     const { draft } = editor;
@@ -21,11 +20,9 @@ export function attachmentControl(editor) {
     }
 
     async function upload(file, fileAs) {
-        const isPicture = fileAs === 'picture';
-        const isWrongType = isPicture && !PICTURE_TYPES.includes(file.type);
-        if (isWrongType || !file.size || file.size > MAX_BYTES) {
-            const detail = isPicture ? t('menu.picture.unfit') : t('broadcast.file.unfit');
-            alertOf(new Problem(0, { title: t('file.notAttached'), detail }));
+        const reason = objection(file, { limit: STORED_BYTES, isPicture: fileAs === 'picture' });
+        if (reason) {
+            refuse([reason]);
             return;
         }
         const bar = h('progress',

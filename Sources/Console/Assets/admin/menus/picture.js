@@ -1,15 +1,12 @@
 // The picture of a step. A chosen file is uploaded at once; saving the draft keeps it.
 
-import { Problem } from '../../lib/api.js';
+import { objection, PICTURE_TYPES, refuse, STORED_BYTES } from '../../lib/attachable.js';
 import { h, icon, iconButton } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { alertOf } from '../../lib/notice.js';
 import { storeFile } from '../../state/upload.js';
 
 await loadTexts('menu');
-
-export const PICTURE_TYPES = ['image/jpeg', 'image/png', 'image/webp'];
-export const MAX_BYTES = 10 * 1024 * 1024;
 
 export const pictureOf = (project, { picture }) => picture && h('img',
     { src: `/api/v1/projects/${project}/files/${picture}`, alt: t('menu.picture.alt') });
@@ -33,9 +30,9 @@ export function pictureControl(editor, step) {
 
     async function upload(file) {
         picker.value = '';
-        if (!PICTURE_TYPES.includes(file.type) || !file.size || file.size > MAX_BYTES) {
-            alertOf(new Problem(0,
-                { title: t('menu.picture.failed'), detail: t('menu.picture.unfit') }));
+        const reason = objection(file, { limit: STORED_BYTES, isPicture: true });
+        if (reason) {
+            refuse([reason], t('menu.picture.failed'));
             return;
         }
         const bar = h('progress',

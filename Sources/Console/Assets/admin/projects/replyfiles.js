@@ -1,6 +1,7 @@
 // The files of one canned reply. A chosen file is uploaded at once; saving the form attaches it.
 
-import { Problem, remove } from '../../lib/api.js';
+import { remove } from '../../lib/api.js';
+import { objection, refuse, STORED_BYTES } from '../../lib/attachable.js';
 import { h, icon, iconButton } from '../../lib/dom.js';
 import { sizeText } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
@@ -10,14 +11,6 @@ import { announceEdit } from './controls.js';
 import { checked } from './validation.js';
 
 const MAX_FILES = 10;
-const MAX_BYTES = 10 * 1024 * 1024;
-
-/** Why a file cannot be added to `count` others; false if it can. */
-function objection({ name, size }, count) {
-    if (count >= MAX_FILES) return t('projects.messages.tooManyFiles', { limit: MAX_FILES });
-    if (!size) return t('file.empty', { name });
-    return size > MAX_BYTES && t('projects.messages.fileTooLarge', { name, size: sizeText(size) });
-}
 
 /** A control for a project's stored files: { node, value() }. */
 export function replyFiles(project, stored) {
@@ -26,7 +19,9 @@ export function replyFiles(project, stored) {
     const picker = h('input', {
         type: 'file', multiple: true, hidden: true, 'aria-label': t('file.attach'),
         onchange: async () => {
-            const uploads = [...picker.files].map(reserve);
+            const reasons = new Set();
+            const uploads = [...picker.files].map((file) => reserve(file, reasons));
+            refuse([...reasons]);
             picker.value = '';
             for (const upload of uploads) await upload?.();
         },
@@ -64,11 +59,12 @@ export function replyFiles(project, stored) {
             }));
     }
 
-    /** Gives a chosen file its place. Returns the function that uploads it. */
-    function reserve(file) {
-        const detail = objection(file, files.size);
-        if (detail) {
-            alertOf(new Problem(0, { title: t('file.notAttached'), detail }));
+    /** Gives a file its place and returns the function that uploads it, or adds a reason. */
+    function reserve(file, reasons) {
+        const reason = objection(file, { limit: STORED_BYTES }) ?? (files.size >= MAX_FILES
+            && t('projects.messages.tooManyFiles', { limit: MAX_FILES }));
+        if (reason) {
+            reasons.add(reason);
             return null;
         }
         const chip = append({});

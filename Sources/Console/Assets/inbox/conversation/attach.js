@@ -2,6 +2,7 @@
 // Each is a row of a strip. The text that is being written is the caption of the first.
 
 import { newKey, Problem } from '../../lib/api.js';
+import { checkReadable, objection, PICTURE_TYPES, refuse } from '../../lib/attachable.js';
 import { h, icon, iconButton, reconcile } from '../../lib/dom.js';
 import { sizeText } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
@@ -17,7 +18,6 @@ export const CAPTION = 1_024;
 /** Files in one strip. */
 const MOST = 10;
 const PREVIEW = 44;
-const PICTURES = ['image/jpeg', 'image/png', 'image/webp'];
 const AUDIO = ['audio/ogg', 'audio/mpeg', 'audio/mp4', 'audio/x-m4a'];
 
 /** Builds the strip and its buttons; `onChanged` is called when the list of files changes. */
@@ -48,20 +48,38 @@ export function openAttachments({ onChanged }) {
     function add(chosen) {
         if (!id) return;
         talk(id).edits += 1;
+        const reasons = [];
+        const surplus = [];
         for (const file of chosen) {
             // A canned reply that is inserted again, as after Undo, has its files here already.
             if (file.url && files().some((each) => each.file.url === file.url)) continue;
-            const problem = objection(file, files().length);
-            if (problem) alertOf(problem);
-            else files().push(entry(file));
+            const reason = objection(file, { limit: UPLOAD_BYTES });
+            if (reason) reasons.push(reason);
+            else if (files().length >= MOST) surplus.push(file);
+            else attach(talk(id), entry(file));
         }
+        if (surplus.length) {
+            const leftOut = t('file.leftOut', { name: surplus[0].name, count: surplus.length });
+            reasons.unshift(`${leftOut} ${t('file.tooMany', { limit: MOST })}`);
+        }
+        refuse(reasons);
         onChanged();
         changed();
     }
 
+    /** The file is listed before it is read, so that an immediate Enter includes it. */
+    function attach(one, each) {
+        one.files.push(each);
+        if (each.file.url) return;
+        checkReadable(each.file).catch((problem) => {
+            refuse([problem.title]);
+            removed(each, one);
+        });
+    }
+
     async function record() {
         if (files().length >= MOST) {
-            alertOf(notAttached(t('file.tooMany', { limit: MOST })));
+            refuse([t('file.tooMany', { limit: MOST })]);
             return false;
         }
         const one = talk(id);
@@ -99,8 +117,8 @@ export function openAttachments({ onChanged }) {
         if (files().length > count) strip.scrollTop = strip.scrollHeight;
     }
 
-    function removed(each) {
-        takeOut(talk(id), [each]);
+    function removed(each, one = talk(id)) {
+        takeOut(one, [each]);
         onChanged();
         changed();
     }
@@ -121,19 +139,9 @@ export function openAttachments({ onChanged }) {
     };
 }
 
-const notAttached = (detail) => new Problem(0, { title: t('file.notAttached'), detail });
-
-/** What speaks against a file; null: nothing. */
-function objection({ name, size }, count) {
-    if (count >= MOST) return notAttached(t('file.tooMany', { limit: MOST }));
-    if (!size) return notAttached(t('file.empty', { name }));
-    return size > UPLOAD_BYTES
-        ? notAttached(t('file.tooLarge', { name, size: sizeText(size) })) : null;
-}
-
 /** The kinds that a file can be sent as. The first is the default. */
 function kindsOf({ type, size }) {
-    if (PICTURES.includes(type) && size <= PHOTO) return ['photo', 'document'];
+    if (PICTURE_TYPES.includes(type) && size <= PHOTO) return ['photo', 'document'];
     if (type === 'video/mp4') return ['video', 'document'];
     return AUDIO.includes(type) ? ['document', 'voice'] : ['document'];
 }

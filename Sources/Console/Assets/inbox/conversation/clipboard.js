@@ -1,11 +1,16 @@
-// Decides whether a paste means the clipboard's files or its text.
+// Decides whether a paste or a drop means files or text.
+
+import { filesOf } from '../../lib/attachable.js';
+
+/** Whether a drag event carries files. */
+export const hasFiles = (event) => [...event.dataTransfer?.types ?? []].includes('Files');
 
 /**
  * The files to attach; none if the text should be pasted. Spreadsheets and word processors add a
  * picture of the copied text. File managers and browsers add the name or address of a copied file.
  */
 export function pastedFiles(clipboard) {
-    const files = [...clipboard?.files ?? []];
+    const files = filesOf(clipboard);
     if (!files.length || files.some((file) => !file.type.startsWith('image/'))) return files;
     const html = clipboard.getData('text/html');
     const lines = clipboard.getData('text/plain').split(/[\r\n]+/)

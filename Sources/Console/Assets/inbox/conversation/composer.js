@@ -2,6 +2,7 @@
 
 import { post, Problem } from '../../lib/api.js';
 import { CAPTION, openAttachments } from './attach.js';
+import { refuse } from '../../lib/attachable.js';
 import { openCanned } from './canned.js';
 import { pastedFiles } from './clipboard.js';
 import { deferred } from '../../state/deferred.js';
@@ -276,8 +277,12 @@ export function openComposer({ onSent }) {
     return {
         node, draw,
         focus: () => text.focus(),
-        /** Takes files that were dropped on the conversation, where an answer can be written. */
-        attach: (files) => (form.hidden ? undefined : attachments.add(files)),
+        /** Takes files that were dropped on the conversation, or says why it cannot. */
+        attach(files) {
+            if (form.hidden) refuse([bar.querySelector('p')?.textContent ?? t('file.notHere')]);
+            else if (files.length) attachments.add(files);
+            else refuse([t('file.notHandedOver')]);
+        },
         opened(next) {
             id = next;
             stamp = null;

@@ -1,7 +1,10 @@
 // The middle: who writes, what can be done, what was said, and the answer.
 
 import { act, actionsFor } from '../actions.js';
+import { filesOf } from '../../lib/attachable.js';
+import { hasFiles } from './clipboard.js';
 import { cannotTakeText, openComposer } from './composer.js';
+import './strayfiles.js';
 import { face, h, icon, iconButton, reconcile, setText } from '../../lib/dom.js';
 import { parts, t } from '../../lib/i18n.js';
 import { dayAndTime, labelled, since } from '../../lib/format.js';
@@ -100,8 +103,6 @@ export function openConversation({ togglePanel }) {
         changed();
     }
 
-    const hasFiles = (event) => [...event.dataTransfer?.types ?? []].includes('Files');
-
     function dragged(event) {
         if (!hasFiles(event)) return;
         event.preventDefault();
@@ -116,7 +117,7 @@ export function openConversation({ togglePanel }) {
         if (!hasFiles(event)) return;
         event.preventDefault();
         body.classList.remove('dropping');
-        composer.attach([...event.dataTransfer.files]);
+        composer.attach(filesOf(event.dataTransfer));
         composer.focus();
     }
 

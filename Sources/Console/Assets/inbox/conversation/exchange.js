@@ -1,10 +1,13 @@
 // Cut, copy, paste, drag and drop of formatted text in an editor.
 
 import { h } from '../../lib/dom.js';
+import { readHTML } from '../../lib/pasted/html.js';
+import '../../lib/pasted/textareas.js';
 import { webAddress } from './addresses.js';
+import { pastedFiles } from './clipboard.js';
 import { conforming, editable, EMPTY, sliced } from './entities.js';
 import { linesOf } from './lines.js';
-import { fromHTML } from './pastedhtml.js';
+import { targetOf } from './pastedlinks.js';
 import { shortcutOf } from './toolbar.js';
 
 /** The entities of the plain text beside it, as JSON. HTML cannot express all of them exactly. */
@@ -36,10 +39,12 @@ function ownEntities(data, text) {
 
 function read(data, isPlain) {
     const { text } = editable({ text: data.getData('text/plain') });
-    if (isPlain) return { text, entities: [] };
-    const entities = ownEntities(data, text);
-    const value = entities ? { text, entities } : fromHTML(data.getData('text/html'), text !== '');
-    return editable(conforming(value ?? { text, entities: [] }));
+    const own = ownEntities(data, text);
+    if (own) return editable(conforming({ text, entities: isPlain ? [] : own }));
+    const html = readHTML(data, isPlain ? undefined : targetOf);
+    const isRicher = html && (html.entities.length || html.hasLists || html.hasAddresses || !text);
+    const value = html?.hasOmissions || (isRicher && !isPlain) ? html : { text, entities: [] };
+    return editable(conforming(isPlain ? { text: value.text, entities: [] } : value));
 }
 
 function pointUnder({ clientX, clientY }) {
@@ -72,7 +77,7 @@ export function handleExchange(field, { value, put, move }) {
     field.addEventListener('keydown', (event) => { isPlain = shortcutOf(event) === 'Shift+V'; });
     for (const type of ['keyup', 'blur']) field.addEventListener(type, () => { isPlain = false; });
     field.addEventListener('paste', (event) => {
-        if (event.defaultPrevented) return;
+        if (event.defaultPrevented || pastedFiles(event.clipboardData).length) return;
         event.preventDefault();
         const piece = read(event.clipboardData, isPlain);
         if (piece.text) put(field.selection(), piece, 'insertFromPaste');
@@ -83,8 +88,8 @@ export function handleExchange(field, { value, put, move }) {
     });
     field.addEventListener('dragend', () => { dragged = null; });
     field.addEventListener('drop', (event) => {
-        event.preventDefault();
         if (event.dataTransfer.types.includes('Files')) return;
+        event.preventDefault();
         const [at] = field.offsetsOf(pointUnder(event)) ?? field.selection();
         const piece = read(event.dataTransfer, false);
         field.focus();

@@ -1,6 +1,7 @@
 // Sends the attached files. Photos and videos that follow each other go as one album.
 
 import { newKey, Problem } from '../../lib/api.js';
+import { checkReadable } from '../../lib/attachable.js';
 import { t } from '../../lib/i18n.js';
 import { credentials, nodeURL } from '../../lib/node.js';
 import { changed, session, talk } from '../../state/store.js';
@@ -114,6 +115,7 @@ async function sendBatch(id, batch, { text, entities, original, replyTo }, confi
 
 async function prepared(each) {
     const file = await contentOf(each.file);
+    await checkReadable(file);
     const isPlayed = each.kind === 'video' || each.kind === 'voice';
     if (isPlayed) each.playback ??= await measure(file);
     return { file, kind: each.kind, playback: isPlayed ? each.playback : {} };

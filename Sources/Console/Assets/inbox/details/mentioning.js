@@ -4,16 +4,12 @@
 import { get } from '../../lib/api.js';
 import { h, set, setText } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { folded } from '../../lib/text.js';
 import { project, state } from '../../state/store.js';
+import { AT, namedAt, nameKey } from './mentionnames.js';
 
-/** An @ that is not part of an email address. Chinese input methods may type the wide form. */
-const AT = /(?<![a-z\d._-])[@＠]/gi;
 /** The longest query, in UTF-16 units. */
 const MAX_QUERY = 64;
 const MAX_OPTIONS = 30;
-/** Han and kana need no space between a name and the next word. */
-const CONTINUES_WORD = /^(?![\p{sc=Han}\p{sc=Hira}\p{sc=Kana}])[\p{L}\p{N}]/u;
 
 /** The ID last chosen for each name, which tells colleagues with the same name apart. */
 const chosen = new Map();
@@ -32,19 +28,16 @@ export async function mentionsIn(text, session) {
     const starts = [...text.matchAll(AT)].map(({ index }) => index + 1);
     if (!starts.length) return [];
     const colleagues = await colleaguesOf(session);
-    return [...new Set(starts.flatMap((start) => namedAt(folded(text.slice(start)), colleagues)))];
+    const others = [state.me.agent, session.customer, ...state.agents.values()]
+        .map((each) => each?.name ?? '');
+    return [...new Set(starts.flatMap(
+        (start) => preferred(namedAt(text.slice(start), colleagues, others))))];
 }
 
-/** The colleagues with the longest name that starts the text. */
-function namedAt(text, colleagues) {
-    const named = colleagues.filter((each) => {
-        const name = folded(each.name);
-        return name && text.startsWith(name) && !CONTINUES_WORD.test(text.slice(name.length));
-    });
-    const longest = Math.max(...named.map(({ name }) => folded(name).length));
-    const equals = named.filter(({ name }) => folded(name).length === longest);
+/** Of colleagues with the same name, the one who was picked, or those who can see the session. */
+function preferred(equals) {
     return [
-        equals.filter(({ id, name }) => chosen.get(folded(name)) === id),
+        equals.filter(({ id, name }) => chosen.get(nameKey(name)) === id),
         equals.filter(({ canSee }) => canSee),
     ].find((some) => some.length) ?? equals;
 }
@@ -87,9 +80,9 @@ export function mentionPicker(field, session) {
     }
 
     function filter() {
-        const query = folded(field.value.slice(search.start + 1, field.selectionEnd));
+        const query = nameKey(field.value.slice(search.start + 1, field.selectionEnd));
         found = (search.colleagues ?? [])
-            .filter(({ name }) => folded(name).includes(query)).slice(0, MAX_OPTIONS);
+            .filter(({ name }) => nameKey(name).includes(query)).slice(0, MAX_OPTIONS);
         const isProse = /^\s|\n/.test(query) || query.length > MAX_QUERY
             || (search.colleagues && !found.length && /\s/.test(query));
         if (isProse) return close();
@@ -116,7 +109,7 @@ export function mentionPicker(field, session) {
 
     function choose({ id, name, canSee }) {
         if (!canSee) return setText(status, t('notes.mention.cannotSee', { name }));
-        chosen.set(folded(name), id);
+        chosen.set(nameKey(name), id);
         field.setSelectionRange(search.start, field.selectionEnd);
         close();
         // Unlike a change of the value, this can be undone.
@@ -124,6 +117,7 @@ export function mentionPicker(field, session) {
     }
 
     function keyed(event) {
+        if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) close();
         if (!search || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
         const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
         if (event.key === 'Escape') close();

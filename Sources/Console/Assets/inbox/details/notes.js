@@ -3,6 +3,7 @@
 import { Problem, call, newKey, post } from '../../lib/api.js';
 import { h, icon } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { keyLabel } from '../conversation/toolbar.js';
 import { mentionPicker, mentionsIn } from './mentioning.js';
 import { conclusively } from '../../state/outcome.js';
 import { absorbSession, isWritable, may, project, talk } from '../../state/store.js';
@@ -70,6 +71,11 @@ function writing(each) {
         rows: 2, maxlength: 1000, dir: 'auto', 'aria-label': t('notes.field'),
         placeholder: t('notes.placeholder'),
         oninput: () => { one.about = text.value; },
+        onkeydown: (event) => {
+            if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
+            event.preventDefault();
+            if (isWritable() && !event.repeat) write(event.shiftKey ? 'notes' : 'remarks')();
+        },
     });
     text.value = one.about;
     field = { one, text, isOn: isWritable() };
@@ -87,11 +93,11 @@ function writing(each) {
     return h('div.about', text, mentionPicker(text, each), h('footer',
         h('button', {
             type: 'button', disabled: isOff, onclick: write('notes'),
-            title: t('notes.privateHint'),
+            title: `${t('notes.privateHint')} (${keyLabel('Shift+Enter')})`,
         }, t('notes.private')),
         h('button', {
             type: 'button', disabled: isOff, onclick: write('remarks'),
-            title: t('notes.teamHint'),
+            title: `${t('notes.teamHint')} (${keyLabel('Enter')})`,
         }, t('notes.team'))));
 }
 

@@ -1,30 +1,21 @@
 // Turns the HTML of a clipboard or a drop into formatted text. The HTML is parsed into an inert
 // document, which runs and loads nothing. Only its text and known styles are read.
 
-import { isAddress, isTooLong, misleads, webAddress } from './addresses.js';
+import { cssOf, defused } from './css.js';
+import { suggestedDeletions } from './googledocs.js';
+import { takeMarkers } from './lists.js';
+import { removeWithLine, unseenIn } from './unseen.js';
 
-/** Longer HTML is pasted as plain text. */
+/** Longer HTML, not counting embedded pictures, is pasted as plain text. */
 const HTML_LIMIT = 2_000_000;
-const SKIPPED = /^(head|script|noframes|noscript|template|title|svg|iframe|object|select)$/;
 const PARAGRAPH = /^(p|h[1-6])$/;
 const BLOCK = new RegExp('^(p|h[1-6]|div|li|ul|ol|dl|dt|dd|tr|table|pre|blockquote|hr|section'
     + '|article|header|footer|aside|nav|main|figure|figcaption|address|details|summary)$');
 const TAG_STYLES = {
-    bold: /^(b|strong|h[1-6])$/, italic: /^(i|em)$/, underline: /^(u|ins)$/,
+    bold: /^(b|strong|h[1-6])$/, italic: /^(i|em)$/, underline: /^u$/,
     strikethrough: /^(s|strike|del)$/, code: /^(code|kbd|samp|tt)$/, pre: /^pre$/,
     blockquote: /^blockquote$/, spoiler: /^tg-spoiler$/,
 };
-
-/** Renames what the Content Security Policy would report and drop even in an inert document. */
-const defused = (html) => html
-    .replace(/<(\/?)style\b/gi, '<$1noframes').replace(/<(base|link)\b/gi, '<wbr')
-    .replace(/<[a-z](?:[^<>"]|"[^"]*")*>/gi, (tag) => tag
-        .replace(/\sstyle\s*=/gi, ' data-css=').replace(/\son[a-z]+\s*=/gi, ' data-on='));
-
-function cssOf(element) {
-    const rules = (element.getAttribute('data-css') ?? '').toLowerCase().split(';');
-    return Object.fromEntries(rules.map((rule) => rule.split(':').map((each) => each.trim())));
-}
 
 /** The styles in an element, by entity type. CSS wins: Google Docs wraps everything in a <b>. */
 function stylesOf(element, css, outer) {
@@ -39,16 +30,10 @@ function stylesOf(element, css, outer) {
         styles.italic = /^(italic|oblique)/.test(css['font-style']);
     }
     const decoration = `${css['text-decoration']} ${css['text-decoration-line']}`;
-    styles.underline ||= decoration.includes('underline');
+    styles.underline ||= decoration.includes('underline')
+        || (element.localName === 'ins' && !decoration.includes('none'));
     styles.strikethrough ||= decoration.includes('line-through');
     return styles;
-}
-
-function markerOf(item) {
-    const list = item.parentElement;
-    if (list.localName !== 'ol') return '• ';
-    const items = [...list.children].filter((each) => each.localName === 'li');
-    return `${list.start + items.indexOf(item)}. `;
 }
 
 /** Collects text and entities. White space between words and blocks waits for the next word. */
@@ -103,30 +88,10 @@ function readText(data, styles, keepsSpace, writer) {
     }
 }
 
-/** An anchor's `url` if it can be a link, or else the address to be `spelled` out after it. */
-function targetOf(anchor) {
-    const href = (anchor.getAttribute('href') ?? '').trim().replaceAll(' ', '%20');
-    const label = anchor.textContent;
-    if (!label.trim() || !/^(https?:\/\/|mailto:|tel:)/i.test(href)) return {};
-    const url = /^http/i.test(href) && webAddress(href);
-    if (url && !isTooLong(url) && !misleads(label, url)) return { url };
-    // Telegram links a label that is an address by itself. Its target is often a click tracker.
-    if (url && isAddress(label)) return {};
-    const spelled = href.replace(/^(?:mailto|tel):([^?]*).*/i, '$1');
-    const bare = (text) => text.replace(/^https?:|[\s()/-]/g, '');
-    return bare(label).includes(bare(spelled)) ? {} : { spelled };
-}
-
-function readElement(element, outer, outerKeepsSpace, writer) {
+function readElement(element, outer, outerKeepsSpace, context) {
+    const { writer, markers, targetOf } = context;
     const tag = element.localName;
     const css = cssOf(element);
-    if (SKIPPED.test(tag) || element.hidden || css.display === 'none') return;
-    if (css['mso-list'] === 'ignore') {
-        // Word draws a list's bullets with letters of a symbol font.
-        const marker = element.textContent.trim();
-        writer.marker(marker.length > 1 ? `${marker} ` : '• ');
-        return;
-    }
     const styles = stylesOf(element, css, outer);
     const { url, spelled } = tag === 'a' ? targetOf(element) : {};
     if (url) styles.text_link = url;
@@ -134,12 +99,13 @@ function readElement(element, outer, outerKeepsSpace, writer) {
     const keepsSpace = tag === 'pre' || (space ? /^(pre|break)/.test(space) : outerKeepsSpace);
     const isBlock = BLOCK.test(tag) && !element.parentElement.closest('td:not(:only-child), th');
     // Word processors make a paragraph of every line.
-    const isSpaced = PARAGRAPH.test(tag) && !/^Mso/.test(element.className)
+    const isSpaced = PARAGRAPH.test(tag) && !/^(x_)?Mso|^Paragraph /.test(element.className)
         && !/^0[a-z]*$/.test(css['margin-bottom'] ?? '') && !element.closest('li, td');
     if (tag === 'tr') writer.row();
     else if (isBlock) writer.lines(isSpaced ? 2 : 1);
     else if (BLOCK.test(tag)) writer.space();
-    if (tag === 'li') writer.marker(markerOf(element));
+    const marker = markers.get(element);
+    if (marker) writer.marker(isBlock ? marker : marker.trimStart());
     if (/^t[dh]$/.test(tag) && element.previousElementSibling) writer.cell();
     if (tag === 'br') writer.write('\n', { ...styles, text_link: null });
     if (tag === 'img' && /^\p{Extended_Pictographic}\P{L}*$/u.test(element.alt)) {
@@ -148,24 +114,44 @@ function readElement(element, outer, outerKeepsSpace, writer) {
     for (const child of element.childNodes) {
         if (child.nodeType === Node.TEXT_NODE) readText(child.data, styles, keepsSpace, writer);
         else if (child.nodeType === Node.ELEMENT_NODE) {
-            readElement(child, styles, keepsSpace, writer);
+            readElement(child, styles, keepsSpace, context);
         }
     }
     if (spelled) {
         writer.write(` (${spelled})`, outer);
         writer.value.hasAddresses = true;
     }
-    if (tag === 'li') writer.marker('');
+    if (marker) writer.marker('');
     if (isBlock) writer.lines(isSpaced ? 2 : 1);
 }
 
-/** The { text, entities } of some HTML; null if it has nothing that its plain text lacks. */
-export function fromHTML(html, hasPlainText) {
+/** Browsers copy a whole line of a list as a list of one item, whatever its real number is. */
+function isLoneItem(markers, body) {
+    const [[item, marker]] = markers;
+    return markers.size === 1 && item.localName === 'li' && /^(•|1\.) $/.test(marker)
+        && item.textContent.trim() === body.textContent.trim();
+}
+
+/**
+ * Reads the HTML of a DataTransfer, or returns null. The result has `text` and `entities`, and
+ * says how they differ from the plain text: `hasOmissions`, `hasLists` and `hasAddresses`.
+ * `targetOf` gives an anchor's `url`, or an address to be `spelled` out after it.
+ */
+export function readHTML(data, targetOf = () => ({})) {
+    const html = data.getData('text/html').replace(/(src=["'])data:[^"']*/gi, '$1');
     if (!html || html.length > HTML_LIMIT) return null;
-    const { body } = new DOMParser().parseFromString(defused(html), 'text/html');
-    for (const each of body.querySelectorAll('br.Apple-interchange-newline')) each.remove();
+    const page = new DOMParser().parseFromString(defused(html), 'text/html');
+    const omitted = [...unseenIn(page), ...suggestedDeletions(page, data)];
+    const hasOmissions = omitted.some((node) => node.textContent.trim());
+    for (const node of omitted) removeWithLine(node);
+    if (!page.body) return { text: '', entities: [], hasOmissions };
+    // Word on the web ends every paragraph with a space.
+    for (const end of page.querySelectorAll('.TextRun ~ .EOP')) {
+        if (end.parentElement.textContent.trim()) end.remove();
+    }
+    const markers = takeMarkers(page);
     const writer = openWriter();
-    readElement(body, {}, false, writer);
-    const { text, entities, hasAddresses } = writer.value;
-    return entities.length || hasAddresses || !hasPlainText ? { text, entities } : null;
+    readElement(page.body, {}, false, { writer, markers, targetOf });
+    const hasLists = markers.size > 0 && !isLoneItem(markers, page.body);
+    return { ...writer.value, hasOmissions, hasLists };
 }
