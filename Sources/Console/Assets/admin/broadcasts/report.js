@@ -27,10 +27,12 @@ function figures(project, broadcast) {
         && t('broadcast.shareOfSent', { share: percent(Math.min(report[name] / report.sent, 1)) }));
     const revenue = figure('revenue', report.revenue.length ? revenueLines(broadcast) : '–',
         t('broadcast.meaning.revenue'));
+    const meaning = (name) => (name === 'failed' && report.walletBlocked
+        ? t('broadcast.walletBlocked', { number: number(report.walletBlocked) })
+        : t(`broadcast.meaning.${name}`));
     return [
         h('h2', t('broadcast.delivery')),
-        tiles(DELIVERY.map((name) =>
-            figure(name, number(report[name]), t(`broadcast.meaning.${name}`)))),
+        tiles(DELIVERY.map((name) => figure(name, number(report[name]), meaning(name)))),
         h('h2', t('broadcast.response')),
         tiles([share('answered'), share('unsubscribed'),
             ...(hasOutcomes(project) || report.revenue.length ? [revenue] : [])]),

@@ -25,7 +25,8 @@ function deliveryAdvice({ delivery: outcome, kind, failure, failureCode, advice 
     if (outcome === 'uncertain') {
         return isChange ? t('delivery.uncertainChange') : t('delivery.uncertain');
     }
-    const reason = failure || t('delivery.rejected');
+    const reason = failureCode === 'walletBlocked' ? t('delivery.walletBlocked')
+        : failure || t('delivery.rejected');
     return [
         isChange ? t('delivery.failedChange', { reason }) : t('delivery.failed', { reason }), ' ',
         textOr(`delivery.advice.${failureCode}`, advice),
