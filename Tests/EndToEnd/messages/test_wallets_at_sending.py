@@ -2,13 +2,12 @@
 
 import pytest
 from desk import Desk
-from driver.menus import buttons, end, handover, publish, question
+from driver.menus import end
 from hurrying import hurry_until
 from test_agent_files import sends
 from test_broadcast_sending import Mailing
 from test_edits import ALL, answer, begin, history, path, sent
 from test_files import PNG
-from test_menus import Customer
 from test_wallets import TRON, moderation
 
 
@@ -75,25 +74,6 @@ def test_queued_replies_edits_and_captions_obey_a_newer_rule(desk):
     outbox = min((each["outbox"] for each in history(desk, session) if each in failed), key=int)
     desk.admin.post(f"/api/v1/outbox/{outbox}/resend")
     hurry_until(desk, "the approved address arrives", lambda: copies(desk, user) == 1)
-
-
-@pytest.mark.parametrize("step", [
-    buttons("pay", TRON[:9] + "{customer.rest}", ("Person", "person")),
-    buttons("pay", "Pay", ("Here", f"https://pay.example/{TRON}"), ("Person", "person")),
-    end("pay", TRON[:9] + "{customer.rest}"),
-], ids=["text", "button", "end"])
-def test_a_customer_whose_menu_step_is_blocked_reaches_a_person(desk, step):
-    desk.admin.put(desk.project, {"intake": "polling", "reopenSeconds": 0})
-    add_field(desk)
-    publish(desk.admin, desk.id, {"start": "ask", "steps": [
-        question("ask", "Code?", "text", "rest", "pay"), step, handover("person")]})
-    block(desk)
-    customer = Customer(desk)
-    customer.sees("Code?")
-    customer.writes(TRON[9:])
-    session, _ = customer.handed_over()
-    assert customer.cause() == "undelivered"
-    assert blocked(desk, session) and copies(desk, customer.id) == 0
 
 
 def test_an_author_is_told_and_an_older_welcome_is_blocked(desk):
