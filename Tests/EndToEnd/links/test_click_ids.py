@@ -98,7 +98,7 @@ def test_a_code_as_the_start_value_counts_and_routes_like_a_click(new_desk, thre
     for node in (2, 3):
         assert shop.desk.post_update(update, node).status == 200
     shop.desk.write(user, f"/start {shop.code}")
-    first, second = shop.clicks(2)
+    first, second = sorted(shop.clicks(2), key=lambda click: not click["clickIds"])
     assert (first["clickIds"], second["clickIds"]) == ({"custom": "net-7"}, {})
     assert first["utm"]["source"] == "telegram ads"
     assert first["fingerprint"] == second["fingerprint"] is not None
@@ -111,6 +111,21 @@ def test_a_code_as_the_start_value_counts_and_routes_like_a_click(new_desk, thre
     shop.desk.wait_known()
     shop.customer(f"/start {shop.code}")
     assert shop.admin.get(shop.link, fresh=1)["starts"] == 2
+
+
+def test_a_repeated_click_id_is_one_click(new_desk, three_nodes):
+    shop = new_shop(new_desk, three_nodes)
+    shop.admin.put(shop.path, {"clickIdParameter": "subid"})
+    shop.desk.wait_known()
+    users = [new_user() for _ in range(3)]
+    for number in range(10):
+        update = telegram.message_update(
+            new_update_id(), users[number // 4], f"/start {shop.code}__N1")
+        assert shop.desk.post_update(update, 1 + number % 3).status == 200
+    shop.customer(f"/start {shop.code}__N2")
+    assert sorted(click["clickIds"]["custom"] for click in shop.clicks(2)) == ["N1", "N2"]
+    assert shop.admin.get(shop.link, fresh=1)["starts"] == 2
+    assert shop.admin.get(f"{shop.link}/report")["funnel"]["starts"] == 2
 
 
 def test_the_google_file_has_each_reportable_conversion_once(new_desk, three_nodes):

@@ -139,6 +139,11 @@ def transaction_id(customer, marker):
     customer.agent("outcomes", type="sale", transactionId=marker)
 
 
+def refund_id(customer, marker):
+    outcomes.enable(customer.desk.admin, customer.desk.id)
+    customer.agent("outcomes", type="refund", transactionId=f"order-{new_update_id()}", refundId=marker)
+
+
 def translation(customer, marker):
     """The node must allow a service on this machine."""
     desk, service = customer.desk, FakeTranslator(customer.desk.standin)
@@ -241,6 +246,7 @@ STORED = {
     "bot program's refused message": refused_bot_message,
     "profile field": profile_field,
     "transaction ID": transaction_id,
+    "refund ID": refund_id,
     "charge ID": lambda c, m: c.sends(successful_payment={
         "currency": "XTR", "total_amount": 5, "telegram_payment_charge_id": m}),
     "private note": lambda c, m: c.agent("notes", text=m),

@@ -8,7 +8,7 @@ import { moneyText } from '../../lib/money.js';
 import { retryButton } from '../../lib/notice.js';
 import { updateGuarded } from '../../lib/placeholder.js';
 import { changed, isWritable, itemsOf, state, talk } from '../../state/store.js';
-import { changes, correctOutcome, recordOutcome, toggleVoided } from './dialogs.js';
+import { changes, correctOutcome, recordOutcome, seen, toggleVoided } from './dialogs.js';
 import { mayCorrect, mayRecord } from './permissions.js';
 import { outcomeText } from './words.js';
 
@@ -21,22 +21,29 @@ const ALWAYS_SHOWN = 3;
 const MORE = 20;
 
 /** A row's buttons stay in place when it changes, so that a closing dialog returns the focus. */
-function outcomeRow(types) {
+function outcomeRow(current) {
     let outcome = null;
     const button = (run) => h('button.quiet', { type: 'button', onclick: run });
-    const correct = button(() => correctOutcome(outcome, types()));
+    const correct = button(() => correctOutcome(outcome, current().types));
+    const refundTypes = () => current().types.filter(({ kind }) => kind === 'refund');
+    const refund = button(() => recordOutcome(current().session, refundTypes(), outcome));
     const toggle = button(() => toggleVoided(outcome));
-    const buttons = h('div.outcome-buttons', correct, toggle);
+    const buttons = h('div.outcome-buttons', correct, toggle, refund);
     const text = h('div');
     const node = h('li', text, buttons);
 
     function draw(next, isEditable) {
         if (next !== outcome) text.replaceChildren(...description(next));
         outcome = next;
-        buttons.hidden = !isEditable;
-        correct.hidden = outcome.voided;
+        correct.hidden = !isEditable || outcome.voided;
+        toggle.hidden = !isEditable;
+        // A refund finds its sale by the transaction ID.
+        refund.hidden = outcome.kind !== 'sale' || outcome.voided || !outcome.transactionId
+            || !refundTypes().length || !mayRecord(current().session);
+        buttons.hidden = toggle.hidden && refund.hidden;
         const verb = t(outcome.voided ? 'sales.restore.verb' : 'sales.void.verb');
-        for (const [control, name] of [[correct, t('sales.correct')], [toggle, verb]]) {
+        const names = [[correct, t('sales.correct')], [toggle, verb], [refund, t('sales.refund')]];
+        for (const [control, name] of names) {
             setText(control, name);
             set(control,
                 { disabled: !isWritable(), 'aria-label': `${name}: ${outcomeText(outcome)}` });
@@ -46,7 +53,7 @@ function outcomeRow(types) {
     return { node, draw };
 }
 
-function description({ name, kind, amount, currency, at, source, agent, transactionId, voided }) {
+function description({ name, kind, amount, currency, at, source, agent, voided, ...ids }) {
     const sign = kind === 'refund' && /[1-9]/.test(amount) ? '-' : '';
     const by = source === 'agent' ? agent && labelled(agent) : t(`sales.source.${source}`);
     return [
@@ -54,7 +61,8 @@ function description({ name, kind, amount, currency, at, source, agent, transact
             amount && h('span', moneyText(sign + amount, currency))),
         h('p.hint', voided && [h('span.pill', t('sales.voided')), ' '],
             h('time', { datetime: at, title: full(at) }, calendarDate(at)),
-            [by, transactionId].filter(Boolean).map((each) => [' · ', h('bdi', each)])),
+            [by, ids.transactionId, ids.refundId].filter(Boolean)
+                .map((each) => [' · ', h('bdi', each)])),
     ];
 }
 
@@ -98,6 +106,7 @@ export function outcomesCard({ id, project: projectID, customer }) {
         const answer = await read().catch(() => null);
         if (mine !== turn) return;
         outcomes = answer ?? outcomes;
+        for (const each of answer ?? []) seen.set(each.id, each);
         hasFailed = !answer;
         changed();
     }
@@ -110,7 +119,7 @@ export function outcomesCard({ id, project: projectID, customer }) {
         requested = wanted;
         const shown = (outcomes ?? []).slice(0, limit);
         reconcile(list, shown.map((each) => ({ key: each.id })), () => {
-            const row = outcomeRow(() => current.types);
+            const row = outcomeRow(() => current);
             rows.set(row.node, row);
             return row.node;
         });

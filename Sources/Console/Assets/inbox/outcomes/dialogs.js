@@ -5,7 +5,7 @@ import { field, formDialog } from '../../lib/dialog.js';
 import { h, loadStyles, set } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { CURRENCIES, readAmount } from '../../lib/money.js';
-import { tell } from '../../lib/notice.js';
+import { tell, warn } from '../../lib/notice.js';
 import { choice, choose } from '../../lib/theme.js';
 import { plain } from '../../lib/typed.js';
 import { conclusively } from '../../state/outcome.js';
@@ -17,25 +17,43 @@ await Promise.all([loadTexts('sales'), loadStyles('/assets/inbox/outcomes/outcom
 
 /** Counts this page's changes, so that the panel reloads after one in an earlier session. */
 export const changes = { count: 0 };
+/** The outcomes that this page has seen, by ID. They show that a request was a repetition. */
+export const seen = new Map();
+
+/** The texts for the problems of an order, by field and rule. */
+const FIELD_ERRORS = {
+    'currency conflict': () => t('sales.error.otherCurrency'),
+    'transactionId limit': () => t('sales.error.full'),
+    'transactionId required': () => t('sales.error.noTransaction'),
+    'transactionId unique': () => t('sales.error.taken'),
+};
 
 /**
  * A dialog that makes one change, however often it is submitted. `request()` returns
- * { method, path, body, text }, or false. `refused` returns true if it has shown a problem.
+ * { method, path, body, text }, or false. `refused` returns true if it has shown a problem, and
+ * `repeated` if it has shown that the request added nothing.
  */
-function changeDialog(title, content, { request, done, refused, ...options }) {
+function changeDialog(title, content, { request, done, refused, repeated, ...options }) {
     let key = newKey();
     const alert = alertsAbout();
     let isInDoubt = false;
+    const earlier = new Map(seen);
 
     async function submit({ said }) {
         const change = request(said);
         if (!change) return false;
         const { method, path, body, text } = change;
         try {
-            const { data } = await conclusively({ key, kind: 'outcome', text },
+            const { data, id = data?.id } = await conclusively({ key, kind: 'outcome', text },
                 (used) => call(method, path, body, { key: used }));
             changes.count += 1;
             changed();
+            if (data) seen.set(id, data);
+            if (repeated?.(data ?? earlier.get(id), earlier.has(id), said)) {
+                [key, isInDoubt] = [newKey(), false];
+                if (!node.open) warn(t('sales.notSaved', { outcome: text }), said.textContent);
+                return false;
+            }
             tell(done, { detail: data ? outcomeText(data) : text });
             return true;
         } catch (problem) {
@@ -53,8 +71,11 @@ function changeDialog(title, content, { request, done, refused, ...options }) {
     node.querySelector(':checked, [type=submit]').focus();
 }
 
-/** The controls for a type and an amount. Returns { nodes, read(said), refused(problem, said) }. */
-function outcomeForm(types, stored, transaction) {
+/**
+ * The controls for a type and an amount, and for the IDs of a new outcome.
+ * Returns { nodes, read(said), refused(problem, said), repeated(outcome, wasSeen, said) }.
+ */
+function outcomeForm(types, stored, { isNew = false } = {}) {
     const radios = types.map(({ key }) =>
         h('input', { type: 'radio', name: 'type', value: key, checked: key === stored.type }));
     const typed = { autocomplete: 'off', spellcheck: 'false' };
@@ -63,7 +84,14 @@ function outcomeForm(types, stored, transaction) {
         list: 'currencies', autocapitalize: 'characters',
         value: stored.currency ?? choice('currency') ?? '',
     });
-    const controls = { amount, currency, transactionId: transaction };
+    const transactionId = isNew && h('input', typed, { value: stored.transactionId ?? '' });
+    const refundId = isNew && h('input', typed);
+    const controls = { amount, currency, transactionId, refundId };
+    const chosen = () => types[radios.findIndex((each) => each.checked)];
+    const isRefund = () => isNew && chosen().kind === 'refund';
+    const refundField = isNew && field(t('sales.refundId'), refundId, t('sales.refundIdHint'));
+    const showRefundField = () => { if (isNew) refundField.hidden = !isRefund(); };
+    showRefundField();
 
     function reject(said, name, text = t(`sales.error.${name}`)) {
         const control = set(controls[name], { 'aria-invalid': 'true' });
@@ -73,54 +101,79 @@ function outcomeForm(types, stored, transaction) {
     }
 
     function read(said) {
-        for (const control of [amount, currency]) set(control, { 'aria-invalid': null });
-        const { key: type, name } = types[radios.findIndex((each) => each.checked)];
-        if (!amount.value.trim()) return { type, name, amount: null, currency: null };
+        for (const control of Object.values(controls).filter(Boolean)) {
+            set(control, { 'aria-invalid': null });
+        }
+        const { key: type, name } = chosen();
+        const values = {
+            type, name, amount: null, currency: null,
+            transactionId: (isNew && transactionId.value.trim()) || undefined,
+            refundId: (isRefund() && refundId.value.trim()) || undefined,
+        };
+        if (!amount.value.trim()) return values;
         const code = plain(currency.value).toUpperCase();
         const value = amount.value === stored.amount && code === stored.currency
             ? stored.amount : readAmount(amount.value, code);
         if (!value) return reject(said, 'amount', t('sales.error.format'));
         if (!code) return reject(said, 'currency');
-        return { type, name, amount: value, currency: code };
+        return { ...values, amount: value, currency: code };
     }
 
-    function refused({ code, field: name }, said) {
-        if (code === 'transaction_conflict') reject(said, name, t('sales.error.taken'));
+    function refused({ code, field: name, rule }, said) {
+        const special = FIELD_ERRORS[`${name} ${rule}`];
+        if (code === 'transaction_conflict') {
+            if (isRefund()) reject(said, 'refundId', t('sales.error.refundTaken'));
+            else if (isNew) reject(said, name, t('sales.error.taken'));
+            else said.textContent = t('sales.error.taken');
+        } else if (code === 'needs_level' && isRefund() && refundId.value.trim()) {
+            reject(said, 'refundId', t('sales.error.refundLevel'));
+        } else if (special && controls[name]) reject(said, name, special());
         else if (controls[name]) reject(said, name);
         else if (name === 'type') said.textContent = t('sales.error.type');
         return Boolean(said.textContent);
     }
 
+    function repeated(outcome, wasSeen, said) {
+        if (outcome?.voided) said.textContent = t('sales.repeat.voided');
+        else if (wasSeen && isRefund()) reject(said, 'refundId', t('sales.repeat.refund'));
+        else if (wasSeen) said.textContent = t('sales.repeat.recorded');
+        return Boolean(said.textContent);
+    }
+
     return {
-        read, refused,
+        read, refused, repeated,
         nodes: [
-            h('fieldset', h('legend', t('sales.type')), h('div.choices', types.map(
-                ({ name }, at) => h('label.choice', radios[at], h('bdi.name', name))))),
+            h('fieldset', { onchange: showRefundField }, h('legend', t('sales.type')),
+                h('div.choices', types.map(
+                    ({ name }, at) => h('label.choice', radios[at], h('bdi.name', name))))),
             h('div.outcome-money', field(t('sales.amount'), amount),
                 field(t('sales.currency'), currency)),
             h('datalist', { id: 'currencies' },
                 CURRENCIES.map((value) => h('option', { value }))),
-            transaction && field(t('sales.transaction'), transaction, t('sales.transactionHint')),
+            isNew && field(t('sales.transaction'), transactionId, t('sales.transactionHint')),
+            refundField,
         ],
     };
 }
 
-/** Asks for an outcome of one of the project's `types`, and records it in the session. */
-export function recordOutcome(session, types) {
+/**
+ * Asks for an outcome of one of the project's `types`, and records it in the session. The form
+ * begins with the values of `preset`.
+ */
+export function recordOutcome(session, types, preset = {}) {
     if (document.querySelector('dialog[open]')) return;
-    const transaction = h('input', { autocomplete: 'off', spellcheck: 'false' });
-    const form = outcomeForm(types, { type: types[0].key }, transaction);
+    const form = outcomeForm(types, { ...preset, type: types[0].key }, { isNew: true });
     changeDialog(t('sales.recordTitle', session.customer), form.nodes, {
         verb: t('sales.record'), done: t('sales.recorded'), refused: form.refused,
+        repeated: form.repeated,
         request: (said) => {
             const values = form.read(said);
             if (!values) return false;
-            const { type, amount, currency } = values;
-            const transactionId = transaction.value.trim() || undefined;
+            const { type, amount, currency, transactionId, refundId } = values;
             if (currency) choose('currency', currency);
             return {
                 method: 'POST', path: `/sessions/${session.id}/outcomes`, text: outcomeText(values),
-                body: { type, transactionId, ...(amount && { amount, currency }) },
+                body: { type, transactionId, refundId, ...(amount && { amount, currency }) },
             };
         },
     });
@@ -157,5 +210,9 @@ export function toggleVoided(outcome) {
         [h('p.title', h('bdi', outcomeText(outcome))), h('p', t(`sales.${verb}.text`))], {
             verb: t(`sales.${verb}.verb`), done: t(`sales.${verb}.done`), isDanger: !outcome.voided,
             request: () => correction(outcome, { voided: !outcome.voided }),
+            refused: ({ field: name, rule }, said) => {
+                said.textContent = FIELD_ERRORS[`${name} ${rule}`]?.() ?? '';
+                return Boolean(said.textContent);
+            },
         });
 }
