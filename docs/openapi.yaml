@@ -2789,8 +2789,9 @@ paths:
       summary: Correct or void an outcome
       description: >-
         Adds a history item and an audit log entry, unless nothing changes. The time, the transaction ID and the
-        credited links and agent stay. The caller must be a manager, or the agent who recorded the outcome. Requires
-        feature level 4.
+        credited links and agent stay, except that a refund is credited as its sale is. The caller must be a manager, or
+        the agent who recorded the outcome. Requires feature level 4. From level 5, a change that would give an order a
+        second sale, customer or currency is refused as a new outcome would be.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -10666,7 +10667,8 @@ components:
           type: [string, 'null']
           description: >-
             The key of a type of kind `sale` that Telegram's `successful_payment` messages record, with Telegram's charge
-            ID as the transaction ID. A message to an open session that is full records nothing.
+            ID as the transaction ID, unless that is empty or `_`. A message to an open session that is full records
+            nothing.
         refund:
           type: [string, 'null']
           description: The key of a type of kind `refund` that Telegram's `refunded_payment` messages record.
@@ -10702,9 +10704,19 @@ components:
           minLength: 1
           maxLength: 255
           description: >-
-            At most 255 bytes. A project records each ID once, and once more as a refund, which is credited as its sale
-            was. A repeated request returns the first outcome, even if that was corrected or voided. Another customer,
-            type or amount fails with `transaction_conflict`. The ID is forgotten when its session is erased or deleted.
+            The order's ID, of at most 255 bytes. An order has one lead, one sale, and one refund for each `refundId`.
+            A repeated request returns the first outcome, even if that was corrected or voided. Another customer, type
+            or amount fails with `transaction_conflict`, unless the outcomes in the way are voided. Refunds are credited
+            as their sale is, in any order of arrival, and must have its currency (422 with the field `currency` and the
+            rule `conflict`). An ID has at most 100 outcomes, and is forgotten when their sessions are erased or
+            deleted. Below feature level 5, an ID has one refund and one other outcome, voided or not.
+        refundId:
+          type: [string, 'null']
+          minLength: 1
+          maxLength: 255
+          description: >-
+            Tells the partial refunds of one order apart. At most 255 bytes. Requires a type of kind `refund`, a
+            `transactionId` and feature level 5.
     OutcomeChange:
       type: object
       description: An absent field stays as it is. A null `amount` removes the amount and the currency.
@@ -10729,6 +10741,7 @@ components:
         amount: {type: [string, 'null'], description: A decimal with all of the currency's places.}
         currency: {type: [string, 'null']}
         transactionId: {type: [string, 'null']}
+        refundId: {type: [string, 'null']}
         at: {$ref: '#/components/schemas/Time'}
         source: {$ref: '#/components/schemas/OutcomeSource'}
         agentId:
@@ -11161,7 +11174,8 @@ components:
             `https://t.me/BOT?start=CODE`, for ads that cannot use a redirect. While the link is active, enabled and not
             expired, each start with exactly its code counts, attributes and routes as a click without parameters.
             `start=CODE__ID` also passes a click ID, which is kept as `custom`; Telegram allows 64 characters in all. A
-            bot program receives the start value unchanged. Absent below feature level 4.
+            bot program receives the start value unchanged. From feature level 5, a repeated ID is the same click.
+            Absent below feature level 4.
         status: {$ref: '#/components/schemas/Lifecycle'}
         projectStatus: {$ref: '#/components/schemas/Lifecycle'}
         name: {type: string}
