@@ -141,7 +141,7 @@ def transaction_id(customer, marker):
 
 def refund_id(customer, marker):
     outcomes.enable(customer.desk.admin, customer.desk.id)
-    customer.agent("outcomes", type="refund", transactionId=f"order-{new_update_id()}", refundId=marker)
+    customer.agent("outcomes", type="refund", transactionId=str(new_update_id()), refundId=marker)
 
 
 def translation(customer, marker):
