@@ -36,6 +36,12 @@ struct ProgramWatch {
     private var owed: [Owed] = []
     private var lastID: Int64 = 0
     private var allowed = AllowedUpdates()
+    /// The customers whom people had after the last entry.
+    private var withPeople: Set<Int64> = []
+    /// Whether the program was on, at level 5, after the last entry.
+    private var isEnabled = false
+    /// Whether the program has asked for updates about handovers.
+    private var isTold: Bool { allowed.contains(ProgramUpdate.handoverKind) }
     /// The messages that were written to a person.
     private var personal: Set<Int64> = []
 
@@ -51,15 +57,22 @@ struct ProgramWatch {
         }
         for case .handedOver(_, let cause) in applied.events { counts.causes.insert(cause) }
         let people = try usersWithPeople(at: entry.index)
+        defer { withPeople = people }
         let before = owed.count
         owed.removeAll { $0.isCustomersText && people.contains($0.update.lane) }
         counts.withheld += before - owed.count
         // Log time can be reset to the past.
         for place in owed.indices { owed[place].at = min(owed[place].at, time) }
-        guard case .done(let result) = outcome else { return try compare(at: entry.index) }
+        var erased: TelegramID?
+        let wasTold = isTold
+        guard case .done(let result) = outcome else {
+            try followHandovers(people, isTold: wasTold, at: entry.index)
+            return try compare(at: entry.index)
+        }
         // A repeated request gets its earlier outcome and changes nothing.
         if let chat = command.erasedChat, result == entry.index.rawValue {
             owed.removeAll { $0.update.user == chat.user }
+            erased = chat.user
         }
         switch command.of(ProgramCommand.self) {
         case .update(let inbound, let asks, let update):
@@ -76,7 +89,36 @@ struct ProgramWatch {
         case .expire: expire(count: Int(result))
         case .failDeliveries, .takeBack, nil: break
         }
+        // A timer can end a handover in the entry that changes the settings or drops the backlog.
+        let isSteady = command.of(ProgramCommand.self).map(Self.keepsBacklog) ?? true
+        if let erased { withPeople.remove(erased.rawValue) }
+        try followHandovers(people, isTold: wasTold && isSteady, at: entry.index)
         try compare(at: entry.index)
+    }
+
+    private static func keepsBacklog(_ command: ProgramCommand) -> Bool {
+        if case .setWebhook = command { false } else { true }
+    }
+
+    /// Adds the new updates about handovers to those that are owed. If the program `isTold` before
+    /// and after the entry, there must be one for each chat that has changed hands.
+    private mutating func followHandovers(_ people: Set<Int64>, isTold: Bool, at index: LogIndex)
+        throws(Violation)
+    {
+        var told: [Int64: Bool] = [:]
+        for (place, queued) in offered.enumerated()
+        where queued.update.kind == ProgramUpdate.handoverKind && queued.id > lastID {
+            owed.insert(Owed(update: queued.update, at: time), at: min(place, owed.count))
+            let words = queued.update.fields.split(separator: UInt8(ascii: "\""))
+            told[queued.update.lane] = words.contains { $0.elementsEqual("started".utf8) }
+        }
+        let wasEnabled = isEnabled
+        isEnabled = state.routing.level >= .fifth && project.map(state.routing.hasProgram) == true
+        guard isTold, wasEnabled, isEnabled else { return }
+        for user in people.symmetricDifference(withPeople).union(told.keys).sorted()
+        where told[user] != people.contains(user) {
+            throw Violation("at \(index) the program is misinformed about customer \(user)")
+        }
     }
 
     /// A comment on a rating is for the managers, not for the program.

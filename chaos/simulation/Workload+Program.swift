@@ -23,7 +23,8 @@ extension Workload {
         case 52..<54: try changeWebhook(project)
         case 54..<62: try programCalls(in: chat, state)
         case 62..<67: try takeFromBot(chat, state)
-        case 67..<95: try giveChatBack(project, state)
+        case 67..<72: try takeChatBack(project, state)
+        case 72..<95: try giveChatBack(project, state)
         case 95..<99:
             if let time = cluster.members[view.node]?.process?.status.logTime {
                 try doLeadersWork(project, state, at: time)
@@ -143,7 +144,9 @@ extension Workload {
 
     private func changeWebhook(_ project: ProjectID) throws {
         let webhook = ProgramWebhook(sealed: [7], origin: "https://bot.example", maxConnections: 40)
-        let kinds: [[Text]] = [[], [], ["message", "callback_query", "shipping_query"]]
+        let kinds: [[Text]] = [
+            [], [ProgramUpdate.handoverKind], ["message", "callback_query", "shipping_query"],
+        ]
         try submit(
             .program(
                 .setWebhook(
@@ -184,6 +187,17 @@ extension Workload {
                 id, by: agents[0], to: somebody, version: version, remark: "", confirmed: true),
         ])
         try submit(command)
+    }
+
+    /// The program takes back a waiting chat, whatever has happened since its node looked.
+    private func takeChatBack(_ project: ProjectID, _ state: RoutingState) throws {
+        guard state.level >= .fifth,
+            let session = state.waiting(in: project, limit: 20).compactMap(state.session)
+                .first(where: { state.objection(toTakingBack: $0) == nil })
+        else { return try giveChatBack(project, state) }
+        try submit(
+            .program(
+                .takeBack(Chat(project: project, user: session.user), version: session.version)))
     }
 
     /// Frequent, or people would soon have every chat.

@@ -163,6 +163,8 @@ extension Session {
         (session.broadcastBox, session.hasStaleContactButton) = (.none, false)
         (session.menuProgress, session.ratingBox) = (nil, .none)
         session.deletedMessages = DeletedMessages()
+        session.recentBotMessages = RecentBotMessages()
+        session.forgetHandover()
         return session
     }
 }

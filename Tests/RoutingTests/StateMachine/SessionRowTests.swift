@@ -64,6 +64,9 @@ import Wire
         let receipt = BroadcastReceipt(
             broadcast: BroadcastID(30), at: time(17_000), session: SessionID(31), isAnswered: true)
         session.broadcastMark = BroadcastMark(receipt: receipt, press: "a", pressedAt: time(18_000))
+        let sent = BotMessage(.sent, messageID: 39)
+        session.recentBotMessages.note(sent, replacing: nil, historyCount: 40, at: time(19_000))
+        (session.isSilentSinceHandover, session.hasMessageUnseenByProgram) = (true, true)
         session.prefer = MemberRule(tags: ["billing"])
         session.moving = MovingPlace(messageID: 15, ordinal: 16)
         return session

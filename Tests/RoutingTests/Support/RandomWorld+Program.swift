@@ -26,6 +26,7 @@ extension RandomWorld {
         var report = PollReport()
         (report.confirmed, report.taken) = (oldest, oldest + 2)
         if world.state.level >= .fifth, oldest % 3 == 0 { report.skipped = oldest }
+        if oldest % 2 == 1 { report.allowedUpdates = AllowedUpdates([ProgramUpdate.handoverKind]) }
         let commands: [ProgramCommand] = [
             .polled(project, report), .expire(project),
             .setWebhook(
@@ -36,8 +37,11 @@ extension RandomWorld {
         if world.state.level >= .fifth, dice.once(in: 4) {
             let chat = Chat(project: project, user: TelegramID(Int64(dice.roll(1...25))))
             let refusal = BotMessage(.refused, messageID: 0, kind: "text", text: "goods")
+            let waiting = world.state.waiting(in: project, limit: 1).first
+                .flatMap(world.state.session)
             return dice.pick([
                 .program(.failDeliveries(project, [oldest])), .botCall(.record(chat, refusal)),
+                .program(.takeBack(waiting?.chat ?? chat, version: waiting?.version ?? 1)),
             ])
         }
         return .program(dice.pick(commands))
@@ -63,7 +67,12 @@ extension Samples {
             .failDeliveries(project, [3]), .update(described, asks: nil, nil),
         ]
         let refusal = BotMessage(.refused, messageID: 0, kind: "k", text: "t")
-        return commands.map { .program($0) }
-            + [.botCall(.record(Chat(project: project, user: user), refusal))]
+        var edit = BotMessage(.edited, messageID: 0, kind: "k", text: "t")
+        edit.editedAt = LogTime(milliseconds: 4)
+        let chat = Chat(project: project, user: user)
+        return commands.map { .program($0) } + [
+            .botCall(.record(chat, refusal)), .botCall(.record(chat, edit)),
+            .program(.takeBack(chat, version: 3)),
+        ]
     }
 }
