@@ -98,7 +98,8 @@ final class Workload {
         let seldom = cluster.faults.seldom
         if seldom > 0, cluster.chance.happens(permille: seldom) { return try self.seldom(project) }
         switch cluster.chance.number(0...99) {
-        case 0..<29: try message(project)
+        case 0..<28: try message(project)
+        case 28: try actForSpend(project)
         case 29..<31: try actForOutcomes(project)
         case 31..<33: try editProfile(project)
         case 33..<36: try actForRatings(project)

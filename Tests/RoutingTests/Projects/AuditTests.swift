@@ -264,7 +264,7 @@ import Wire
             .exportedConversions, .resentConversion,
             .raisedLevel, .rotatedKey, .storedFile, .deletedFile,
             .createdDestination, .changedDestination, .removedDestination,
-            .correctedOutcome, .changedPushDevices,
+            .correctedOutcome, .changedPushDevices, .changedSpend,
             .createdBroadcast, .changedBroadcast, .removedBroadcast, .startedBroadcast,
             .pausedBroadcast, .resumedBroadcast, .cancelledBroadcast, .sentBroadcastTrial,
             .changedMenuDraft, .publishedMenu, .unpublishedMenu,

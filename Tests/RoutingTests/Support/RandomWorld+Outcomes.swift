@@ -29,6 +29,7 @@ extension RandomWorld {
     /// A project's outcome types change, or an outcome is recorded or corrected.
     mutating func selling() -> Command {
         let project = dice.pick(projects)
+        if isNewest, world.index % 64 == 3 { return spending(in: project) }
         if world.state.outcomeTypes(of: project).types.isEmpty || dice.once(in: 12) {
             var types = OutcomeTypes.sample
             if dice.once(in: 3) { types.types.removeFirst() }

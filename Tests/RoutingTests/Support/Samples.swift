@@ -124,7 +124,7 @@ enum Samples {
             sends,
             zonesAndBots,
             [.undelivered(.dismiss(OutboxID(160), by: AgentID(2)))],
-            seenConditions,
+            seenConditions, adSpend,
             [.profile(.purge([SessionID(40)]))],
             [.conversions(.resend(ConversionDestinationID(9), sequence: 3, by: AgentID(2)))],
         ]

@@ -1,0 +1,17 @@
+import Routing
+import Wire
+
+/// Ad spend, which the cluster refuses below feature level 5.
+extension Workload {
+    /// Sets or removes the spend of a few days, from any node's possibly stale view.
+    func actForSpend(_ project: ProjectID) throws {
+        guard let state = view?.state, state.level >= .fifth, let euro = Currency("EUR"),
+            let link = state.links.first(where: { $0.settings.project == project })
+        else { return }
+        let entries = AdSpend.days.prefix(3).map { day in
+            let amount = Money(units: Int64(cluster.chance.number(0...2)), euro)
+            return SpendEntry(link: link.id, day: day, amount: amount)
+        }
+        try submit(.adSpend(.set(project, by: agents[0], entries)))
+    }
+}
