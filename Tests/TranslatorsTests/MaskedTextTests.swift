@@ -131,9 +131,9 @@ import Wire
 
     @Test func textWithoutWordsNeedsNoTranslation() {
         for text: Text in ["", "👍", "42", "$50 https://a.example @ada"] {
-            #expect(!Translator.needsTranslation(text))
+            #expect(!Translator.needsTranslation(SourceText(text)))
         }
-        #expect(Translator.needsTranslation("好"))
+        #expect(Translator.needsTranslation(SourceText("好")))
     }
 
     /// Restoring may separate an address from its neighbours, and changes nothing else.
