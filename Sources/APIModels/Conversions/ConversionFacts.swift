@@ -25,8 +25,8 @@ package enum ConversionSkip: Error, Hashable, CaseIterable {
         case .corrected: "corrected"
         case .notChosen: "notChosen"
         case .tooOld: "tooOld"
-        case .noAmount: ConversionRecord.noAmount.string
-        case .noRate: ConversionRecord.noRate.string
+        case .noAmount: "noAmount"
+        case .noRate: "noRate"
         case .alreadySent: "alreadySent"
         }
     }

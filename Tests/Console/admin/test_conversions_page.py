@@ -24,7 +24,7 @@ def click(scope, name):
 
 def buy(office, link, **headers):
     """A new customer clicks the link, starts the bot and pays."""
-    answer = request(office.url, "GET", f"/{link['code']}?subid=c1&gclid=g1",
+    answer = request(office.url, "GET", f"/{link['code']}?subid=c1&gclid=g1&fbclid=f1",
                      {"User-Agent": "Mozilla/5.0 Firefox/133.0", **headers})
     token = answer.headers["Location"].partition("start=")[2]
     user = office.customer_writes("Marta Kowalska", f"/start {token}")
@@ -41,7 +41,7 @@ def test_a_manager_sets_up_a_tracker_meta_and_google(new_office, platform):
 
     url = dialog.get_by_label("Postback URL")
     click(page, "Binom")
-    assert url.input_value().endswith("&payout={amount}&cnv_currency={currency}")
+    assert url.input_value().endswith("={click_net_amount}&cnv_currency={click_net_currency}")
     click(dialog, "Cancel")
 
     click(page, "Keitaro")
@@ -111,3 +111,28 @@ def test_a_manager_sets_up_a_tracker_meta_and_google(new_office, platform):
     expect(page.locator("tbody tr").first).to_contain_text(
         "Deleted the conversion destination Keitaro")
     assert "SECRET" not in page.content()
+
+
+def test_a_refused_event_names_its_customer_and_is_resent(new_office, platform):
+    office = new_office(**platform.settings)
+    outcomes.enable(office.admin, office.project)
+    link = office.admin.post("/api/v1/links", {"project": office.project, "name": "Ad"})
+    office.admin.post(f"/api/v1/projects/{office.project}/conversion-destinations", {
+        "name": "Meta", "type": "meta", "pixelId": "1", "accessToken": TOKEN,
+        "events": [{"on": "outcome", "outcome": "sale", "name": "Purchase"}]})
+    platform.answer = lambda target: (400, {"error": {"code": 100, "is_transient": False}})
+    buy(office, link)
+    page = office.desk_of_admin(
+        at=f"#/admin/projects/{office.project}/conversions", width=390, height=780)
+    click(page, "Delivery history")
+    rows = page.get_by_role("dialog").get_by_role("listitem")
+    refused = rows.filter(has_text="Failed, not retried")
+    expect(refused).to_contain_text("Marta Kowalska", timeout=10_000)
+    check_both_themes(page, "conversions-resend-phone")
+    platform.answer = lambda target: (200, {})
+    click(refused, "Resend")
+    expect(refused).to_contain_text("Resent")
+    expect(rows.first).to_contain_text("Delivered", timeout=10_000)
+    refused.get_by_role("link").click()
+    expect(page.get_by_role("dialog")).to_have_count(0)
+    assert "#/all/" in page.url

@@ -16,7 +16,8 @@ const NAME_BYTES = 100;
 const SECRET_BYTES = 2048;
 const MAX_EVENTS = 32;
 const PLACEHOLDERS = ['click_id', 'fbclid', 'gclid', 'gbraid', 'wbraid', 'ttclid', 'event',
-    'event_id', 'amount', 'currency', 'transaction_id', 'time', 'link'];
+    'event_id', 'amount', 'currency', 'transaction_id', 'time', 'link', 'order_id', 'status',
+    'net_amount', 'net_currency', 'click_status', 'click_net_amount', 'click_net_currency'];
 const CONTACT_PLACEHOLDERS = ['email', 'phone', 'telegram_id'];
 
 /** A row for each trigger, with a checkbox and the name that the platform receives. */

@@ -13,13 +13,13 @@ export const PLATFORMS = {
     keitaro: {
         type: 'postback', name: 'Keitaro',
         events: { ...TRACKER_EVENTS, started: 'lead', reachedPerson: 'lead' },
-        url: 'https://TRACKER/KEY/postback?subid={click_id}&status={event}&payout={amount}'
-            + '&currency={currency}&tid={event_id}',
+        url: 'https://TRACKER/KEY/postback?subid={click_id}&status={status}&payout={net_amount}'
+            + '&currency={net_currency}&tid={order_id}',
     },
     binom: {
         type: 'postback', name: 'Binom', events: TRACKER_EVENTS,
-        url: 'https://TRACKER/click.php?cnv_id={click_id}&cnv_status={event}&payout={amount}'
-            + '&cnv_currency={currency}',
+        url: 'https://TRACKER/click.php?cnv_id={click_id}&cnv_status={click_status}'
+            + '&payout={click_net_amount}&cnv_currency={click_net_currency}',
     },
     postback: { type: 'postback', name: t('ads.type.postback'), events: TRACKER_EVENTS },
     meta: {

@@ -1,11 +1,12 @@
 // The dialog with the latest delivery attempts of an outgoing webhook or a conversion destination.
 
 import { empty, pill, pollWhileShown } from '../page.js';
-import { get } from '../../lib/api.js';
+import { get, post } from '../../lib/api.js';
 import { dialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { full, number } from '../../lib/format.js';
 import { loadTexts, t, textOr } from '../../lib/i18n.js';
+import { alertOf } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
 
 await loadTexts('deliveries');
@@ -17,8 +18,15 @@ function outcomePill({ outcome, nextTry }) {
     return nextTry ? pill(t('deliveries.failed'), 'warn') : pill(t('deliveries.abandoned'), 'bad');
 }
 
+/** Only a conversion has a customer, and only until they are erased. */
+const customerLink = ({ customer, sessionId }) => customer && h('a',
+    { href: `#/all/${sessionId}`, dir: 'auto', onclick: (event) => {
+        event.currentTarget.closest('dialog').close();
+    } },
+    customer.name || t('deliveries.customer', customer));
+
 /** Deliveries go out in order, so only the newest attempt's retry can still be due. */
-function attemptRow(attempt, isNewest, { eventName, explainsStatus }) {
+function attemptRow(attempt, isNewest, { eventName, explainsStatus }, resend) {
     const { at, status, reason, nextTry, durationMilliseconds: time } = attempt;
     const error = textOr(`deliveries.reason.${reason}`, attempt.error);
     const details = [
@@ -29,10 +37,15 @@ function attemptRow(attempt, isNewest, { eventName, explainsStatus }) {
     ];
     return h('li',
         h('div', outcomePill(attempt), h('strong', eventName(attempt.event)),
-            h('time', { datetime: at }, full(at))),
+            customerLink(attempt), h('time', { datetime: at }, full(at))),
         h('p', details.filter(Boolean).join(' · ')),
         (status === null || explainsStatus) && error && h('p.ps-reason', error),
-        isNewest && nextTry && h('p', t('deliveries.retry', { at: full(nextTry) })));
+        isNewest && nextTry && h('p', t('deliveries.retry', { at: full(nextTry) })),
+        attempt.isResent && h('p', t('deliveries.resent')),
+        attempt.canResend && h('div', h('button', {
+            type: 'button', 'data-key': attempt.delivery,
+            onclick: (event) => resend(attempt, event.currentTarget),
+        }, t('deliveries.resend'))));
 }
 
 /**
@@ -45,6 +58,13 @@ export async function showHistory({ path, text, gone, ...wording }, onClose) {
     const body = h('div');
     let shown = null;
 
+    async function resend({ delivery }, button) {
+        button.disabled = true;
+        await post(`${path}/${delivery}/resend`).catch(alertOf);
+        button.disabled = false;
+        await load().catch(alertOf);
+    }
+
     async function load() {
         let items;
         try {
@@ -56,9 +76,11 @@ export async function showHistory({ path, text, gone, ...wording }, onClose) {
         }
         if (JSON.stringify(items) === shown) return;
         shown = JSON.stringify(items);
-        body.replaceChildren(items.length
-            ? h('ol', drawEach(items, (each, at) => attemptRow(each, at === 0, wording), 'OL'))
+        const { key } = document.activeElement.dataset;
+        const row = (each, at) => attemptRow(each, at === 0, wording, resend);
+        body.replaceChildren(items.length ? h('ol', drawEach(items, row, 'OL'))
             : empty(t('deliveries.none'), t('deliveries.noneText')));
+        if (key) body.querySelector(`[data-key="${key}"]`)?.focus({ preventScroll: true });
     }
 
     await load();
