@@ -4766,8 +4766,9 @@ paths:
         Returns the destination's events as a file for Google Ads' offline conversion import, also while it is disabled.
         The columns are `Google Click ID`, `GBRAID`, `WBRAID`, `Conversion Name`, `Conversion Time` (such as
         `2026-12-31 23:59:59+0000`), `Conversion Value`, `Conversion Currency` and `Order ID`, which is the same in every
-        download. A line has the first of the three IDs that the customer's last click had, unaltered. An ID with
-        characters other than `A-Z a-z 0-9 _ -` is ignored. An amount is omitted unless its currency is in ISO 4217.
+        download. A line has the first of the three IDs in the customer's last click with any, unaltered. An ID with
+        characters other than `A-Z a-z 0-9 _ -` is ignored. An amount whose currency is not in ISO 4217 is converted to
+        the reporting currency, or omitted without a rate.
         The file is computed from the stored sessions and clicks, so it follows corrections. It has no voided outcome, and
         nothing for a shared start token, a visitor who sent `Sec-GPC`, an erased customer or a click whose IDs retention
         has removed. It writes an audit entry first, so it needs a quorum. Requires the `manage` permission.
@@ -4808,8 +4809,8 @@ paths:
       tags: [administration]
       summary: List conversion attempts
       description: >-
-        Returns a destination's last 30 successful, 30 skipped and 30 failed attempts. They hold no customer data.
-        Requires the `manage` permission.
+        Returns a destination's last 30 successful, 30 skipped and 30 failed attempts, and the last attempts of up to 100
+        conversions that can be resent. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -4825,6 +4826,47 @@ paths:
         '413': {$ref: '#/components/responses/TooLarge'}
         '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/projects/{id}/conversion-destinations/{destination}/deliveries/{delivery}/resend:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - name: destination
+        in: path
+        required: true
+        description: The ID of the conversion destination.
+        schema: {type: string, pattern: '^[1-9][0-9]{0,17}$'}
+      - name: delivery
+        in: path
+        required: true
+        description: The `delivery` of an attempt that has `canResend`.
+        schema: {type: string, pattern: '^[1-9][0-9]{0,17}-[1-9][0-9]{0,18}$'}
+    post:
+      operationId: resendConversion
+      tags: [administration]
+      summary: Resend a conversion
+      description: >-
+        Queues a conversion again under a new delivery ID. It keeps its event ID, and has the amounts that are current
+        when it is sent. Fails with 409 `wrong_state` unless the attempt has `canResend`, and with 422 if the queue is
+        full. The request is audited. Requires the `manage` permission and feature level 5.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses:
+        '202':
+          description: The event is queued for delivery.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/HookPing'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
 
   /api/v1/projects/{id}/hooks:
     parameters:
@@ -9981,12 +10023,14 @@ components:
         next: {$ref: '#/components/schemas/Next'}
     ConversionEvent:
       description: |
-        An event to report, for the customer's last click within the attribution window:
+        An event to report, for the customer's last click within the attribution window that has an ID for the platform:
 
         - `started`: the visitor started the bot. Once per click.
         - `reachedPerson`: an agent was assigned for the first time after the click. Once per click.
         - `outcome`: an outcome of this type was recorded. A correction applies to a conversion that still waits. One
-          that was sent is neither repeated nor recalled, but a change of type sends the new type's event.
+          that was sent is neither repeated nor recalled, but a change of type sends the new type's event. From feature
+          level 5, Meta gets a `Purchase` when its amount is added, and each event once for an order. A postback with
+          net amounts gets every correction and refund, also if the refund's type is not among its events.
       type: object
       required: ['on', name]
       properties:
@@ -10009,12 +10053,14 @@ components:
 
             - `postback` makes a GET request to `url`. Any 2xx status is a success, and redirects are not followed.
             - `meta` posts one event with the action source `chat` to the Conversions API. It has the `fbclid` as `fbc`,
-              the click's IP address and user agent as far as they are kept, the amount if its currency is in ISO 4217,
-              and the transaction ID as `order_id`.
+              the click's IP address and user agent as far as they are kept, the transaction ID as `order_id`, and the
+              amount. One whose currency is not in ISO 4217 is converted to the reporting currency, if it has a rate.
             - `google` sends nothing, and offers a CSV file.
 
             Failures are retried like those of outgoing webhooks, for 24 hours. The conversions of one click are sent in
-            order, at least once each, and always with the same event ID.
+            order, at least once each, and always with the same event ID. From feature level 5, an event that Meta
+            refuses with `is_transient: false` fails at once, unless the error concerns the token, the pixel or a rate
+            limit.
         enabled:
           type: boolean
           description: True by default. A disabled destination gets no new conversions, and its queue waits.
@@ -10037,6 +10083,10 @@ components:
               `{ttclid}`. A conversion is skipped if the URL has some of these and all are empty.
             - `{event}` (the event's `name`), `{event_id}`, `{time}` (Unix seconds) and `{link}` (its code).
             - `{amount}` (never negative), `{currency}` and `{transaction_id}`.
+            - From feature level 5: `{order_id}`, which an order's lead, sale and refunds share; `{status}`,
+              `{net_amount}` and `{net_currency}` for the order; and `{click_status}`, `{click_net_amount}` and
+              `{click_net_currency}` for all orders of the click. A status is the `name` of the sale while something
+              remains of it, and `rejected` afterwards.
             - With `sendContactDetails`: `{email}`, `{phone}` and `{telegram_id}`, not hashed.
         pixelId: {type: string, pattern: '^[0-9]{1,32}$', description: Meta's pixel or dataset ID. Required for `meta`.}
         accessToken:
@@ -10073,7 +10123,7 @@ components:
         waiting: {type: integer, minimum: 0, description: The number of queued conversions.}
         delivered: {type: integer, minimum: 0, description: 'The number of accepted conversions, without tests.'}
         skipped: {type: integer, minimum: 0, description: The number that could not or must not be sent.}
-        givenUp: {type: integer, minimum: 0, description: The number that were abandoned after 24 hours.}
+        givenUp: {type: integer, minimum: 0, description: The number that were refused or abandoned after 24 hours.}
         dropped:
           type: integer
           minimum: 0
@@ -10100,8 +10150,22 @@ components:
         outcome: {type: string, enum: [delivered, failed, skipped]}
         reason:
           type: string
-          enum: [noClick, shared, gpc, erased, expired, notKept, noClickId, corrected, notChosen, tooOld, noAmount]
+          enum: [noClick, shared, gpc, erased, expired, notKept, noClickId, corrected, notChosen, tooOld, noAmount,
+            noRate, alreadySent]
           description: Why the conversion was skipped. `error` explains it.
+        customer:
+          type: object
+          description: Absent for a test, after erasure or retention, and for conversions that ended below feature level 5.
+          required: [id, name, username]
+          properties:
+            id: {type: string, description: The Telegram ID.}
+            name: {type: string}
+            username: {type: string}
+        sessionId: {$ref: '#/components/schemas/ID', description: The conversion's session. Present with `customer`.}
+        canResend:
+          type: boolean
+          description: Whether the conversion ended with this failure, `noAmount` or `noRate`, and was not resent yet.
+        isResent: {type: boolean, description: Whether the conversion was queued again after this attempt.}
         status: {type: [integer, 'null'], description: The HTTP status. Null if there was no response.}
         error: {type: [string, 'null'], description: Why the attempt failed or was skipped.}
         durationMilliseconds: {type: [integer, 'null'], minimum: 0, description: Null if no request was made.}
@@ -10111,7 +10175,7 @@ components:
       required: [index, items, next]
       properties:
         index: {$ref: '#/components/schemas/Index'}
-        items: {type: array, maxItems: 90, items: {$ref: '#/components/schemas/ConversionAttempt'}}
+        items: {type: array, maxItems: 190, items: {$ref: '#/components/schemas/ConversionAttempt'}}
         next: {$ref: '#/components/schemas/Next'}
     HookDeliveries:
       type: object
@@ -10514,6 +10578,7 @@ components:
             createdBroadcast, changedBroadcast, removedBroadcast, startedBroadcast, pausedBroadcast, resumedBroadcast,
             cancelledBroadcast, sentBroadcastTrial,
             createdSegment, changedSegment, removedSegment, exportedCustomers, exportedConversions,
+            resentConversion,
             endedSignIns, storedFile, deletedFile, changedMenuDraft, publishedMenu, unpublishedMenu,
             changedDesk, createdPool, changedPool, removedPool, createdLink, changedLink, createdToken,
             revokedToken, raisedLevel, rotatedKey, changedWebhook, changedCustomerSchema,
