@@ -40,7 +40,7 @@ export function bubble(row, content) {
                 time(item),
                 item.changed && h('span', t('message.edited')),
                 progress && delivery(progress))),
-        !from && messageTools(item, id, revision, items), !from && trouble(item, id));
+        messageTools(item, id, revision, items, Boolean(from)), !from && trouble(item, id));
 }
 
 function senderOf(item, isMe) {

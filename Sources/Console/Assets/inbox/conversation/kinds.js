@@ -119,7 +119,7 @@ function handover(row) {
 
 function rating(row) {
     const { step, score, comment } = row.item.rating;
-    const text = comment && (row.item.translated
+    const text = comment && (row.item.translated || row.item.translatable
         ? h('div.change', inAgentLanguage(row.item, h('p.text', { dir: 'auto' }, comment)))
         : h('p.remark', { dir: 'auto' }, comment));
     return eventLine(row, 'star', t(`event.rating.${step}`, { agent: actor(row.item), score }),

@@ -44,24 +44,36 @@ export function wordsNow(item, revision) {
 
 /** The element `words` with an item's text, behind the version that the agent reads, if any. */
 export function inAgentLanguage(item, words) {
-    if (item.translated) return translation.translatedWords(item.translated, words);
-    return item.original && translation ? translation.ownWords(item, words) : words;
+    const sent = item.original && translation ? translation.ownWords(item, words) : words;
+    const shown = item.translated ? translation.translatedWords(item.translated, sent) : sent;
+    // A bubble has this button among its tools.
+    const isInLine = item.translatable && (item.kind === 'edited' || item.kind === 'rating');
+    return isInLine ? [shown, translation.translateButton(item.translatable)] : shown;
 }
 
 function before(item, title) {
     return h('details.before', h('summary', title), inAgentLanguage(item, paragraph('p', item)));
 }
 
-/** What its author can do with a message now; null: nothing. `album` are its items. */
-export function messageTools(item, session, revision, album = [item]) {
-    const answers = revision?.isDeleted ? null : replyButton(item, session);
-    const own = ownTools(item, session, revision, album);
-    return answers || own ? h('p.tools', answers, answers && own && ' ', own) : null;
+/**
+ * The buttons of a message, or null if it has none. `album` are its items. A message of an earlier
+ * session can only be translated.
+ */
+export function messageTools(item, session, revision, album, isEarlier) {
+    if (revision?.isDeleted) return null;
+    const translatable = (revision?.shown ? [revision.shown] : album)
+        .find((each) => each.translatable)?.translatable;
+    const tools = [
+        !isEarlier && replyButton(item, session),
+        translatable && translation.translateButton(translatable),
+        !isEarlier && ownTools(item, session, revision, album),
+    ].filter(Boolean);
+    return tools.length ? h('p.tools', tools.map((each, at) => [at > 0 && ' ', each])) : null;
 }
 
 function ownTools(item, session, revision, album) {
     const isMine = item.from === 'agent' && item.agent?.id === state.me.agent.id;
-    if (!isMine || !item.outbox || revision?.isDeleted || revision?.isUnderWay) return null;
+    if (!isMine || !item.outbox || revision?.isUnderWay) return null;
     const isSent = item.delivery === 'sent';
     const isWaiting = item.delivery === 'queued';
     if (!isSent && !isWaiting && item.delivery !== 'failed') return null;

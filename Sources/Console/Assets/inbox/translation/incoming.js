@@ -1,4 +1,4 @@
-// Translations of the customer's messages: finds the stored ones, and requests those in view.
+// Translations of a conversation's messages: finds the stored ones, and requests those in view.
 
 import { call } from '../../lib/api.js';
 import { isAmong, languageCode, readLanguages } from '../../lib/languages.js';
@@ -16,14 +16,15 @@ const GATHER = 80;
 export const TIMEOUT = 90_000;
 /** The pauses before a message is requested again. In all, they outlast another node's claim. */
 const RETRY_PAUSES = [1_000, 2_000, 4_000, 8_000, 15_000, 30_000, 30_000, 30_000];
-/** A shorter message, in bytes, is weak evidence of the customer's language. */
-const RELIABLE_BYTES = 16;
+/** A shorter message, such as a name or "OK", is often the same in both languages. */
+const SHORT = 20;
 const BOT_COMMAND = /^\/\w+(@\w+)?( [\w-]+)?$/;
 
 /**
  * What is known about each history, which is a conversation or one of its earlier sessions:
- * { languages, results, isRequesting }. `results` has the API's results by ordinal, and
- * { state: 'pending', attempts, isDue } for a message that will be requested again.
+ * { languages, results, forced, isRequesting }. `results` has the API's results by ordinal, and
+ * { state: 'pending', attempts, isDue } for a message that will be requested again. `forced` has
+ * { text, result, isLoading } for the messages that the agent has asked to translate.
  */
 const records = new WeakMap();
 /** The conversation on the page: { scroll, log }. */
@@ -33,7 +34,8 @@ let timer = null;
 function recordOf(history) {
     const languages = readLanguages();
     if (String(records.get(history)?.languages) !== String(languages)) {
-        records.set(history, { languages, results: new Map(), isRequesting: false });
+        records.set(history,
+            { languages, results: new Map(), forced: new Map(), isRequesting: false });
     }
     return records.get(history);
 }
@@ -48,47 +50,88 @@ function customerText(item) {
     return text && /\p{L}/u.test(text) && !BOT_COMMAND.test(text) ? text : null;
 }
 
+/** The words that an agent, the project or its bot sent, if there is anything to translate. */
+function sentText({ kind, from, text, summary }) {
+    const isSent = kind === 'revised' || (kind === 'message' && from !== 'customer');
+    return isSent && !summary && text && /\p{L}/u.test(text) ? text : null;
+}
+
 /** The results for a history, including the translations that anybody's request has stored. */
 function resultsOf(history) {
-    const { languages, results } = recordOf(history);
+    const { languages, results, forced } = recordOf(history);
     const known = new Map(results);
-    for (const { item: { translation: stored } } of history.items.values()) {
+    // The newest translation into the agent's first language replaces all others.
+    const settled = new Set();
+    for (const { translation: stored } of itemsOf(history)) {
         if (!stored) continue;
         const language = languageCode(stored.language);
         const isReadable = isAmong(stored.sourceLanguage, languages);
-        const isBetter = language === languages[0]
-            || (languages.includes(language) && known.get(stored.of)?.state !== 'translated');
+        if (language === languages[0]) settled.add(stored.of);
+        else if (settled.has(stored.of)) continue;
         if (isReadable) known.set(stored.of, { ...stored, state: 'readable' });
-        else if (isBetter && stored.text) known.set(stored.of, { ...stored, state: 'translated' });
+        else if (languages.includes(language) && stored.text) {
+            known.set(stored.of, { ...stored, state: 'translated' });
+        }
+    }
+    for (const [ordinal, { text, result }] of forced) {
+        const item = history.items.get(ordinal)?.item;
+        // A reply can change after its translation, and an erasure removes every text.
+        if (result && item && text === (customerText(item) ?? sentText(item))) {
+            known.set(ordinal, { ...result, isForced: true });
+        }
     }
     return known;
 }
 
-/** A history's items. Those with a translation or a failure to show have it as `translated`. */
+/** What a message shows of a result, given its own text; undefined if nothing. */
+function shownOf(result, original, history) {
+    if (result?.state === 'failed' && translates(state.route.id)) {
+        return { problem: result.problem, retry: () => retryFailed(history) };
+    }
+    if (result?.state !== 'translated') return undefined;
+    const { text, language, sourceLanguage, changed: altered, isForced } = result;
+    if (text !== original) return { text, language, sourceLanguage, altered };
+    return isForced || text.length > SHORT ? { isUnchanged: true } : undefined;
+}
+
+/**
+ * A history's items. Those with a translation or a failure to show have it as `translated`, and
+ * those that the agent can have translated have the values for their button as `translatable`.
+ */
 export function withTranslations(history, items) {
     const results = resultsOf(history);
+    const { forced } = recordOf(history);
     const isOn = translates(state.route.id);
     return items.map((item) => {
-        const result = results.get(item.ordinal);
-        const isShown = result?.state === 'translated' || (result?.state === 'failed' && isOn);
+        const original = customerText(item) ?? sentText(item);
         // An erasure removes the text, and the translation must not outlast it in this page.
-        if (!isShown || !customerText(item) || result.text === customerText(item)) return item;
-        const { text, language, sourceLanguage, changed: altered, problem } = result;
-        const translated = result.state === 'failed'
-            ? { problem, retry: () => retryFailed(history) }
-            : { text, language, sourceLanguage, altered };
-        return { ...item, translated };
+        if (!original) return item;
+        const result = results.get(item.ordinal);
+        const translatable = isOn ? {
+            sourceLanguage: result?.sourceLanguage, isTranslated: result?.state === 'translated',
+            isLoading: forced.get(item.ordinal)?.isLoading, isEnabled: isWritable(),
+            run: (source) => force(history, item.ordinal, original, source),
+        } : undefined;
+        return { ...item, translated: shownOf(result, original, history), translatable };
     });
 }
 
-/** The language in which the customer last wrote, or null if none has been detected. */
-export function detectedLanguage(one) {
-    const results = resultsOf(one);
-    const languageOf = (item) => item && languageCode(results.get(item.ordinal)?.sourceLanguage);
-    const detected = itemsOf(one).filter((item) => customerText(item) && languageOf(item));
-    const reliable = detected.findLast(
-        (item) => new TextEncoder().encode(customerText(item)).length >= RELIABLE_BYTES);
-    return languageOf(reliable ?? detected.at(-1)) ?? null;
+/** Translates one message anew, from `sourceLanguage` if that is given. Returns the result. */
+async function force(history, ordinal, text, sourceLanguage) {
+    const { forced } = recordOf(history);
+    const entry = { text, isLoading: true };
+    if (forced.get(ordinal)?.text === text) entry.result = forced.get(ordinal).result;
+    forced.set(ordinal, entry);
+    changed();
+    try {
+        const [result] = await post(
+            history, [ordinal], state.route.id, { force: true, sourceLanguage });
+        if (result.state === 'translated' || result.state === 'readable') entry.result = result;
+        return result;
+    } finally {
+        entry.isLoading = false;
+        changed();
+    }
 }
 
 /** Whether the language of the customer's newest words is unknown. */
@@ -156,20 +199,24 @@ function missingInView(history) {
     return [...found].reverse();
 }
 
-/** Requests translations. `open` is the session through which the agent sees an earlier one. */
+/** The API's results. `open` is the session through which the agent sees an earlier one. */
+async function post(history, ordinals, open, fields = {}) {
+    const query = history.id === open ? '' : `?from=${open}`;
+    const body = { languages: recordOf(history).languages, ordinals, ...fields };
+    const revealed = ordinals.filter((ordinal) => revealedIn(history).has(ordinal));
+    if (revealed.length) body.revealed = revealed;
+    const path = `/sessions/${history.id}/translations${query}`;
+    return (await call('POST', path, body, { timeout: TIMEOUT })).data.translations;
+}
+
 async function request(history, ordinals, open) {
     const record = recordOf(history);
-    const query = history.id === open ? '' : `?from=${open}`;
-    const path = `/sessions/${history.id}/translations${query}`;
     let results = [];
     let fallback = { state: 'failed', problem: 'translation_failed' };
     record.isRequesting = true;
     changed();
     try {
-        const body = { languages: record.languages, ordinals };
-        const revealed = ordinals.filter((ordinal) => revealedIn(history).has(ordinal));
-        if (revealed.length) body.revealed = revealed;
-        results = (await call('POST', path, body, { timeout: TIMEOUT })).data.translations;
+        results = await post(history, ordinals, open);
     } catch ({ status, code }) {
         // An election passes without the agent's help, and translation may be turned on again.
         const isTemporary = code === 'translation_off'

@@ -1,42 +1,80 @@
 // Translation in the composer: the choice of a language, and the preview of the draft.
 
-import { h, icon, reconcile, setText } from '../../lib/dom.js';
+import { h, icon, iconButton, reconcile, setText } from '../../lib/dom.js';
 import { languageName } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { isAmong, languageOptions, readLanguages } from '../../lib/languages.js';
-import { changed, translates } from '../../state/store.js';
+import { changed, itemsOf, state, translates } from '../../state/store.js';
 import { trimmed } from '../conversation/entities.js';
 import { isTranslating, isUndetected } from './incoming.js';
 import { hasLetters, openPreview, reviewedMessage, sourceOf } from './preview.js';
-import { OFF, chooseLanguage, chosenLanguage, replyLanguage } from './replylanguage.js';
+import {
+    OFF, automaticLanguage, chooseLanguage, chosenLanguage, detectedLanguage, isDetecting,
+    replyLanguage,
+} from './replylanguage.js';
 
 await loadTexts('translation');
 
-/** The language that the composer last showed for each conversation. */
+/**
+ * What the composer last showed for each conversation: { language, isGuess, before }. `before` is
+ * the language before a change that the agent did not make and has not yet acknowledged.
+ */
 const shownLanguages = new WeakMap();
 
 const wordsOf = (one) => trimmed({ text: one.draft, entities: one.draftEntities });
 
 /**
  * The language for a conversation's draft, or null. Once a draft is begun for translation, only
- * the agent can turn that off: neither a new message nor an administrator sends it untranslated.
- * Discards a preview that is out of date.
+ * the agent can turn that off: no new message, colleague or administrator sends it untranslated.
+ * Discards a preview that is out of date, and notes a change of the language.
  */
 function settleLanguage(one) {
     const chosen = chosenLanguage(one.id);
     const isStale = one.preview && (one.preview.source !== sourceOf(wordsOf(one))
-        || (chosen && chosen !== one.preview.language));
+        || (chosen && chosen !== OFF && chosen !== one.preview.language));
     if (isStale) one.preview = null;
     const shown = shownLanguages.get(one);
-    const isWanted = chosen ? chosen !== OFF : !isAmong(shown, readLanguages());
-    const kept = one.draft && isWanted ? shown : null;
-    const language = one.preview?.language ?? replyLanguage(one) ?? kept ?? null;
+    const isWanted = shown?.language && (chosen || !isAmong(shown.language, readLanguages()));
+    const kept = one.draft && isWanted ? shown.language : null;
+    const language = one.preview?.language ?? replyLanguage(one) ?? kept;
     // Until the history is loaded, the language is only a guess from the customer's app.
-    if (one.hasHistory) shownLanguages.set(one, language);
+    if (!one.hasHistory) return language;
+    const isNews = shown && shown.language !== language && (!shown.isGuess || one.draft);
+    const before = shown?.before ?? (isNews ? shown.language : null);
+    shownLanguages.set(one, {
+        language, isGuess: !chosen && !detectedLanguage(one),
+        before: before === language ? null : before,
+    });
     return language;
 }
 
-function languageMenu({ one, chosen, language }) {
+function acknowledge(one) {
+    const shown = shownLanguages.get(one);
+    if (shown) shown.before = null;
+}
+
+function changeNotice({ one, before, language }) {
+    const names = { before: languageName(before), language: language && languageName(language) };
+    const dismiss = ({ target }) => {
+        acknowledge(one);
+        target.closest('form').querySelector('rich-text').focus();
+        changed();
+    };
+    return h('p.translation-warning.language-change', icon('globe'),
+        h('span', t(language ? 'translation.reply.changed' : 'translation.reply.stopped', names)),
+        iconButton('close', t('common.dismiss'), dismiss));
+}
+
+/** Whether the agent may expect a translation of a reply that is sent as written. */
+function isUntranslatedNotable(one) {
+    if (!translates(one.id)) return false;
+    const isOwnReply = (item) => item.from === 'agent' && item.agent?.id === state.me.agent.id;
+    return Boolean(automaticLanguage(one) || itemsOf(one).findLast(isOwnReply)?.original);
+}
+
+function languageMenu({ one, chosen: stored, language }) {
+    // A draft that was begun for translation keeps its language.
+    const chosen = stored === OFF && language ? language : stored;
     const automatic = language && !chosen
         ? t('translation.reply.automatic', { language: languageName(language) })
         : t(chosen ? 'translation.reply.follow' : 'translation.reply.notNeeded');
@@ -63,24 +101,32 @@ export function openReplyTranslation({ submit, sendUntranslated }) {
     });
     const menu = h('div');
     const status = h('span.status');
-    const bar = h('div.translation-bar', menu, status,
+    const controls = h('div.translation-bar', menu, status,
         h('a', { href: '#/admin/account/translation' }, t('translation.reply.myLanguages')));
+    const notice = h('div', { role: 'status' });
     let verb = null;
 
     return {
-        bar, preview: preview.node,
+        bar: h('div', controls, notice), preview: preview.node,
         draw(one) {
             const language = settleLanguage(one);
             const chosen = chosenLanguage(one.id);
-            const isUnsure = !language && !chosen && translates(one.id) && isUndetected(one);
+            const isUnsure = !language && !chosen && translates(one.id)
+                && (isUndetected(one) || isDetecting(one));
             verb = null;
             if (hasLetters(wordsOf(one)) && one.preview?.state !== 'ready') {
                 if (language) verb = t('translation.translate');
-                else if (isUnsure) verb = t('translation.reply.untranslated');
+                else if (isUnsure || isUntranslatedNotable(one)) {
+                    verb = t('translation.reply.untranslated');
+                }
             }
-            bar.hidden = !language && !translates(one.id);
+            controls.hidden = !language && !translates(one.id);
             const stamp = `${one.id} ${chosen} ${language}`;
             reconcile(menu, [{ key: 'menu', stamp, one, chosen, language }], languageMenu);
+            const before = shownLanguages.get(one)?.before;
+            reconcile(notice, before
+                ? [{ key: one.id, stamp: `${before} ${language}`, one, before, language }] : [],
+            changeNotice);
             if (isTranslating(one)) setText(status, t('translation.reply.reading'));
             else setText(status, isUnsure && verb ? t('translation.reply.unknown') : '');
             preview.draw(one);
@@ -90,8 +136,10 @@ export function openReplyTranslation({ submit, sendUntranslated }) {
         /** The message to send for the draft `words`, or null if it must be reviewed first. */
         message(one, words) {
             const language = settleLanguage(one);
-            return language && hasLetters(words)
+            const message = language && hasLetters(words)
                 ? reviewedMessage(one, one.id, words, language) : words;
+            if (message?.text) acknowledge(one);
+            return message;
         },
     };
 }

@@ -1,16 +1,19 @@
 // The translation of an agent's text, which the agent checks and may edit before it is sent.
 
 import { call, Problem } from '../../lib/api.js';
+import { select } from '../../lib/dialog.js';
 import { h, iconButton, reconcile } from '../../lib/dom.js';
 import { languageName } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { languageCode, readLanguages } from '../../lib/languages.js';
 import { explain } from '../../lib/notice.js';
-import { changed, isWritable } from '../../state/store.js';
+import { changed, isWritable, state } from '../../state/store.js';
 import { trimmed } from '../conversation/entities.js';
 import { submitOnSendKey } from '../conversation/sendkey.js';
+import { backTranslation } from './back.js';
 import { TIMEOUT } from './incoming.js';
-import { alteredWarning } from './words.js';
+import { ownLanguage, preferLanguage } from './ownlanguage.js';
+import { alteredWarning, warning } from './words.js';
 
 await loadTexts('translation');
 
@@ -33,6 +36,10 @@ export function sourceOf(words) {
     return text;
 }
 
+/** The texts that are formatted as code, which must not be translated. */
+const codeOf = ({ text, entities }) => entities.filter(({ type }) => ['code', 'pre'].includes(type))
+    .map(({ offset, length }) => text.slice(offset, offset + length));
+
 /** Numbers and emoji alone need no translation. */
 export const hasLetters = ({ text }) => /\p{L}/u.test(text);
 
@@ -44,22 +51,22 @@ function messageOf({ source, sourceLanguage, text }) {
 }
 
 /**
- * Translates formatted text in the session `id`. `holder.preview` is { state, source, language,
- * isFormatted }, where `state` is 'loading', 'failed' with a `problem`, or 'ready' with `text`,
- * `sourceLanguage` and `altered`. A result is ignored if the preview was discarded meanwhile.
+ * Translates a request { id, source, language, sourceLanguage, code, isFormatted }.
+ * `holder.preview` is the request with a `state`: 'loading', 'failed' with a `problem`, or 'ready'
+ * with `text`, `altered`, `kept` and `doubt`. A result is ignored if the preview was discarded.
  */
-async function translate(holder, id, words, language) {
-    const loading = {
-        state: 'loading', source: sourceOf(words), language,
-        isFormatted: words.entities.length > 0,
-    };
+async function translate(holder, request) {
+    const loading = { ...request, state: 'loading' };
+    const { id, source, language, sourceLanguage, code } = request;
     holder.preview = loading;
     changed();
     const [result] = await Promise.all([
-        call('POST', `/sessions/${id}/translations/draft`, { text: loading.source, language },
-            { timeout: TIMEOUT })
-            .then(({ data: { text, sourceLanguage, changed: altered } }) => (
-                { state: 'ready', text, sourceLanguage, altered }))
+        call('POST', `/sessions/${id}/translations/draft`,
+            { text: source, language, sourceLanguage, keep: code }, { timeout: TIMEOUT })
+            .then(({ data }) => ({
+                state: 'ready', text: data.text, altered: data.changed, kept: data.kept,
+                doubt: data.warning, sourceLanguage: sourceLanguage ?? data.sourceLanguage,
+            }))
             .catch((problem) => ({ state: 'failed', problem })),
         new Promise((done) => { setTimeout(done, LEAST_WAIT); }),
     ]);
@@ -74,25 +81,46 @@ async function translate(holder, id, words, language) {
 export function openPreview({ submit, untranslated }) {
     const node = h('div', { 'aria-live': 'polite' });
 
-    function content(preview) {
+    /** For an agent with several languages, the choice of the one that the draft is in. */
+    function sourceMenu(holder, preview) {
+        const current = languageCode(preview.sourceLanguage);
+        const languages = [...new Set([...readLanguages(), current])].filter(Boolean);
+        const onchange = ({ target }) => {
+            preferLanguage(target.value);
+            translate(holder, { id: state.route.id, ...preview, sourceLanguage: target.value });
+            node.closest('form').querySelector('rich-text').focus();
+        };
+        return languages.length > 1 && h('label', t('translation.preview.source'),
+            select(languages.map((each) => [each, languageName(each)]), current, { onchange }));
+    }
+
+    function content(holder, preview) {
         if (preview.state === 'loading') return null;
         if (preview.state === 'failed') {
-            return h('p.said', { role: 'alert' }, explain(preview.problem));
+            return [h('p.said', { role: 'alert' }, explain(preview.problem)),
+                h('div.checks', sourceMenu(holder, preview))];
         }
+        const back = backTranslation(preview, preview.id ?? state.route.id);
+        const oninput = ({ target }) => {
+            preview.text = target.value;
+            back.clear();
+        };
         return [
-            // It comes first, so that a long translation cannot push it out of view.
+            // The warnings come first, so that a long translation cannot push them out of view.
+            preview.doubt && warning(t(`translation.warning.${preview.doubt}`)),
             alteredWarning(preview.altered),
             h('textarea', {
-                value: preview.text, rows: 3, dir: 'auto', lang: preview.language,
+                value: preview.text, rows: 3, dir: 'auto', lang: preview.language, oninput,
                 'aria-label': t('translation.preview.text'), onkeydown: submitOnSendKey(submit),
-                oninput: ({ target }) => { preview.text = target.value; },
             }),
+            h('div.checks', back.button, sourceMenu(holder, preview)), back.node,
             preview.isFormatted && h('p.hint', t('translation.preview.formatting')),
         ];
     }
 
     function panel({ holder, preview }) {
-        const title = t(`translation.preview.${preview.state}`,
+        const isDoubtful = preview.state === 'ready' && preview.doubt;
+        const title = t(`translation.preview.${isDoubtful ? 'doubtful' : preview.state}`,
             { language: languageName(preview.language) });
         const discard = () => {
             holder.preview = null;
@@ -104,7 +132,7 @@ export function openPreview({ submit, untranslated }) {
                 h('button.quiet.untranslated', { type: 'button', onclick: untranslated.run },
                     untranslated.name),
                 iconButton('close', t('translation.preview.discard'), discard)),
-            content(preview));
+            content(holder, preview));
     }
 
     return {
@@ -124,7 +152,13 @@ export function openPreview({ submit, untranslated }) {
  */
 export function reviewedMessage(holder, id, words, language) {
     const { preview } = holder;
-    if (!preview || preview.state === 'failed') translate(holder, id, words, language);
+    if (!preview || preview.state === 'failed') {
+        const source = sourceOf(words);
+        translate(holder, {
+            id, source, language, sourceLanguage: ownLanguage(source, language),
+            code: codeOf(words), isFormatted: words.entities.length > 0,
+        });
+    }
     if (preview?.state !== 'ready') return null;
     if (preview.text.trim()) return messageOf(preview);
     const problem = new Problem(0, { title: t('translation.preview.empty') });

@@ -1,38 +1,93 @@
-// The language into which an agent's replies in a session are translated.
+// The language into which a session's replies are translated, which all its agents share.
 
+import { get, put } from '../../lib/api.js';
+import { t } from '../../lib/i18n.js';
 import { isAmong, languageCode, readLanguages } from '../../lib/languages.js';
 import { choice, store } from '../../lib/theme.js';
-import { session, state, translates } from '../../state/store.js';
-import { detectedLanguage } from './incoming.js';
+import { alertsAbout } from '../../state/alerts.js';
+import {
+    absorbSession, changed, itemsOf, session, state, translates,
+} from '../../state/store.js';
+import { isTranslating } from './incoming.js';
 
 /** The choice that turns translation off in a session. An empty choice follows the customer. */
 export const OFF = 'off';
 /** The number of sessions whose choice the browser remembers. */
 const REMEMBERED = 200;
+/** The milliseconds before a failed request for the customer's language is repeated. */
+const RETRY_PAUSE = 5_000;
 
+/** The choices that are on their way to the node, as { value } by session ID. */
+const saving = new Map();
+/** For conversations whose session stores no language: { through, language, isKnown }. */
+const requested = new WeakMap();
+
+// Below feature level 5, a session cannot store a choice, so the browser does.
 const entries = () => choice('replyLanguages').split(' ').filter(Boolean);
 const prefixOf = (id) => `${state.me.agent.id}:${id}:`;
+const remembered = (id) => entries().find((each) => each.startsWith(prefixOf(id)))?.split(':')[2];
 
-/** The agent's choice for a session: a language, `OFF` or an empty string. */
-export function chosenLanguage(id) {
-    const value = entries().find((each) => each.startsWith(prefixOf(id)))?.split(':')[2];
-    return value === OFF ? OFF : languageCode(value) ?? '';
-}
-
-/** Stores a choice in the browser, which shares it with other tabs and takes it on a failover. */
-export function chooseLanguage(id, value) {
+function remember(id, value) {
     const others = entries().filter((each) => !each.startsWith(prefixOf(id)));
     const all = value ? [...others, prefixOf(id) + value] : others;
     store({ replyLanguages: all.slice(-REMEMBERED).join(' ') });
 }
 
+/** An agent's choice for a session: a language, `OFF` or an empty string. */
+export function chosenLanguage(id) {
+    const value = saving.get(id)?.value ?? session(id)?.replyLanguage?.chosen ?? remembered(id);
+    return value === OFF ? OFF : languageCode(value) ?? '';
+}
+
+/** Stores a choice with the session. It holds in this page at once. */
+export async function chooseLanguage(id, value) {
+    const [mine, earlier, alert] = [{ value }, saving.get(id), alertsAbout(id)];
+    saving.set(id, mine);
+    mine.saved = (async () => {
+        await earlier?.saved;
+        try {
+            const { data, index } = await put(
+                `/sessions/${id}/translations/language`, { language: value || 'auto' });
+            if (data && state.me) absorbSession(data, index);
+            if (state.me && remembered(id)) remember(id, '');
+        } catch (problem) {
+            if (problem.code === 'needs_level') remember(id, value);
+            else alert(problem, t('translation.reply.notChosen'));
+        }
+    })();
+    await mine.saved;
+    if (saving.get(id) === mine) saving.delete(id);
+    changed();
+}
+
+/** Has the node derive the language of translations that were stored below feature level 5. */
+function requestDetection(one) {
+    const through = itemsOf(one).findLast((item) => item.translation?.sourceLanguage)?.ordinal;
+    const before = requested.get(one);
+    if (!through || before?.through === through || isTranslating(one)) return before;
+    const request = { through, language: before?.language, isKnown: false };
+    requested.set(one, request);
+    get(`/sessions/${one.id}/translations/language`).then(({ data }) => {
+        Object.assign(request, { language: data.detected, isKnown: true });
+        changed();
+    }, () => setTimeout(() => {
+        request.through = null;
+        changed();
+    }, RETRY_PAUSE));
+    return request;
+}
+
+/** The language that the customer writes, or null if none has been detected. */
+export const detectedLanguage = (one) => languageCode(
+    session(one.id)?.replyLanguage?.detected ?? requestDetection(one)?.language);
+
+/** Whether the node has yet to say which language the customer writes. */
+export const isDetecting = (one) => !session(one.id)?.replyLanguage?.detected
+    && requested.get(one)?.isKnown === false;
+
 /** The customer's language if the agent does not read it; otherwise null. */
-function automaticLanguage(one) {
-    const stated = languageCode(session(one.id)?.spokenLanguage);
-    const detected = detectedLanguage(one);
-    // Services detect "pt" and "zh" without the variant, which the session may know.
-    const isVariant = stated?.startsWith(`${detected}-`);
-    const language = isVariant ? stated : detected ?? stated;
+export function automaticLanguage(one) {
+    const language = detectedLanguage(one) ?? languageCode(session(one.id)?.spokenLanguage);
     return language && !isAmong(language, readLanguages()) ? language : null;
 }
 

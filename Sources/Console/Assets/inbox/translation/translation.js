@@ -2,6 +2,7 @@
 
 import { loadStyles } from '../../lib/dom.js';
 
+export { translateButton } from './again.js';
 export { editTranslation } from './edit.js';
 export { requestVisible, withTranslations } from './incoming.js';
 export { openReplyTranslation } from './outgoing.js';

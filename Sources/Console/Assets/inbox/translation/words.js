@@ -18,20 +18,29 @@ function plain({ text, language }) {
 const otherVersion = (label, words) => (
     h('details.other-version', h('summary', icon('globe'), h('span', label)), words));
 
+/** A highlighted warning. */
+export const warning = (...content) => (
+    h('p.translation-warning', icon('warn'), h('span', content)));
+
 /** Warns of the links, amounts and the like that a translation did not keep. */
 export function alteredWarning(altered) {
     const values = altered?.map((each, at) => [at > 0 && ', ', h('bdi', each)]);
-    return altered?.length > 0 && h('p.translation-warning', icon('warn'),
-        h('span', parts('translation.altered', { values })));
+    return altered?.length > 0 && warning(parts('translation.altered', { values }));
 }
 
-/** A customer's text, given the `translated` of its item and the element of the original. */
+/** Why a message was not translated, by the API's error code. */
+export function problemText(problem) {
+    const key = `translation.problem.${problem}`;
+    return t(has(key) ? key : 'translation.problem.translation_failed');
+}
+
+/** A message's text, given the `translated` of its item and the element of the original. */
 export function translatedWords(translated, original) {
-    const { text, sourceLanguage, altered, problem, retry } = translated;
+    const { text, sourceLanguage, altered, problem, retry, isUnchanged } = translated;
+    if (isUnchanged) return [original, warning(t('translation.warning.unchanged'))];
     if (!text) {
-        const key = `translation.problem.${problem}`;
-        return [original, h('p.translation-failure',
-            t(has(key) ? key : 'translation.problem.translation_failed'), ' ', retryButton(retry))];
+        return [original,
+            h('p.translation-failure', problemText(problem), ' ', retryButton(retry))];
     }
     const source = languageCode(sourceLanguage);
     const label = source
