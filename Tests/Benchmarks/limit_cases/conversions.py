@@ -2,6 +2,7 @@
 
 import functools
 
+from driver import outcomes
 from driver.waiting import wait_until
 
 from .operation import Operation, case
@@ -49,3 +50,30 @@ def destinations(world: World, op: Operation) -> None:
         op.worst("30 failed attempts", project(world), ids[0])
     else:
         op.worst("the largest destination", project(world), ids[0], body=body(world))
+
+
+@case("resendConversion")
+def resend(world: World, op: Operation) -> None:
+    made = world.new_project()
+    path, code = f"/projects/{made}", f"resend{made}"
+    world.call("PUT", f"{path}/outcome-types", {"types": outcomes.TYPES})
+    destination = world.call("POST", f"{path}/conversion-destinations", {
+        "name": "Tracker", "type": "postback", "url": world.standin.url + "/?{click_net_amount}",
+        "events": [{"on": "outcome", "outcome": "sale", "name": "sale"}]})["id"]
+    target = f"{path}/conversion-destinations/{destination}"
+    world.call("POST", "/links", {"project": made, "code": code, "name": code})
+    update = world.update(1, f"/start {code}")
+    wait_until("it is acknowledged", lambda: world.webhook(update, made)[0] == 200, 60)
+    # Two currencies without a rate are skipped. The change ends the first sale's backoff.
+    for currency in ("USD", "EUR"):
+        world.call("POST", f"{path}/customers/1/outcomes",
+                   {"type": "sale", "amount": "1", "currency": currency})
+    world.call("PUT", target)
+
+    def resendable() -> list[str]:
+        items = world.get(f"{target}/deliveries")["items"]
+        return [each["delivery"] for each in items if each["canResend"]]
+
+    delivery = wait_until("a conversion is skipped", resendable, 60)[0]
+    op.worst("a skipped conversion", made, destination, delivery)
+    op.over("the same one again", made, destination, delivery, status=409)

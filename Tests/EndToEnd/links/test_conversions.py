@@ -3,6 +3,7 @@
 import contextlib
 import hashlib
 import json
+import pathlib
 import threading
 import time
 import urllib.parse
@@ -21,6 +22,8 @@ KEY, TOKEN = "k3ySECRET", "EAAB" + "t0kenSECRET" * 20
 SALE = {"on": "outcome", "outcome": "sale", "name": "sale"}
 STARTED = {"on": "started", "name": "start"}
 KEITARO = "subid={click_id}&status={event}&payout={amount}&currency={currency}&tid={event_id}"
+PURCHASE_REFUSED = 400, {"error": {"code": 100, "error_subcode": 2804003, "is_transient": False}}
+GUIDE = pathlib.Path(__file__).parents[3] / "docs" / "guides" / "revenue.md"
 
 
 @pytest.fixture(scope="module")
@@ -62,13 +65,13 @@ class Shop:
         self.desk.wait_known()
         return f"{self.path}/{made['id']}"
 
-    def visit(self, headers=None, **query):
-        """A new customer clicks the link and starts the bot. Returns their ID and the token."""
+    def visit(self, headers=None, user=None, **query):
+        """A customer, by default a new one, clicks and starts. Returns their ID and the token."""
         encoded = urllib.parse.urlencode(query, quote_via=urllib.parse.quote)
         target = f"/{self.desk.links['ad']}?{encoded}"
         answer = request(
             self.desk.cluster[1].url, "GET", target, {"User-Agent": USER_AGENT, **(headers or {})})
-        user, token = new_user(), answer.headers["Location"].split("start=")[1]
+        user, token = user or new_user(), answer.headers["Location"].split("start=")[1]
         self.desk.write(user, f"/start {token}")
         # A conversion's first attempt fails if its click is still in the spool.
         wait_until("the click is stored",
@@ -78,6 +81,14 @@ class Shop:
     def sell(self, user, amount="19.90", **fields):
         return outcomes.record(
             self.admin, self.desk.id, user, amount=amount, currency="USD", **fields)
+
+    def correct(self, outcome, **change):
+        self.admin.patch(
+            f"/api/v1/sessions/{outcome['sessionId']}/outcomes/{outcome['id']}", change)
+
+    def drain(self, *destinations):
+        wait_until("the queues are empty", lambda: not any(
+            self.admin.get(each)["waiting"] for each in destinations))
 
     def history(self, destination, count):
         """Waits for so many attempts, and returns all, oldest first."""
@@ -198,6 +209,122 @@ def test_erasure_and_corrections_apply_to_what_waits(shop, platform):
     assert (sent["subid"], sent["payout"]) == ("corrected", "5.00")
     reasons = {each.get("reason") for each in shop.history(destination, 6)}
     assert reasons == {None, "erased", "corrected"}
+
+
+def test_the_manuals_trackers_net_refunds_and_voids(shop, platform):
+    queries = [line.partition("?")[2] for line in GUIDE.read_text().splitlines()
+               if line.startswith("https://TRACKER/")]
+    paths = [shop.add(shop.postback(query, name=query[:5])) for query in queries]
+    user, _ = shop.visit(subid="c1")
+
+    def revenue():
+        """Keitaro replaces a conversion by click and `tid`, and Binom by click."""
+        shop.drain(*paths)
+        calls = [call.query for call in platform.received(shop.prefix)]
+        keitaro = {(each["subid"], each["tid"]): each for each in calls if "tid" in each}
+        binom = {each["cnv_id"]: each for each in calls if "cnv_id" in each}
+        return (sum(float(each["payout"]) for each in keitaro.values() if each["status"] == "sale"),
+                float(binom["c1"]["payout"]), binom["c1"]["cnv_status"])
+
+    def refund(amount, name):
+        outcomes.record(shop.admin, shop.desk.id, user, "refund", amount=amount, currency="USD",
+                        transactionId="A", refundId=name)
+
+    shop.sell(user, "100", transactionId="A")
+    assert revenue() == (100, 100, "sale")
+    shop.visit(user=user)
+    other = shop.sell(user, "40")
+    assert revenue() == (140, 140, "sale")
+    refund("30", "R1")
+    assert revenue() == (110, 110, "sale")
+    shop.correct(other, voided=True)
+    assert revenue() == (70, 70, "sale")
+    refund("70", "R2")
+    assert revenue() == (0, 0, "rejected")
+
+
+def test_a_resent_postback_has_the_current_net_amount(shop, platform):
+    path = shop.add(shop.postback("id={click_id}&net={click_net_amount}{click_net_currency}"))
+    user, _ = shop.visit(subid="c1")
+    shop.sell(user, "10")
+    shop.drain(path)
+    outcomes.record(shop.admin, shop.desk.id, user, amount="500", currency="XTR")
+    skipped = shop.history(path, 2)[1]
+    assert (skipped["reason"], skipped["canResend"]) == ("noRate", True)
+    outcomes.enable(shop.admin, shop.desk.id, reportingCurrency="USD", rates={"XTR": "0.013"})
+    shop.sell(user, "1")
+    shop.admin.post(f"{path}/deliveries/{skipped['delivery']}/resend", {})
+    assert [call.query["net"] for call in platform.wait(shop.prefix, 3)] == [
+        "10.00USD", "17.50USD", "17.50USD"]
+
+
+def test_meta_gets_one_purchase_for_a_late_amount_and_a_replaced_sale(shop, platform):
+    path = shop.add(shop.meta())
+    user, other = (shop.visit(fbclid=name)[0] for name in ("f1", "f2"))
+    sale = outcomes.record(shop.admin, shop.desk.id, user, transactionId="A")
+    assert shop.history(path, 1)[0]["reason"] == "noAmount"
+    shop.correct(sale, amount="5", currency="USD")
+    shop.drain(path)
+    for change in ({"amount": "6"}, {"voided": True}):
+        shop.correct(sale, **change)
+    shop.sell(other, transactionId="A")
+    assert shop.history(path, 3)[2]["reason"] == "alreadySent"
+    [call] = platform.received(shop.meta_prefix)
+    assert call.body["data"][0]["custom_data"]["value"] == 5
+
+
+def test_a_refused_event_holds_nothing_back_and_can_be_resent(shop, platform):
+    path = shop.add(shop.meta())
+    user, erased = (shop.visit(fbclid=name)[0] for name in ("f1", "f2"))
+    platform.answer = lambda target: PURCHASE_REFUSED
+    for count, each in enumerate((user, erased), 1):
+        shop.sell(each)
+        shop.history(path, count)
+    platform.answer = lambda target: (200, {})
+    shop.sell(user)
+    shop.admin.send("DELETE", f"{shop.project}/customers/{erased}")
+    refused, anonymous, later = shop.history(path, 3)
+    assert (refused["outcome"], refused["nextTry"], later["outcome"]) == (
+        "failed", None, "delivered")
+    assert (refused["customer"]["id"], refused["canResend"]) == (str(user), True)
+    assert not anonymous["canResend"] and not {"customer", "sessionId"} & set(anonymous)
+
+    def resend(attempt, caller=shop.admin):
+        return caller.attempt("POST", f"{path}/deliveries/{attempt['delivery']}/resend", {}).status
+
+    assert resend(refused, shop.desk.browser("Ana")) == 403
+    assert [resend(each) for each in (refused, refused, anonymous, later, {"delivery": "1-1"})] == [
+        202, 409, 409, 409, 404]
+    first, _, _, again = platform.wait(shop.meta_prefix, 4)
+    assert again.body == first.body
+    assert shop.history(path, 4)[0]["isResent"]
+
+    # An expired token is no fault of the event.
+    platform.answer = lambda target: (400, {"error": {"code": 190, "is_transient": False}})
+    shop.sell(user)
+    assert shop.history(path, 5)[4]["nextTry"]
+
+
+def test_each_platform_gets_its_own_last_click_and_converted_stars(shop, platform):
+    outcomes.enable(shop.admin, shop.desk.id, reportingCurrency="USD", rates={"XTR": "0.013"})
+    shop.add(shop.meta())
+    google = shop.add({"name": "Google", "type": "google", "events": [SALE]})
+    shop.admin.put(shop.project, {"reopenSeconds": 0})
+    user = new_user()
+    with contextlib.closing(shop.desk):
+        shop.desk.open_console("Ana")
+        for query in ({"fbclid": "old"}, {"fbclid": "f1"}, {"gclid": "g1"}, {}):
+            shop.visit(user=user, **query)
+            [session] = shop.desk.browser("Ana").get("/api/v1/sessions", list="mine")["items"]
+            shop.desk.browser("Ana").post(
+                f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    outcomes.record(shop.admin, shop.desk.id, user, amount="500", currency="XTR")
+    [event] = platform.wait(shop.meta_prefix, 1)[0].body["data"]
+    assert event["user_data"]["fbc"].endswith(".f1")
+    assert event["custom_data"] == {"value": 6.5, "currency": "usd"}
+    file = shop.admin.attempt("GET", f"{google}/conversions.csv?fresh=1").body.decode()
+    [line] = file.splitlines()[1:]
+    assert line.startswith("g1,") and ",6.50,USD," in line
 
 
 def test_the_event_id_outlasts_a_retry_and_the_leader(new_cluster, standin, platform):
