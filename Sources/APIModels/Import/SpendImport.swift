@@ -104,7 +104,8 @@ package struct SpendImport: Sendable {
         let named = finder.links(named: name)
         // Meta puts the sum of all campaigns first, without a name.
         let isSummary = isFirst && columns.end != nil && columns.link != nil && name.isEmpty
-        let isTotal = (day == nil || named.isEmpty) && Self.isTotal(record, hasDay: day != nil)
+        let isTotal =
+            (day == nil || named.isEmpty) && Self.isTotal(record, name: name, hasDay: day != nil)
         guard !Self.blanks.contains(amountText), !isSummary, !isTotal else { return nil }
         func problem(
             _ text: String, _ detail: String, _ rule: Problem.Rule, _ field: String, _ hint: String
@@ -177,12 +178,14 @@ package struct SpendImport: Sendable {
     }
 
     /// With a day, only a label such as `Total` or `Total: Account` marks a total, because a
-    /// campaign may be named "Total Fitness".
-    private static func isTotal(_ record: CSVReader.Record, hasDay: Bool) -> Bool {
+    /// campaign may be named "Total Fitness". The bare word may also be a kind of budget.
+    private static func isTotal(_ record: CSVReader.Record, name: String, hasDay: Bool) -> Bool {
         record.cells.contains { cell in
             let word = cell.prefix(while: \.isLetter)
             guard totalWords.contains(word.lowercased()) else { return false }
-            return !hasDay || ":：".contains(cell.dropFirst(word.count).unpadded.first ?? ":")
+            guard hasDay else { return true }
+            return cell.dropFirst(word.count).unpadded.first.map { ":：".contains($0) }
+                ?? [name, record[0]].contains(cell)
         }
     }
 

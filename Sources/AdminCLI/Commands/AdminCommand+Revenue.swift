@@ -20,14 +20,23 @@ extension AdminCommand {
             ["link", "agent"].contains(group) ? ("\(group)s", group) : ("groups", "value")
         let keys = outcomes["types"]?.elements?.compactMap { $0["key"]?.string } ?? []
         let currencies = outcomes["currencies"]?.elements?.compactMap(\.string) ?? []
+        let hasSpend = outcomes["paid"] != nil && group == "link"
+        let reporting = outcomes["total"]?["returns"]?["currency"]?.string ?? ""
+        let returns = hasSpend ? ["spend", "costPerLead", "costPerSale", "roas"] : []
+        func cell(_ name: String, of returns: JSONValue?) -> String {
+            let isConverted = returns?["converted"]?.elements?.contains { $0.string == name }
+            return (isConverted == true ? "~" : "") + (returns?[name]?.string ?? "-")
+        }
         func cells(_ figures: JSONValue?) -> [String] {
             let revenue = figures?["revenue"]?.elements ?? []
             let nets = currencies.map { code in
                 revenue.first { $0["currency"]?.string == code }?["net"]?.string ?? "-"
             }
             return nets + keys.map { "\(figures?["counts"]?[$0]?.int ?? 0)" }
+                + returns.map { cell($0, of: figures?["returns"]) }
         }
-        let heads = [group] + currencies.map { "net \($0)" } + keys
+        let costs = hasSpend ? ["spend \(reporting)", "per lead", "per sale", "roas"] : []
+        let heads = [group] + currencies.map { "net \($0)" } + keys + costs
         var table = TextTable(heads: heads.map { $0.uppercased() })
         for row in outcomes[list]?.elements ?? [] {
             let name = row[label] == .null ? "(unattributed)" : TextTable.cell(row[label])
@@ -35,5 +44,9 @@ extension AdminCommand {
         }
         table.rows.append(["(total)"] + cells(outcomes["total"]))
         for line in [""] + table.lines { print(line) }
+        let missing = outcomes["total"]?["returns"]?["missingRates"]?.elements ?? []
+        guard hasSpend, !missing.isEmpty else { return }
+        let codes = missing.compactMap(\.string).joined(separator: ", ")
+        print("No exchange rate to \(reporting) is set for \(codes).")
     }
 }

@@ -156,7 +156,9 @@ struct ConfigurationExport {
         let hasRates = found["reportingCurrency"]?.string != nil
         if found["types"] == [], hasDefaultWindow, !hasRates { return nil }
         let fields = Self.outcomeFields + (hasRates ? Self.rateFields : [])
-        return .object(fields.map { .init(Text($0), found[$0] ?? .null) })
+        let rates = (found["rates"]?.members ?? []).sorted { $0.name.string < $1.name.string }
+        return .object(
+            fields.map { .init(Text($0), $0 == "rates" ? .object(rates) : found[$0] ?? .null) })
     }
 
     /// Segments with the codes of their links. One that no longer fits its project is marked.
