@@ -252,7 +252,8 @@ package struct SpendImport: Sendable {
         } catch {
             guard error == .precision else { throw tooLarge() }
             throw problem(
-                "has more than the \(row.currency.exponent) decimal places of \(row.currency.code).",
+                "has more decimal places than \(row.currency.code), which has "
+                    + "\(row.currency.exponent).",
                 .range, "amount", "Round the amount.")
         }
         guard let earlier, amount.units > 0 else { return earlier ?? amount }
