@@ -9,11 +9,14 @@ package enum TelegramText {
     /// Throws if Telegram would take the text, or one of the messages that it is split into, for
     /// empty. ASCII whitespace is not examined: the split drops it.
     package static func checkVisible(_ text: Text, field: String) throws(Problem) {
-        guard text.messageParts.contains(where: { $0.string.unicodeScalars.allSatisfy(isEmpty) })
-        else { return }
+        guard hasInvisiblePart(text) else { return }
         throw .invalidField(
             field, .length, "would send a message of only invisible characters.",
             hint: "Write some text, or remove the invisible characters.")
+    }
+
+    static func hasInvisiblePart(_ text: Text) -> Bool {
+        text.messageParts.contains { $0.string.unicodeScalars.allSatisfy(isEmpty) }
     }
 
     /// What TDLib's `clean_input_string` and `strip_empty_characters` remove or treat as a space.

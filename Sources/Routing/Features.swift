@@ -183,8 +183,8 @@ extension RoutingState {
         tellHooks(received: arrival.message, arrival.verdict, in: session)
     }
 
-    mutating func didEditMessage(of user: TelegramID, in slot: Int) {
-        if level >= .fifth { followEditInMenu(by: user, in: slot) }
+    mutating func didEditMessage(_ edit: Arrival, in slot: Int) {
+        if level >= .fifth { followEditInMenu(edit, in: slot) }
     }
 
     mutating func didBar(_ chat: Chat) { withdrawBroadcasts(to: chat) }

@@ -72,7 +72,7 @@ struct MenuWatch {
         let press = try notePress(command, outcome, items, at: entry.index)
         for (id, what) in items {
             if case .outbound(let message) = what { note(message, in: id) }
-            guard case .menu(let visit) = what else { continue }
+            guard case .menu(let visit) = what, visit.via != .edit else { continue }
             // From level 5, an old button may start a fresh menu.
             let mayFollowPress = visit.via == .closed || (visit.via == .start && hasOldButtons)
             let isPressed = visit.via == .button || visit.via == .back

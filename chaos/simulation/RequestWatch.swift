@@ -135,7 +135,7 @@ struct RequestWatch {
         case .text: true
         case .number: text.allSatisfy { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }
         case .email: text.contains(UInt8(ascii: "@"))
-        case .phone: false
+        case .phone, .anyPhone: false
         }
     }
 
@@ -219,7 +219,7 @@ struct RequestWatch {
             counts.requests += 1
         } else if case .outbound(let message) = item.what {
             follow(message, in: id)
-        } else if case .menu(let visit) = item.what {
+        } else if case .menu(let visit) = item.what, visit.via != .edit {
             let asked = questions.removeValue(forKey: id) ?? []
             guard isChecked else { return }
             if visit.kind == .handover { debts[id, default: Debt()].hasAskedForPerson = true }

@@ -23,7 +23,7 @@ extension Workload {
             switch shown.last.flatMap({ Self.questions[$0.text] }) {
             case .number?: "4512"
             case .email?: "ada@example.com"
-            case .text?, .phone?, nil: "hello"
+            case .text?, .phone?, .anyPhone?, nil: "hello"
             }
         // Some customers cannot answer a question, however often it is asked.
         if answer != "hello", chat.user.rawValue.isMultiple(of: 5) {

@@ -20,8 +20,8 @@ extension API {
             version = menu.version
             enabled = menu.isEnabled
             hasChanges = menu.draft != menu.published
-            problems = (menu.draft.map { state.problems(of: $0, in: project) } ?? [])
-                .map(MenuProblemView.init)
+            let found = menu.draft.map { state.problems(of: $0, in: project) + $0.buttonProblems }
+            problems = (found ?? []).map(MenuProblemView.init)
             etag = state.etag(of: Setting(.menu, of: project))
         }
     }
@@ -53,7 +53,7 @@ extension API {
 }
 
 extension MenuProblem {
-    fileprivate var sentence: String {
+    var sentence: String {
         let predicate =
             switch code {
             case .noStart: "is not set, and no command or link starts the menu."
@@ -70,6 +70,12 @@ extension MenuProblem {
             case .unknownLink: "names a magic link that does not exist."
             case .unknownPicture: "must be a JPEG, PNG or WebP file that is stored in this project."
             case .noHours: "has no effect, because the project has no business hours."
+            case .refusedUrl:
+                "is a URL that Telegram refuses. Check its host name, which needs a dot in an "
+                    + "https or http URL, and its port."
+            case .invisibleLabel: "has only invisible characters in one of its languages."
+            case .buttonsTooLarge:
+                "must have at most \(TelegramButtons.bytes) bytes of labels and URLs together."
             }
         return "The field \(field) \(predicate)"
     }

@@ -18,9 +18,11 @@ extension ConfigurationImport {
                     try send(.put, path("draft"), menu)
                     // After the node's check, or a misspelt value would look like a bad reference.
                     if isDryRun { try checkPublishing(wanted, in: project) }
-                    _ =
+                    let state =
                         try isDryRun
-                        ? send(.post, path("check"), menu) : send(.post, path("publish"), [:])
+                        ? send(.post, path("check"), menu)
+                        : send(.post, path("publish?checkButtons=false"), [:])
+                    noteRefusedButtons(in: state, of: bot)
                 }
                 savedDraft = menu
             }
@@ -38,6 +40,15 @@ extension ConfigurationImport {
         } else if let draft = found.draft, draft != savedDraft {
             // Publishing has replaced a manager's unpublished changes.
             try step("menu draft of", bot, "kept", item) { try send(.put, path("draft"), draft) }
+        }
+    }
+
+    /// An earlier release may have published buttons that Telegram refuses. They are the only
+    /// blocking problems that a menu can have once it is published.
+    private func noteRefusedButtons(in state: JSONValue, of bot: String) {
+        for problem in state["problems"]?.elements ?? [] where problem["blocking"] == true {
+            note(
+                "button", "in the menu of \(bot)", "needs fixing. \(problem["text"]?.string ?? "")")
         }
     }
 

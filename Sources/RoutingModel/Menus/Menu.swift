@@ -90,6 +90,11 @@ public struct Menu: Hashable, Sendable {
         case email = 2
         /// The customer's own contact, shared with Telegram's button.
         case phone = 3
+        /// The same, or a typed phone number (level 5).
+        case anyPhone = 4
+
+        /// Whether the question shows Telegram's contact button.
+        package var hasContactButton: Bool { self == .phone || self == .anyPhone }
 
         /// The API's name of the case.
         public var word: String {
@@ -98,6 +103,7 @@ public struct Menu: Hashable, Sendable {
             case .number: "number"
             case .email: "email"
             case .phone: "phone"
+            case .anyPhone: "anyPhone"
             }
         }
     }

@@ -45,6 +45,8 @@ public struct MenuPlace: Hashable, Sendable {
     package var hasUnreadMessage = false
     /// The handover that the customer reached outside business hours.
     package var requested: Menu.Destination?
+    /// The answer that an edit can correct.
+    package var lastAnswer: AcceptedAnswer?
 
     package init(
         version: Int64, path: [UInt32] = [], prompt: Int64 = 0, message: OutboxID? = nil,
@@ -94,9 +96,20 @@ package indirect enum MenuProgress: Hashable, Sendable {
     case at(MenuPlace)
     /// The press with which the conversation left the menu.
     case left(MenuPress)
+    /// The same for a conversation that had an answer (level 5).
+    case answered(AcceptedAnswer, MenuPress?)
+
+    /// What remains once a conversation has left the menu.
+    package static func after(_ answer: AcceptedAnswer?, _ press: MenuPress?) -> MenuProgress? {
+        answer.map { .answered($0, press) } ?? press.map { .left($0) }
+    }
 
     package var forJournal: MenuProgress {
+        if case .answered(let answer, let press) = self {
+            return .answered(answer.forJournal, press)
+        }
         guard case .at(var place) = self else { return self }
+        place.lastAnswer = place.lastAnswer?.forJournal
         place.album = place.album.masked
         place.receipt = place.receipt?.forJournal
         place.requested = place.requested?.forJournal
@@ -114,6 +127,7 @@ extension Session {
         switch menuProgress {
         case .at(let place): place.press
         case .left(let press): press
+        case .answered(_, let press): press
         case nil: nil
         }
     }
@@ -124,10 +138,12 @@ extension MenuProgress: Coded {
         case left = 0
         case at = 1
         case atWithExtras = 2
+        case answered = 3
     }
 
     private static let extras = ExtraFields<MenuPlace>([
         .init(1, \.receipt), .init(2, \.hasUnreadMessage, default: false), .init(3, \.requested),
+        .init(4, \.lastAnswer),
     ])
 
     package func encode(into writer: inout ByteWriter) {
@@ -140,6 +156,10 @@ extension MenuProgress: Coded {
         case .left(let press):
             writer.put(Tag.left)
             writer.put(press)
+        case .answered(let answer, let press):
+            writer.put(Tag.answered)
+            writer.put(answer)
+            writer.put(press)
         }
     }
 
@@ -147,6 +167,7 @@ extension MenuProgress: Coded {
         let tag: Tag = try r.takeCase()
         switch tag {
         case .left: self = .left(try r.take())
+        case .answered: self = .answered(try r.take(), try r.take())
         case .at: self = .at(try r.take())
         case .atWithExtras:
             var place: MenuPlace = try r.take()

@@ -3,17 +3,42 @@ import Wire
 /// What a customer's message can mean to a menu. The ingress decides this, because the routing
 /// journal keeps no text to decide it from.
 public struct MenuReading: Hashable, Sendable {
+    /// What level 5 adds to a message that is not a command.
+    package struct Details: Hashable, Sendable {
+        /// Whether it has a file, which a person must see.
+        package var hasFile: Bool
+        /// Whether it is a number with two meanings.
+        package var isAmbiguous = false
+        /// If it is a number that no number field can take: the IDs of the number questions that
+        /// accept it, because they keep it as typed in a text field. The journal has no fields.
+        package var textSteps: [Text] = []
+
+        package init(hasFile: Bool) { self.hasFile = hasFile }
+    }
+
     /// The menu's command that the message begins with; empty if there is none.
     public var command: Text
     /// The types of questions that the message answers. A command has `text` if words follow it.
     public var answers: [Menu.Answer]
+    /// Nil if the message was read by the rules of level 4. `InboundUpdate` encodes it.
+    package var details: Details?
 
     /// A reading of these parts.
     public init(command: Text = "", answers: [Menu.Answer] = []) {
         (self.command, self.answers) = (command, answers)
     }
 
-    package var forJournal: MenuReading { MenuReading(command: command.masked, answers: answers) }
+    /// Whether the message is a valid answer to a step's question.
+    package func accepts(_ answer: Menu.Answer, at step: Text) -> Bool {
+        answers.contains(answer) || (answer == .number && details?.textSteps.contains(step) == true)
+    }
+
+    package var forJournal: MenuReading {
+        var reading = self
+        reading.command = command.masked
+        reading.details?.textSteps = details?.textSteps.map(\.masked) ?? []
+        return reading
+    }
 }
 
 extension MenuReading: Coded {
@@ -27,58 +52,17 @@ extension MenuReading: Coded {
     }
 }
 
+extension MenuReading.Details: Coded {
+    package func encode(into writer: inout ByteWriter) {
+        writer.put(hasFile)
+        writer.put(isAmbiguous)
+        writer.put(textSteps)
+    }
+
+    package init(from r: inout ByteReader) throws(WireError) {
+        self.init(hasFile: try r.take())
+        (isAmbiguous, textSteps) = (try r.take(), try r.take())
+    }
+}
+
 extension Menu.Answer: Coded {}
-
-extension Menu.Answer {
-    /// The longest address that SMTP allows.
-    fileprivate static let emailBytes = 254
-
-    /// The answer as the profile stores it; nil if the message is not an answer of this type.
-    package func value(in message: InboundMessage) -> Text? {
-        let text = message.kind == "text" ? message.text.withoutSurroundingSpace : ""
-        switch self {
-        case .text: return text.isEmpty ? nil : text
-        case .number: return text.narrowed.flatMap(CustomerField.decimal)
-        case .email: return text.narrowed.flatMap { Self.isEmail($0) ? $0 : nil }
-        case .phone:
-            guard let number = message.extras.ownPhoneNumber, !number.isEmpty else { return nil }
-            let plus = UInt8(ascii: "+")
-            return number.utf8.first == plus ? number : Text([plus] + number.utf8)
-        }
-    }
-
-    /// One `@` between a name and a domain with a dot. Letters of any script are allowed.
-    private static func isEmail(_ text: Text) -> Bool {
-        guard text.utf8.count <= emailBytes,
-            text.utf8.allSatisfy({ $0 > 0x20 && $0 != 0x7f && !"\"(),:;<>[\\]".utf8.contains($0) })
-        else { return false }
-        let parts = text.utf8.split(separator: UInt8(ascii: "@"), omittingEmptySubsequences: false)
-        guard parts.count == 2, !parts[0].isEmpty else { return false }
-        let labels = parts[1].split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
-        return labels.count >= 2 && !labels.contains(where: \.isEmpty)
-    }
-}
-
-extension Text {
-    /// The text with ASCII in place of the full-width forms that Chinese and Japanese keyboards
-    /// type; nil if it is too long for a number or an address.
-    fileprivate var narrowed: Text? {
-        guard utf8.count <= 3 * Menu.Answer.emailBytes else { return nil }
-        guard utf8.contains(where: { $0 >= 0x80 }) else { return self }
-        let scalars = string.unicodeScalars.map { scalar -> Unicode.Scalar in
-            switch scalar.value {
-            case 0xff01...0xff5e: Unicode.Scalar(UInt8(scalar.value - 0xfee0))
-            case 0x3000: " "
-            case 0x3002: "."
-            default: scalar
-            }
-        }
-        return Text(String(String.UnicodeScalarView(scalars))).withoutSurroundingSpace
-    }
-
-    package var withoutSurroundingSpace: Text {
-        var bytes = utf8.drop { $0 <= 0x20 }
-        while let last = bytes.last, last <= 0x20 { bytes.removeLast() }
-        return Text(Array(bytes))
-    }
-}

@@ -8,6 +8,8 @@ package struct MenuReply: Hashable, Sendable {
     package var isValid: Bool
     /// The value for the profile; nil if it is invalid or moderation withholds it.
     package var value: Text?
+    /// The two meanings of a number that is invalid because it is ambiguous; otherwise empty.
+    package var readings: [Text] = []
 
     package init(messageID: Int64, isValid: Bool, value: Text? = nil) {
         (self.messageID, self.isValid, self.value) = (messageID, isValid, value)
@@ -52,9 +54,11 @@ extension MenuReply: Coded {
         writer.put(messageID)
         writer.put(isValid)
         writer.put(value)
+        writer.put(readings)
     }
 
     package init(from r: inout ByteReader) throws(WireError) {
         self.init(messageID: try r.take(), isValid: try r.take(), value: try r.take())
+        readings = try r.take()
     }
 }

@@ -20,6 +20,8 @@ public struct MenuVisit: Hashable, Sendable {
         case closed = 6
         /// A button of a broadcast.
         case broadcast = 7
+        /// An edit has corrected the answer to this step. The customer has not moved (level 5).
+        case edit = 8
 
         /// Whether the visit begins a way through the menu.
         public var isStart: Bool {
@@ -37,6 +39,7 @@ public struct MenuVisit: Hashable, Sendable {
             case .answer: "answer"
             case .closed: "closed"
             case .broadcast: "broadcast"
+            case .edit: "edit"
             }
         }
     }

@@ -3,6 +3,8 @@ import Wire
 extension InboundUpdate: Coded {
     /// A `reading` follows, and then the content's own tag.
     private static let readingTag: UInt8 = 14
+    /// The same for a `reading` and its `details`.
+    private static let detailedReadingTag: UInt8 = 171
     /// The same for a `payment`, which comes after a `reading`.
     private static let paymentTag: UInt8 = 36
     /// The same for a `presser`, which comes after a `payment`.
@@ -14,8 +16,9 @@ extension InboundUpdate: Coded {
         writer.put(project)
         writer.zigzag(updateID)
         if let reading {
-            writer.u8(Self.readingTag)
+            writer.u8(reading.details == nil ? Self.readingTag : Self.detailedReadingTag)
             writer.put(reading)
+            if let details = reading.details { writer.put(details) }
         }
         if let payment {
             writer.u8(Self.paymentTag)
@@ -71,8 +74,11 @@ extension InboundUpdate: Coded {
         let start = reader.offset
         var tag = try reader.u8()
         var reading: MenuReading?
-        if tag == Self.readingTag {
+        if tag == Self.readingTag || tag == Self.detailedReadingTag {
             reading = try MenuReading(from: &reader)
+            if tag == Self.detailedReadingTag {
+                reading?.details = try MenuReading.Details(from: &reader)
+            }
             tag = try reader.u8()
         }
         var payment: TelegramPayment?

@@ -84,6 +84,7 @@ extension InboundUpdate {
     package var level: FeatureLevel {
         if presser != nil || repliedButton != nil { return .fifth }
         if let codeStart { return codeStart.clickHash == nil ? .fourth : .fifth }
+        if reading?.details != nil { return .fifth }
         if reading != nil || extras?.ownPhoneNumber != nil { return .fourth }
         if payment != nil { return .fourth }
         if let extras { return extras.context == nil ? .second : .third }

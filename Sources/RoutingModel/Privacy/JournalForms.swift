@@ -112,7 +112,9 @@ extension InboundUpdate {
             // A correction makes an answered session unanswered.
             case .edit(let message) where message.isCorrection && verdict?.action != .block:
                 .edit(
-                    InboundMessage(user: message.user, name: "", messageID: 0, kind: "", text: ""))
+                    InboundMessage(
+                        user: message.user, name: "",
+                        messageID: reading == nil ? 0 : message.messageID, kind: "", text: ""))
             // The data of a menu or rating button has only numbers.
             case .callback(let user, let data) where ButtonPress(data: data) != nil:
                 .callback(user: user, data: ButtonPress(data: data)!.forJournal.data)

@@ -25,7 +25,7 @@ extension RoutingState {
             if let verdict = update.verdict, verdict.action == .block {
                 return note(nil, verdict, message.user, in: slot)
             }
-            return edit(message, update.verdict, in: slot)
+            return edit(message, of: update, in: slot)
         case .callback(let user, let data):
             if level >= .fourth, let press = ButtonPress(data: data) {
                 return .done(id: receive(press, from: user, update.presser, in: slot).rawValue)
@@ -280,8 +280,9 @@ extension RoutingState {
     /// A customer's change of a message joins their latest session, where somebody reads it. A
     /// place that moves changes its message every few seconds: one item has but the newest.
     private mutating func edit(
-        _ message: InboundMessage, _ verdict: Verdict?, in slot: Int
+        _ message: InboundMessage, of update: InboundUpdate, in slot: Int
     ) -> Outcome {
+        let verdict = update.verdict
         var edited = HistoryItem.Edited(messageID: message.messageID, text: message.text)
         guard level >= .second else {
             return note(.edited(edited), verdict, message.user, in: slot)
@@ -291,8 +292,13 @@ extension RoutingState {
         edited.extras = message.extras
         let writtenAt = message.extras.context?.writtenAt
         if level >= .fourth, message.isCorrection {
-            let outcome = correct(message, edited, verdict, in: slot)
-            didEditMessage(of: message.user, in: slot)
+            let (outcome, isKept) = correct(message, edited, verdict, in: slot)
+            var arrival = Arrival(
+                message: message, verdict: verdict, update: update.updateID, isPayment: false,
+                reading: update.reading)
+            // The text of an edit beyond the flood limit is stored nowhere.
+            if !isKept { arrival.message.text = "" }
+            didEditMessage(arrival, in: slot)
             return outcome
         }
         guard case .location = message.extras.enclosure else {
@@ -320,9 +326,11 @@ extension RoutingState {
     /// A customer's edit of a text or file, which an agent must see.
     private mutating func correct(
         _ message: InboundMessage, _ edited: HistoryItem.Edited, _ verdict: Verdict?, in slot: Int
-    ) -> Outcome {
+    ) -> (Outcome, isKept: Bool) {
         let chat = Chat(project: rooms[slot].project.id, user: message.user)
-        guard let id = latest[chat], var session = sessions[id] else { return .done(id: 0) }
+        guard let id = latest[chat], var session = sessions[id] else {
+            return (.done(id: 0), false)
+        }
         let writtenAt = message.extras.context?.writtenAt
         let isKept = !isFloodingAside(&session, writtenAt: writtenAt, in: slot)
         // An edit beyond the flood limit still ends the answer: a replay cannot repeat the limit.
@@ -334,7 +342,7 @@ extension RoutingState {
                 noteWriting(in: &stored)
                 store(stored)
             }
-            return .done(id: id.rawValue)
+            return (.done(id: id.rawValue), false)
         }
         if isKept {
             record(.edited(edited), in: &session)
@@ -346,7 +354,7 @@ extension RoutingState {
             wakeForCustomer(&session)
         }
         store(session)
-        return .done(id: id.rawValue)
+        return (.done(id: id.rawValue), isKept)
     }
 
     /// Something that joins the customer's latest session and never opens one.

@@ -4,16 +4,9 @@ import Wire
 extension RoutingState {
     /// Takes a message that is not a command at the current step.
     mutating func takeReply(_ arrival: Arrival, _ run: inout MenuRun, _ session: inout Session) {
-        var reply = MenuReply(messageID: arrival.message.messageID, isValid: false)
-        if let answer = run.step.action.question?.answer,
-            arrival.reading?.answers.contains(answer) == true
-        {
-            reply.isValid = true
-            // A text that moderation withholds must not show in the profile or in the path.
-            if arrival.verdict?.action != .confirm {
-                reply.value = answer.value(in: arrival.message)
-            }
-        }
+        let reply = reply(arrival, to: run.step, in: session)
+        // A caption can answer the question, but only a person can look at the file.
+        if arrival.reading?.details?.hasFile == true { run.place.hasUnreadMessage = true }
         // Without a reading the message is never valid, and the journal omits its ID.
         guard let receipt = run.place.receipt, arrival.reading != nil else {
             return judge(reply, &run, &session)
@@ -27,6 +20,43 @@ extension RoutingState {
             return judge(reply, &run, &session)
         }
         awaitCustomer(&run, &session)
+    }
+
+    /// What a message is to a step. Only the reading decides whether it is valid, because a replay
+    /// has no text.
+    func reply(_ arrival: Arrival, to step: Menu.Step, in session: Session) -> MenuReply {
+        var reply = MenuReply(messageID: arrival.message.messageID, isValid: false)
+        guard let question = step.action.question, let reading = arrival.reading else {
+            return reply
+        }
+        if reading.accepts(question.answer, at: step.id) {
+            reply.isValid = true
+            reply.value = value(
+                of: arrival, as: question.answer, forField: question.field, in: session)
+        } else if question.answer == .number, reading.details?.isAmbiguous == true,
+            arrival.verdict?.action != .confirm
+        {
+            reply.readings = TypedAnswer(arrival.message).number?.readings ?? []
+        }
+        return reply
+    }
+
+    /// A valid answer as a field stores it. A text field keeps a number as it was typed.
+    func value(of arrival: Arrival, as type: Menu.Answer, forField key: Text, in session: Session)
+        -> Text?
+    {
+        // A text that moderation withholds must not show in the profile or in the path.
+        guard arrival.verdict?.action != .confirm else { return nil }
+        guard arrival.reading?.details != nil else { return type.legacyValue(in: arrival.message) }
+        let isText =
+            type == .number && customerSchema(of: session.project).field(key)?.kind != .number
+        return TypedAnswer(arrival.message).value(as: isText ? .text : type)
+    }
+
+    /// The value for `AcceptedAnswer.digest`.
+    func digest(ofField key: Text, in session: Session) -> Text {
+        customerSchema(of: session.project).field(key).flatMap { session.profile[$0.number] }?
+            .masked ?? ""
     }
 
     /// Telegram has confirmed the current step's message. The first valid message after it is the
@@ -62,7 +92,7 @@ extension RoutingState {
             ask(&run, &session)
         } else if question != nil, !run.place.hadInvalidAnswer {
             run.place.hadInvalidAnswer = true
-            ask(&run, &session, isRetry: true)
+            ask(&run, &session, after: reply)
         } else {
             handOverFromMenu(&session, question == nil ? .freeText : .invalidAnswer)
         }
@@ -75,6 +105,11 @@ extension RoutingState {
         if let value = reply.value { _ = storeAnswer(value, inField: question.field, of: &session) }
         let text = reply.value?.characterPrefix(bytes: ProfileLimits.valueBytes) ?? ""
         run.place.press = nil
+        if level >= .fifth {
+            run.place.lastAnswer = AcceptedAnswer(
+                messageID: reply.messageID, step: run.step.id, type: question.answer,
+                field: question.field, digest: digest(ofField: question.field, in: session))
+        }
         enter(question.next, via: .answer, text: text, field: question.field, &run, &session)
     }
 }

@@ -38,8 +38,14 @@ extension MenuCommand: CommandFamily {
                 facts.add("menuSteps", draft.steps.count)
             }
         }
+        var level = FeatureLevel.fourth
+        if case .saveDraft(_, _, let menu) = self,
+            menu.steps.contains(where: { $0.action.question?.answer == .anyPhone })
+        {
+            level = .fifth
+        }
         return CommandTraits(
-            .fourth, by: by, audit: (act, subject), on: .setting(Setting(.menu, of: project)))
+            level, by: by, audit: (act, subject), on: .setting(Setting(.menu, of: project)))
     }
 
     var forJournal: Command {

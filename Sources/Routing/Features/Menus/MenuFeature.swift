@@ -29,7 +29,9 @@ struct MenuFeature: Feature {
 
     static func hasData(of chat: Chat, in state: RoutingState) -> Bool { false }
     static func erase(_ chat: Chat, latest: Session?, in state: inout RoutingState) {}
-    static func erase(_ session: inout Session, in state: inout RoutingState) {}
+    static func erase(_ session: inout Session, in state: inout RoutingState) {
+        session.lastMenuAnswer = nil
+    }
     static func delete(_ session: Session, in state: inout RoutingState) {}
     static func sessionsInUse(of project: ProjectID, in state: RoutingState) -> Set<SessionID> {
         []

@@ -13,7 +13,7 @@ extension RoutingState {
         if place == nil, old?.hasContactButton == true, level >= .fifth {
             session.hasStaleContactButton = true
         }
-        session.menuProgress = place.map { .at($0) } ?? old?.press.map { .left($0) }
+        session.menuProgress = place.map { .at($0) } ?? .after(old?.lastAnswer, old?.press)
         listInMenu(session)
         guard let version = old?.version else { return }
         scheduleMenu(of: project)

@@ -82,7 +82,12 @@ extension RoutingState {
     /// A message has joined a session in the state `bot`, in a project with a menu.
     mutating func continueMenu(_ arrival: Arrival, _ session: inout Session, in slot: Int) {
         let album = arrival.message.extras.album
-        if !album.isEmpty, album == session.menuPlace?.album { return }
+        // An album is one message, but any of its parts can have the caption that answers.
+        if !album.isEmpty, album == session.menuPlace?.album,
+            menuRun(of: session)?.isAnswered(by: arrival) != true
+        {
+            return
+        }
         if let start = menuStart(for: arrival, in: session.project, isNew: session.menuPlace == nil)
         {
             return begin(at: start, arrival, &session, in: slot)
@@ -96,24 +101,6 @@ extension RoutingState {
         if arrival.isFreeText { return takeReply(arrival, &run, &session) }
         if arrival.hasWords, level >= .fifth { run.place.hasUnreadMessage = true }
         ask(&run, &session)
-    }
-
-    /// A menu cannot tell what an edit has added, so a person must read it. The same holds once the
-    /// project has no bot any more.
-    mutating func followEditInMenu(by user: TelegramID, in slot: Int) {
-        let chat = Chat(project: rooms[slot].project.id, user: user)
-        guard hasMenu(chat.project) || !hasBot(chat.project),
-            var session = latest[chat].flatMap({ sessions[$0] }),
-            session.state == .bot || session.hadOnlyBotConversation
-        else { return }
-        guard var run = menuRun(of: session), run.place.delivery != .failed else {
-            handOver(chat, HandoverRequest(.freeText))
-            return
-        }
-        (run.place.hasAsked, run.place.hasUnreadMessage) = (true, true)
-        noteActivity(in: &session, slot)
-        awaitCustomer(&run, &session)
-        store(session)
     }
 
     /// Nil outside a menu, and if the conversation's version is no longer kept.

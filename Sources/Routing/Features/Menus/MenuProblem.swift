@@ -32,6 +32,12 @@ public struct MenuProblem: Hashable, Sendable {
         case unknownPicture
         /// A step branches on business hours, but the project has none.
         case noHours
+        /// Telegram would refuse a button's URL.
+        case refusedUrl
+        /// A button's label has only invisible characters.
+        case invisibleLabel
+        /// The labels and URLs of one message are too long together.
+        case buttonsTooLarge
     }
 
     /// What is wrong.
@@ -40,6 +46,11 @@ public struct MenuProblem: Hashable, Sendable {
     public var step: Text?
     /// The value's path in the API's JSON, such as `steps[2].buttons[0].step`.
     public var field: String
+
+    /// A problem of these parts.
+    public init(code: Code, step: Text? = nil, field: String) {
+        (self.code, self.step, self.field) = (code, step, field)
+    }
 
     /// Whether it prevents publishing.
     public var isBlocking: Bool { code != .unreachable && code != .noHours }

@@ -1,19 +1,48 @@
 import Wire
 
 extension RoutingState {
-    /// The value for `InboundUpdate.reading`; nil unless it is a message to a project with a menu.
+    /// The value for `InboundUpdate.reading`; nil unless it is a message to a project with a menu
+    /// or, from level 5, an edit of one.
     public func menuReading(of update: InboundUpdate) -> MenuReading? {
-        guard case .message(let message) = update.content, update.verdict?.action != .block,
-            let menu = activeMenu(of: update.project),
+        guard update.verdict?.action != .block, let menu = activeMenu(of: update.project),
             let settings = project(update.project)?.settings
         else { return nil }
+        if case .edit(let message) = update.content, level >= .fifth, message.isCorrection,
+            settings.command(in: message) == nil
+        {
+            return reading(ofAnswer: message, menu, in: update.project)
+        }
+        guard case .message(let message) = update.content else { return nil }
         guard let name = settings.command(in: message) else {
+            if level >= .fifth { return reading(ofAnswer: message, menu, in: update.project) }
             return MenuReading(
-                answers: Menu.Answer.allCases.filter { $0.value(in: message) != nil })
+                answers: Menu.Answer.allCases.filter { $0.legacyValue(in: message) != nil })
         }
         let command = Text(Array(name.utf8.dropFirst()))
         guard menu.commands.contains(where: { $0.command == command }) else { return MenuReading() }
         let hasWords = message.text.withoutSurroundingSpace.utf8.contains { $0 <= 0x20 }
         return MenuReading(command: command, answers: hasWords ? [.text] : [])
+    }
+
+    private func reading(ofAnswer message: InboundMessage, _ active: Menu, in project: ProjectID)
+        -> MenuReading
+    {
+        let typed = TypedAnswer(message)
+        var reading = MenuReading(
+            answers: Menu.Answer.allCases.filter { typed.value(as: $0) != nil })
+        var details = MenuReading.Details(hasFile: typed.isCaption)
+        if !reading.answers.contains(.number), let number = typed.number {
+            let session = latest[Chat(project: project, user: message.user)].flatMap {
+                sessions[$0]
+            }
+            let schema = customerSchema(of: project)
+            details.isAmbiguous = number.readings != nil
+            details.textSteps = (session.flatMap(menuRun)?.menu ?? active).steps.filter { step in
+                guard let question = step.action.question else { return false }
+                return question.answer == .number && schema.field(question.field)?.kind == .text
+            }.map(\.id)
+        }
+        reading.details = details
+        return reading
     }
 }

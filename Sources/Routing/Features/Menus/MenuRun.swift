@@ -26,6 +26,30 @@ struct MenuRun {
         return (buttons[Int(choice) - 1].step, buttons[Int(choice) - 1].label.standard)
     }
 
+    /// Whether a message is a valid answer, written after the current question arrived.
+    func isAnswered(by arrival: Arrival) -> Bool {
+        guard let question = step.action.question, let asked = place.receipt?.messageID,
+            let reading = arrival.reading, reading.details != nil
+        else { return false }
+        return arrival.message.messageID > asked && reading.accepts(question.answer, at: step.id)
+    }
+
+    /// Why an answer was invalid; nil if the question or its `retry` says enough.
+    func hint(after reply: MenuReply, in language: Text) -> Text? {
+        if reply.readings.count == 2 {
+            return RetryHints.text(RetryHints.ambiguous, reply.readings, in: language)
+        }
+        guard let question = step.action.question, question.answer == .phone,
+            question.retry.text(for: language, or: "").isEmpty
+        else { return nil }
+        let label = Self.contactLabel(of: question, in: language)
+        return RetryHints.text(RetryHints.pressButton, [label], in: language)
+    }
+
+    private static func contactLabel(of question: Menu.Question, in language: Text) -> Text {
+        question.contactLabel.text(for: language, or: contactLabel)
+    }
+
     /// The controls of the current step's message.
     func keyboard(in language: Text, at level: FeatureLevel) -> Keyboard? {
         func button(_ label: Text, _ choice: Int64) -> [BotMessage.Button] {
@@ -46,9 +70,8 @@ struct MenuRun {
                     button(menu.back.text(for: language, or: Self.backLabel), MenuPress.back))
             }
             return .inline(rows)
-        case .question(let question) where question.answer == .phone:
-            return .requestContact(
-                label: question.contactLabel.text(for: language, or: Self.contactLabel))
+        case .question(let question) where question.answer.hasContactButton:
+            return .requestContact(label: Self.contactLabel(of: question, in: language))
         case .question, .handover, .end:
             return place.hasContactButton ? .remove : nil
         }
@@ -96,12 +119,18 @@ extension RoutingState {
         }
     }
 
-    /// Sends the current step's message and waits for the customer.
-    mutating func ask(_ run: inout MenuRun, _ session: inout Session, isRetry: Bool = false) {
+    /// Sends the current step's message and waits for the customer. After an invalid answer, it
+    /// sends the question's retry.
+    mutating func ask(
+        _ run: inout MenuRun, _ session: inout Session, after invalid: MenuReply? = nil
+    ) {
         var prompt = prompt(of: run, for: session)
-        if isRetry, let retry = run.step.action.question?.retry {
+        if let invalid, let retry = run.step.action.question?.retry {
             prompt.text = retry.text(for: session.spokenLanguage, or: Localized(prompt.text))
             prompt.picture = nil
+            if level >= .fifth, let hint = run.hint(after: invalid, in: session.spokenLanguage) {
+                prompt.text = Text("\(hint)\n\n\(prompt.text)")
+            }
         }
         if automatic(prompt.text, for: session).isEmpty { prompt.text = Self.blankPrompt }
         (prompt.feature, prompt.endsEntry) = (.menu, true)
@@ -109,7 +138,7 @@ extension RoutingState {
         run.place.delivery = .normal
         // A message with inline buttons cannot also remove the contact button.
         if let question = run.step.action.question {
-            run.place.hasContactButton = question.answer == .phone
+            run.place.hasContactButton = question.answer.hasContactButton
         }
         awaitCustomer(&run, &session)
         if run.place.message == nil { noteMenuDelivery(.failed, in: &session) }
@@ -127,7 +156,7 @@ extension RoutingState {
         let last = say(prompt(of: run, for: session), in: &session)
         setMenuPlace(nil, of: &session)
         if last != nil { session.hasStaleContactButton = false }
-        session.menuProgress = run.place.press.map { .left($0) }
+        session.menuProgress = .after(run.place.lastAnswer, run.place.press)
     }
 
     private func prompt(of run: MenuRun, for session: Session) -> Prompt {

@@ -54,7 +54,8 @@ struct MenuHandlers: Handlers {
             try body.menu()
         } completion: { menu throws(Problem) in
             guard call.dryRun != nil else {
-                return call.respond(API.MenuCheck(state.problems(of: menu, in: project)))
+                let problems = state.problems(of: menu, in: project) + menu.buttonProblems
+                return call.respond(API.MenuCheck(problems))
             }
             // The fields, tags, pools and links of a dry run may not exist yet.
             if let problem = menu.problems.first(where: \.isBlocking) {
@@ -66,11 +67,12 @@ struct MenuHandlers: Handlers {
 
     private func publishMenu(_ call: APICall) throws(Problem) {
         let project = try call.managedProject().id
-        // The state machine does not check the draft's references to the project.
-        if let draft = state.menu(of: project).draft,
-            let problem = state.problems(of: draft, in: project).first(where: \.isBlocking)
-        {
-            throw .menuIncomplete(problem)
+        // The state machine checks neither the draft's references to the project nor its buttons.
+        if let draft = state.menu(of: project).draft {
+            var problems = state.problems(of: draft, in: project)
+            // An import must be able to restore a menu that an earlier release has published.
+            if call.parameter("checkButtons") != "false" { problems += draft.buttonProblems }
+            if let problem = problems.first(where: \.isBlocking) { throw .menuIncomplete(problem) }
         }
         moderation.refuseWallets(
             inAutomatic: state.menu(of: project).draft?.outboundTexts ?? [],

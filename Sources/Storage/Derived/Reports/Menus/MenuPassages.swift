@@ -44,7 +44,9 @@ struct MenuPassages {
     /// Takes the next item of the history.
     mutating func take(_ item: HistoryItem) {
         defer { next += 1 }
-        if case .menu(let visit) = item.what { return enter(visit, at: item.at) }
+        if case .menu(let visit) = item.what, visit.via != .edit {
+            return enter(visit, at: item.at)
+        }
         guard open != nil else { return }
         if case .handover = item.what { return close(.handedOver) }
         if case .botEnded = item.what { return close(isAtEnd ? .ended : .left) }
