@@ -17,7 +17,8 @@ public struct RequestCounts: Sendable {
 
 /// Checks after every committed command, from feature level 5 on, that no request is lost: a
 /// customer's message reaches a person or the program unless it is a command or an answer, and a
-/// customer who asked for a person stays in a list until an agent ends the conversation.
+/// customer who asked for a person stays in a list until an agent ends the conversation or the
+/// program takes it back.
 ///
 /// The clients' records decide what is an answer and what an agent has read. The history rows only
 /// show what the cluster did. The workload sets no flood limit and archives no project.
@@ -43,6 +44,8 @@ struct RequestWatch {
     /// The length of the history that an agent had read when they gave a command.
     private var readings: [Command: Int64] = [:]
     private var debts: [SessionID: Debt] = [:]
+    /// The position of each session's last handover in its history.
+    private var handovers: [SessionID: Int64] = [:]
     /// The messages with which each session's current step has asked its question.
     private var questions: [SessionID: [OutboxID]] = [:]
     /// The questions and comment prompts that have had their answer.
@@ -231,6 +234,13 @@ struct RequestWatch {
         } else if case .rating(let rating) = item.what, rating.step == .scored {
             guard let user = state.routing.session(id)?.user else { return }
             scoredAt[user] = max(time, scoredAt[user] ?? time)
+        } else if case .handover = item.what {
+            handovers[id] = item.ordinal
+        } else if item.what == .returnedToBot(by: .automatic) {
+            let since = handovers[id] ?? 0
+            let debt = debts.removeValue(forKey: id)
+            guard let unseen = debt?.messages.first(where: { $0.ordinal > since }) else { return }
+            throw Violation("the program took back session \(id) without message \(unseen.id)")
         } else if let ending = Ending(item.what) {
             try end(id, ending, read: read)
         }
