@@ -54,3 +54,46 @@ def test_a_mention_reaches_a_colleague_who_may_see_the_session(inbox):
     mia.get_by_role("button", name="Mark all as read").click()
     expect(mia.get_by_role("dialog")).to_have_count(0)
     assert inbox.api_of("Mia Zoë").get("/api/v1/me/mentions")["items"] == []
+
+
+NAMED = """async ([texts, names, others]) => {
+    const { AT, namedAt } = await import('/assets/inbox/details/mentionnames.js');
+    const colleagues = names.map((name) => ({ name }));
+    return Object.fromEntries(texts.map((text) => [text, [...text.matchAll(AT)].flatMap(
+        ({ index }) => namedAt(text.slice(index + 1), colleagues, others).map(({ name }) => name),
+    ).join()]));
+}"""
+COLLEAGUES = [
+    "Liam", "Jo", "Sean", "Sean O", "Sean O’Hara", "Ana", "Ana Maria Silva", "Mary-Kate", "Mary",
+    "Hà", "Hạ", "Zoë", "Иван", "राम", "李", "李明", "安娜", "アン", "민수", "علی", "Νίκος",
+]
+MENTIONS = {
+    "@Liam": "Liam", "(@liam), @Jo.": "Liam,Jo", "@Liam Please look": "Liam", "@Jo/@Ana": "Jo,Ana",
+    "@Liam I'm away": "Liam", "@Liam’s order": "Liam", "@Jo - yours": "Jo", "@Jo—yours": "Jo",
+    "@Liam, O'Neil called": "Liam", "@Liam\nO'Neil called": "Liam", "@zoe": "Zoë", "@Hạ": "Hạ",
+    "@Sean O'Hara": "Sean O’Hara", "@sean\u00a0 oʼhara": "Sean O’Hara", "@Mary‑Kate": "Mary-Kate",
+    "请＠李明看": "李明", "@Jo请看": "Jo", "@Joช่วยดู": "Jo", "@アンさん": "アン", "@민수님": "민수",
+    "@राम देखो": "राम", "@ΝΙΚΟΣ": "Νίκος", "@Иван, глянь": "Иван", "https://a.example，@Jo": "Jo",
+    **dict.fromkeys([
+        "@Liam O'Neil", "@Liam O’Neil", "@Liam McKay", "@Liam Smith-Jones", "@Liam Walsh",
+        "@Sean O'Neil", "@Ana Maria", "@jo_shop", "@jo_", "@jo2", "@Joe", "@Jo-Ann", "@Jo’Anne",
+        "@jo.shop", "@jo+shop", "@jo@social.example", "a@jo", "josé@jo", "иван@jo", "a+@jo",
+        "张三@jo.example", "https://video.example/@jo", "@Иванов", "@Иван_shop", "@रामा", "@李强",
+        "@安娜·王", "@アンナ", "@민수정", "@علی\u200cرضا"], ""),
+}
+
+
+def test_a_mention_is_a_whole_name(inbox):
+    assert inbox.ana.evaluate(NAMED, [list(MENTIONS), COLLEAGUES, ["Liam Walsh"]]) == MENTIONS
+
+
+def test_a_longer_name_or_a_handle_notifies_nobody_else(inbox):
+    for name in ("Liam", "Liam O’Neil", "Jo", "Marta"):
+        inbox.add_agent(name, permissions=("view", "reply"))
+    page = inbox.open_chat().page
+    note = page.get_by_role("textbox", name="About this session")
+    note.fill("@Liam O'Neil: @Marta Kowalska is @jo_shop")
+    note.press("Control+Enter")
+    expect(page.locator(".log")).to_contain_text("Team note by you, mentioning Liam O’Neil")
+    for name in ("Liam", "Jo", "Marta"):
+        assert inbox.api_of(name).get("/api/v1/me/mentions")["items"] == []

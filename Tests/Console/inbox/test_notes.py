@@ -1,7 +1,7 @@
 """Private notes, team notes and tags in the customer panel, and the page "My notes"."""
 
 from playwright.sync_api import expect
-from steps import open_session, tell_desk
+from steps import hold, open_session, shows, tell_desk, wait_connected
 
 
 def about(page):
@@ -82,3 +82,41 @@ def test_a_tag_that_a_manager_adds_is_set_and_removed_without_a_reload(inbox):
     tag.click()
     expect(tag).to_have_attribute("aria-pressed", "false")
     expect(page.locator(".session")).not_to_contain_text("vip")
+
+
+def test_notes_are_written_and_saved_from_the_keyboard(office):
+    page = shows(office, "Hello")
+    keys, note = page.keyboard, about(page).get_by_role("textbox")
+    reply = page.get_by_role("textbox", name="Reply", exact=True)
+    wait_connected(page)
+    reply.fill("A draft")
+    keys.press("Alt+i")
+    expect(note).to_be_hidden()
+    keys.press("Alt+n")
+    keys.type("For\nall @")
+    keys.press("Control+Enter")
+    expect(page.locator(".remark:not(.private)")).to_contain_text("For all @")
+    expect(page.locator(".mention-picker")).to_be_hidden()
+    keys.press("Alt+r")
+    page.set_viewport_size({"width": 800, "height": 700})
+    keys.press("Alt+n")
+    keys.type("For me")
+    keys.press("Control+Shift+Enter")
+    expect(page.locator(".remark.private")).to_contain_text("For me")
+    expect(reply).to_have_js_property("value", "A draft")
+    keys.press("Alt+/")
+    expect(page.get_by_role("dialog")).to_contain_text("Write a noteAlt+N")
+
+
+def test_a_note_never_starts_in_the_reply_while_the_panel_loads(office):
+    office.add_agent("Ana")
+    releases = []
+    page = office.desk_of(
+        "Ana", prepare=lambda page: releases.append(hold(page, "**/details/details.js")))
+    office.customer_writes("Marta Kowalska", "Hello")
+    open_session(page, "Marta Kowalska")
+    page.keyboard.press("Alt+n")
+    page.keyboard.type("secret")
+    releases[0]()
+    expect(about(page).get_by_role("textbox")).to_be_focused()
+    expect(page.get_by_role("textbox", name="Reply", exact=True)).to_have_js_property("value", "")

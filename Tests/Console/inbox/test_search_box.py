@@ -74,3 +74,18 @@ def test_a_manager_narrows_a_search_by_date_agent_and_link(office):
     filters.get_by_label("Magic link", exact=True).select_option("Poster")
     expect(results).to_have_count(1)
     expect(results).to_contain_text("Marta Kowalska")
+
+
+def test_the_shortcut_of_a_list_ends_the_search(office):
+    office.add_agent("Ana")
+    page = office.desk_of("Ana")
+    office.customer_writes("Marta Kowalska", "Hello")
+    box, result = page.get_by_role("searchbox"), page.locator(".result")
+    for key, area in (("Alt+1", "mine"), ("Alt+2", "waiting"), ("1", "mine")):
+        box.fill("marta")
+        result.focus()
+        page.keyboard.press(key)
+        expect(page.locator(".search-results")).to_be_hidden()
+        expect(page.locator(".rows")).to_have_js_property("hidden", False)
+        expect(box).to_have_value("")
+        assert page.url.endswith(f"#/{area}")

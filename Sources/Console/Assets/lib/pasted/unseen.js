@@ -49,12 +49,20 @@ function veilsOf(css, outer) {
 
 const veilsText = (veils) => Object.values(veils).includes(true);
 
+function matching(page, selector) {
+    try {
+        return page.querySelectorAll(selector);
+    } catch {
+        // A browser ignores a rule with an invalid selector too.
+        return [];
+    }
+}
+
 /** Adds the rules that hide something to the styles of their elements. */
 function applyHidingRules(page) {
     const rules = rulesOf(page).filter(([, css]) => hidesAll(css) || veilsText(veilsOf(css, {})));
     for (const [selector, css] of rules.slice(0, MAX_RULES)) {
-        if (!CSS.supports(`selector(:is(${selector}))`)) continue;
-        for (const element of page.querySelectorAll(`:is(${selector})`)) {
+        for (const element of matching(page, selector)) {
             Object.assign(cssOf(element), { ...css, ...cssOf(element) });
         }
     }
