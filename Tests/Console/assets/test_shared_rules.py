@@ -12,10 +12,16 @@ APPLY = """async (inputs) => {
             'admin/projects/controls', 'admin/ads/destinationform', 'inbox/conversation/addresses',
             'inbox/conversation/entities', 'inbox/highlight',
         ].map((name) => import(`/assets/${name}.js`)));
+    const answers = await import('/assets/admin/menus/answers.js');
     const functions = {
         csvCell: rules.csvCell,
-        numberAnswer: (text) => rules.isAnswer('number', text),
-        emailAnswer: (text) => rules.isAnswer('email', text),
+        numberAnswer: (text) => answers.answerIn(text, 'number', 'number'),
+        numberForTextField: (text) => answers.answerIn(text, 'number', 'text') !== null,
+        numberReadings: (text) => answers.readings(text)?.join(' ') ?? null,
+        emailAnswer: (text) => answers.answerIn(text, 'email'),
+        phoneAnswer: (text) => answers.answerIn(text, 'anyPhone'),
+        ambiguousHint: (language) => words.retryHint('ambiguous', ['A', 'B'], language),
+        pressButtonHint: (language) => words.retryHint('pressButton', ['A'], language),
         commandForShopBot: (text) => walk.commandIn(text, 'shop_bot'),
         hasThreePlaces: (code) => money.readAmount('1.500', code) === '1.500',
         plain: typed.plain,

@@ -88,11 +88,11 @@ import Wire
             ])
     }
 
-    @Test func `Messages are classified without surrounding space`() {
+    @Test func `Level 4 classifies messages without surrounding space`() {
         func answers(_ text: Text, kind: Text = "text") -> [Menu.Answer] {
             let message = InboundMessage(
                 user: TelegramID(1), name: "", messageID: 1, kind: kind, text: text)
-            return Menu.Answer.allCases.filter { $0.value(in: message) != nil }
+            return Menu.Answer.allCases.filter { $0.legacyValue(in: message) != nil }
         }
         #expect(answers(" -12.50\n") == [.text, .number])
         #expect(answers("zoë+x@例子.中国 ") == [.text, .email])

@@ -81,9 +81,18 @@ struct MenuShop {
         messageID += 1
         message.messageID = messageID
         change(&message)
+        receive(.message(message))
+    }
+
+    mutating func edit(_ id: Int64, to text: Text) {
+        var message = world.message(7, text)
+        message.messageID = id
+        receive(.edit(message))
+    }
+
+    private mutating func receive(_ content: InboundUpdate.Content) {
         world.updateID += 1
-        var update = InboundUpdate(
-            project: project, updateID: world.updateID, content: .message(message))
+        var update = InboundUpdate(project: project, updateID: world.updateID, content: content)
         update.reading = world.state.menuReading(of: update)
         world.done(.update(update))
     }

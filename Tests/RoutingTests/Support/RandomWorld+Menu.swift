@@ -63,8 +63,11 @@ extension RandomWorld {
             content = .callback(user: user, data: ButtonPress(.menu, numbers).data)
         default:
             let text = dice.pick(["help", "42", "a@b.example", "/hours", "/start"] as [Text])
-            content = .message(
-                world.message(user.rawValue, text, start: text == "/start" ? .plain : nil))
+            var message = world.message(user.rawValue, text, start: text == "/start" ? .plain : nil)
+            let isVaried = world.state.level >= .fifth && session != nil && message.start == nil
+            if isVaried, dice.once(in: 5) { message.text = "1.000" }
+            if isVaried, dice.once(in: 6) { message.kind = "photo" }
+            content = isVaried && dice.once(in: 4) ? .edit(message) : .message(message)
         }
         world.updateID += 1
         var update = InboundUpdate(project: project, updateID: world.updateID, content: content)
@@ -138,5 +141,15 @@ extension Samples {
             .menu(.saveDraft(project, by: by, menu)), .menu(.publish(project, by: by)),
             .menu(.unpublish(project, by: nil)), .update(update),
         ]
+    }
+
+    /// An update with the reading of level 5.
+    static var menuAnswer: Command {
+        var update = InboundUpdate(
+            project: ProjectID(1), updateID: 7, content: .unsupported(kind: ""))
+        update.reading = MenuReading(answers: [.anyPhone])
+        update.reading?.details = MenuReading.Details(hasFile: true)
+        update.reading?.details?.textSteps = ["a"]
+        return .update(update)
     }
 }

@@ -43,8 +43,17 @@ import Testing
         let message = InboundMessage(user: TelegramID(1), name: "Ana", messageID: 1, text: text)
         switch rule {
         case "csvCell": return .text(CSV.cell(input))
-        case "numberAnswer": return .flag(Menu.Answer.number.value(in: message) != nil)
-        case "emailAnswer": return .flag(Menu.Answer.email.value(in: message) != nil)
+        case "numberAnswer": return .text(TypedAnswer(message).value(as: .number)?.string)
+        case "numberForTextField": return .flag(TypedAnswer(message).number != nil)
+        case "numberReadings":
+            return .text(
+                TypedAnswer(message).number?.readings?.map(\.string).joined(separator: " "))
+        case "emailAnswer": return .text(TypedAnswer(message).value(as: .email)?.string)
+        case "phoneAnswer": return .text(TypedAnswer(message).value(as: .anyPhone)?.string)
+        case "ambiguousHint":
+            return .text(RetryHints.text(RetryHints.ambiguous, ["A", "B"], in: text).string)
+        case "pressButtonHint":
+            return .text(RetryHints.text(RetryHints.pressButton, ["A"], in: text).string)
         case "commandForShopBot":
             let settings = ProjectSettings(name: "Shop", botUsername: "shop_bot")
             return .text(settings.command(in: message).map { String($0.string.dropFirst()) })
@@ -103,6 +112,10 @@ import Testing
         for texts in SubscriptionTexts.all {
             #expect(cases["unsubscribeLabel"]?[texts.language.string] != nil, "\(texts.language)")
         }
+        for version in RetryHints.ambiguous.versions + RetryHints.pressButton.versions {
+            #expect(cases["ambiguousHint"]?[version.language.string] != nil)
+            #expect(cases["pressButtonHint"]?[version.language.string] != nil)
+        }
         for kind in TextEntity.Kind.allCases {
             #expect(cases["entityType"]?[kind.word.string] != nil, "\(kind)")
         }
@@ -125,6 +138,8 @@ import Testing
         ("admin/broadcasts/draft", "name", Broadcast.Limits.nameBytes.upperBound),
         ("admin/broadcasts/draft", "text", Menu.Limits.text),
         ("admin/customers/filter", "MAX_PER_LIST", CustomerFilter.Limits.conditions),
+        ("admin/menus/answers", "ADDRESS_BYTES", TypedEmail.bytes),
+        ("admin/menus/answers", "MAX_DIGITS", ProfileLimits.digits),
         ("admin/menus/model", "buttons", Menu.Limits.buttons),
         ("admin/menus/model", "commands", Menu.Limits.commands),
         ("admin/menus/model", "languages", Localized.maxVersions),

@@ -13,22 +13,6 @@ export const isLanguage = (tag) => /^(?=.{2,35}$)[a-z]{2,3}(-[a-z\d]{1,8})*$/.te
 export const isWebURL = (text) => /^https?:\/\/(?![/\\])[^\s\p{Cc}]+$/iu.test(text)
     && URL.canParse(text);
 
-/** Whether a message answers a menu's question. Only the contact button answers for a phone. */
-export function isAnswer(type, message) {
-    // Chinese and Japanese keyboards type full-width forms.
-    const text = message.replace(/[\uff01-\uff5e\u3000]/g, (wide) => wide.normalize('NFKC'))
-        .replaceAll('\u3002', '.').trim();
-    if (type === 'number') {
-        const digits = /^[-+]?(?=\d)0*(\d*)(?:\.(?=\d)(\d*?)0*)?$/.exec(text)?.slice(1).join('');
-        return digits?.length <= 15;
-    }
-    if (type === 'email') {
-        return /^[^@]+@[^@.]+(\.[^@.]+)+$/.test(text) && !/[\p{Cc} "(),:;<>[\\\]]/u.test(text)
-            && new TextEncoder().encode(text).length <= 254;
-    }
-    return type === 'text';
-}
-
 /**
  * A text as a CSV cell. A spreadsheet would run a formula at its start, or after a separator that
  * it splits at, so each such place gets an apostrophe.

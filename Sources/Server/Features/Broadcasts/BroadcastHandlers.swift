@@ -76,7 +76,7 @@ struct BroadcastHandlers: Handlers {
             try body.content(replacing: before)
         } completion: { content throws(Problem) in
             guard state.segment(content.segment, of: project) != nil else { throw .unknownSegment }
-            try checkFileAndSteps(of: content, in: project)
+            try checkFileAndButtons(of: content, in: project)
             moderate(content, in: project, call) {
                 call.submit(
                     .broadcast(.save(old?.id, in: project, by: call.caller.agent, content)),
@@ -108,7 +108,7 @@ struct BroadcastHandlers: Handlers {
         // The cluster refuses this, unless the request repeats the one that started it.
         guard broadcast.state == .draft else { return start() }
         _ = try audience(of: broadcast)
-        try checkFileAndSteps(of: broadcast.content, in: broadcast.project)
+        try checkFileAndButtons(of: broadcast.content, in: broadcast.project)
         if let time = broadcast.content.startAt,
             time.adding(milliseconds: Self.lateStartMilliseconds) < logTime
         {
@@ -122,6 +122,7 @@ struct BroadcastHandlers: Handlers {
     private func sendTrial(_ call: APICall) throws(Problem) {
         let broadcast = try broadcast(call)
         let user = try call.body(API.TrialBody.self).customer()
+        try TelegramButtons.check(broadcast.content)
         // A stranger's ID must not enter the log.
         guard state.latestSession(project: broadcast.project, user: user) != nil else {
             throw .invalid(
@@ -146,7 +147,7 @@ struct BroadcastHandlers: Handlers {
         return resolved
     }
 
-    private func checkFileAndSteps(of content: BroadcastContent, in project: ProjectID)
+    private func checkFileAndButtons(of content: BroadcastContent, in project: ProjectID)
         throws(Problem)
     {
         if let file = content.file {
@@ -159,6 +160,7 @@ struct BroadcastHandlers: Handlers {
                     field: "fileId", hint: "Send it as a document.")
             }
         }
+        try TelegramButtons.check(content)
         let menu = state.activeMenu(of: project)
         for (place, button) in content.buttons.enumerated()
         where !button.step.isEmpty && menu?.index(of: button.step) == nil {

@@ -24,6 +24,8 @@ export function textIn(text, language) {
     return language === DEFAULT ? '' : textIn(text, language.replace(/-?[^-]*$/, '') || DEFAULT);
 }
 
+export const hasContactButton = ({ answer }) => answer === 'phone' || answer === 'anyPhone';
+
 export const newButton = ({ label, url = null } = {}) =>
     ({ label: versions(label), url, step: null });
 
@@ -64,7 +66,7 @@ const OWN_FIELDS = {
     }),
     question: ({ answer, field, next, retry, contactLabel }) => ({
         answer, field, next: next?.id, retry: plain(retry),
-        contactLabel: answer === 'phone' ? plain(contactLabel) : undefined,
+        contactLabel: hasContactButton({ answer }) ? plain(contactLabel) : undefined,
     }),
     handover: ({ poolId, tags, language, whenClosed }) =>
         ({ poolId: poolId || null, tags, language, whenClosed: whenClosed?.id }),
@@ -91,7 +93,7 @@ export function toDocument(menu) {
 export function textsOf(step) {
     if (step.type === 'buttons') return [step.text, ...step.buttons.map(({ label }) => label)];
     if (step.type !== 'question') return [step.text];
-    return [step.text, step.retry, ...(step.answer === 'phone' ? [step.contactLabel] : [])];
+    return [step.text, step.retry, ...(hasContactButton(step) ? [step.contactLabel] : [])];
 }
 
 export const allTexts = (menu) => [

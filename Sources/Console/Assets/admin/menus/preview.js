@@ -3,10 +3,10 @@
 import { face, h, icon, iconButton, reconcile } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { inform } from '../../lib/notice.js';
-import { DEFAULT, stepDocument, textIn } from './model.js';
+import { DEFAULT, hasContactButton, stepDocument, textIn } from './model.js';
 import { pictureOf } from './picture.js';
 import { Walk, backFrom } from './walk.js';
-import { builtIn } from './words.js';
+import { builtIn, retryHint } from './words.js';
 
 const PLACEHOLDER = /(\{[\w.]+\})/;
 
@@ -17,7 +17,8 @@ export const withPlaceholders = (text) => text.split(PLACEHOLDER)
 /** Returns { node, draw(), show(step) }. Without a step, `show` starts a new conversation. */
 export function preview(editor) {
     const { menu } = editor;
-    const walk = new Walk(menu, editor.settings.botUsername);
+    const walk = new Walk(menu, editor.settings.botUsername,
+        (key) => editor.fields.find((each) => each.key === key)?.type);
     const chat = h('div.mn-chat',
         { role: 'log', tabindex: '0', 'aria-label': t('menu.preview.chat') });
     const input = h('input', {
@@ -88,11 +89,20 @@ export function preview(editor) {
         return pool ? t('menu.note.handoverTo', pool) : t('menu.note.handover');
     }
 
+    const contactLabel = (step) => words(step.contactLabel) || builtIn('contact', editor.language);
+
+    /** Why the question is asked again, where the server says so. */
+    function reason({ step, isRetry, readings }) {
+        if (readings) return retryHint('ambiguous', readings, editor.language);
+        return isRetry && step.answer === 'phone' && !words(step.retry)
+            && retryHint('pressButton', [contactLabel(step)], editor.language);
+    }
+
     function message(entry) {
         const { step, isRetry } = entry;
         const retry = isRetry && words(step.retry);
-        const text = retry || words(step.text);
-        const picture = !retry && pictureOf(editor.project, step);
+        const text = [reason(entry), retry || words(step.text)].filter(Boolean).join('\n\n');
+        const picture = !isRetry && pictureOf(editor.project, step);
         return h('div.mn-message',
             (text || picture || step.type !== 'handover') && h('div.mn-bubble', picture,
                 text ? h('p', { dir: 'auto', lang: lang() }, withPlaceholders(text))
@@ -117,10 +127,10 @@ export function preview(editor) {
             stamp: JSON.stringify(entry.step
                 && [stepDocument(entry.step), entry === prompt, editor.language, menu.back]),
         })), element);
-        const asksPhone = prompt?.step.type === 'question' && prompt.step.answer === 'phone';
+        const asksPhone = prompt?.step.type === 'question' && hasContactButton(prompt.step);
         keyboard.replaceChildren(asksPhone ? h('button',
             { type: 'button', lang: lang(), onclick: () => act(() => walk.shareContact()) },
-            words(prompt.step.contactLabel) || builtIn('contact', editor.language)) : '');
+            contactLabel(prompt.step)) : '');
         closed.hidden = !menu.steps.some((step) => step.type === 'handover' && step.whenClosed);
         if (isAtEnd) chat.scrollTop = chat.scrollHeight;
     }

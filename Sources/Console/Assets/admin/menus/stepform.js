@@ -9,12 +9,12 @@ import { checked, validate } from '../projects/validation.js';
 import {
     buttonList, choiceControl, group, targetControl, targetField, textControl,
 } from './controls.js';
-import { ICONS, TYPES, newButton } from './model.js';
+import { ICONS, TYPES, hasContactButton, newButton } from './model.js';
 import { newField } from './newfield.js';
 import { pictureControl } from './picture.js';
 import { PLACEHOLDERS, builtIn } from './words.js';
 
-const ANSWERS = ['text', 'number', 'email', 'phone'];
+const ANSWERS = ['text', 'number', 'email', 'phone', 'anyPhone'];
 
 function typeChoice(editor, step) {
     return h('fieldset.mn-group', h('legend', t('menu.step.type')),
@@ -51,12 +51,12 @@ function questionFields(editor, step) {
         icon('plus'), t('menu.field.new')));
     return [
         h('div.mn-pair', field(t('menu.question.answer'), answer), stored),
-        step.answer === 'phone' && field(t('menu.question.contactLabel'),
+        hasContactButton(step) && field(t('menu.question.contactLabel'),
             textControl(editor, step.contactLabel, 'contactLabel',
                 { fallback: builtIn('contact', editor.language) }),
             t('menu.question.contactHint')),
         field(t('menu.question.retry'), textControl(editor, step.retry, 'retry'),
-            t('menu.question.retryHint')),
+            t(step.answer === 'phone' ? 'menu.question.retryHintPhone' : 'menu.question.retryHint')),
         targetField(editor, step, 'next', t('menu.way.next')),
     ];
 }

@@ -1,7 +1,7 @@
 // A trial conversation with the working copy of a menu, by the rules that the server applies.
 // Nothing leaves the browser.
 
-import { isAnswer } from '../../lib/rules.js';
+import { answerIn, readings } from './answers.js';
 import { pathTo } from './model.js';
 
 /** The name of the command that a message begins with; null if it has none for this bot. */
@@ -17,14 +17,17 @@ export const backFrom = (path) => path.slice(0, -1)
 /**
  * `entries` is the transcript. An entry is a bot's message { step, path, isRetry, pressed, owed },
  * a customer's message { said } or { sample }, or a remark { note }. `owed` makes an end hand over:
- * it is the handover step that was closed, or {} after a message that only a person can answer.
+ * it is the handover step that was closed, or {} after a message that only a person can answer. A
+ * retry after an ambiguous number has its two `readings`.
  */
 export class Walk {
     entries = [];
     isClosed = false;
     #owed = null;
 
-    constructor(menu, botUsername) {
+    /** `fieldType` returns the type of the customer field with a key. */
+    constructor(menu, botUsername, fieldType) {
+        this.fieldType = fieldType;
         this.menu = menu;
         this.botUsername = botUsername;
     }
@@ -80,7 +83,7 @@ export class Walk {
         const command = this.menu.commands.find((each) => each.command === name);
         const isCommand = name === 'start' || (command && !/\s/.test(text));
         const answers = name === null && prompt?.step.type === 'question'
-            && isAnswer(prompt.step.answer, text);
+            && answerIn(text, prompt.step.answer, this.fieldType(prompt.step.field)) !== null;
         if (!prompt) this.#owed = null;
         if (!isCommand && !answers) this.#owed ??= {};
         this.entries.push({ said: text });
@@ -88,7 +91,11 @@ export class Walk {
         else if (!prompt || name === 'start') this.#start();
         else if (prompt.step.type === 'buttons') this.entries.push({ note: 'freeText' });
         else if (answers) this.#enter(prompt.step.next, prompt.path);
-        else this.entries.push(prompt.isRetry ? { note: 'invalid' } : { ...prompt, isRetry: true });
+        else if (prompt.isRetry) this.entries.push({ note: 'invalid' });
+        else {
+            const found = prompt.step.answer === 'number' ? readings(text) : null;
+            this.entries.push({ ...prompt, isRetry: true, readings: found });
+        }
     }
 
     #start() {

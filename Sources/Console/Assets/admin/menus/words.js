@@ -14,10 +14,28 @@ export const PLACEHOLDERS = {
     customer: '{customer}', project: '{project}', field: '{customer.KEY}',
 };
 
-/** The labels that the server uses where none is given. They follow the customer's language. */
+/** The texts that the server uses where none is given. They follow the customer's language. */
 const BUILT_IN = {
     back: { [DEFAULT]: '‹ Back', zh: '‹ 返回' },
     contact: { [DEFAULT]: 'Share my phone number', zh: '分享我的手机号' },
+    ambiguous: {
+        [DEFAULT]: 'This number can be read in two ways. Please send {1} or {2}.',
+        de: 'Diese Zahl ist nicht eindeutig. Bitte senden Sie {1} oder {2}.',
+        es: 'Este número se puede leer de dos formas. Envíe {1} o {2}.',
+        fr: 'Ce nombre peut se lire de deux façons. Envoyez {1} ou {2}.',
+        pt: 'Este número pode ser lido de duas formas. Envie {1} ou {2}.',
+        ru: 'Это число можно понять двояко. Отправьте {1} или {2}.',
+        zh: '这个数字有两种理解，请发送 {1} 或 {2}。',
+    },
+    pressButton: {
+        [DEFAULT]: 'Please press the button “{1}” below. A typed number is not accepted.',
+        de: 'Bitte tippen Sie unten auf „{1}“, statt die Nummer einzugeben.',
+        es: 'Pulse el botón «{1}» de abajo en lugar de escribir el número.',
+        fr: 'Appuyez sur le bouton « {1} » ci-dessous au lieu de saisir le numéro.',
+        pt: 'Toque no botão “{1}” abaixo em vez de digitar o número.',
+        ru: 'Нажмите кнопку «{1}» ниже, а не вводите номер вручную.',
+        zh: '请点击下方的“{1}”按钮，不要手动输入号码。',
+    },
     unsubscribe: {
         [DEFAULT]: 'Unsubscribe', zh: '退订', 'zh-hant': '退訂', de: 'Abbestellen',
         es: 'Darse de baja', fr: 'Se désabonner', id: 'Berhenti berlangganan', it: 'Disiscriviti',
@@ -27,6 +45,10 @@ const BUILT_IN = {
 };
 
 export const builtIn = (name, language) => textIn(BUILT_IN[name], language);
+
+/** The sentence with which the server says why it asks again. */
+export const retryHint = (name, values, language) => builtIn(name, language)
+    .replace(/\{(\d)\}/g, (_, number) => values[number - 1]);
 
 export function languageName(code) {
     return code === DEFAULT ? t('menu.language.default') : tagName(code);
