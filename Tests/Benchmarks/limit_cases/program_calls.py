@@ -63,6 +63,7 @@ def program_call(world: World, op: Operation) -> None:
         [200, 400])
     op.measure("over: 250,000 tags", lambda: call(
         "requestAgent", encode({"chat_id": user, "tags": ["a"] * 250_000})), [400])
+    op.measure("a take-back", lambda: call("takeBackChat", encode({"chat_id": user})), [200, 400])
     op.measure("over: 250,000 customer tags", lambda: call(
         "setCustomerProfile", encode({"chat_id": user, "tags": ["a"] * 250_000})), [400])
     file_id = json.loads(upload(19)[1])["result"]["document"]["file_id"]

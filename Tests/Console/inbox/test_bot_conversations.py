@@ -139,7 +139,7 @@ def test_an_agent_reads_the_bots_messages_buttons_edits_and_deletions_live(inbox
     edit(answer, "It ships on")
     edit(answer, "It ships on Monday")
     expect(bubbles).to_have_count(3)
-    expect(page.locator(".session")).to_contain_text("Bot: It ships")
+    expect(page.locator(".session")).to_contain_text("Bot: It ships on Monday")
     check_both_themes(page, "bot-messages")
 
     shop.program.call("deleteMessage", chat_id=user, message_id=menu)

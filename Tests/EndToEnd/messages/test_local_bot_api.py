@@ -1,5 +1,6 @@
 """Files of a self-hosted Bot API server are read from one directory."""
 
+import base64
 import http.client
 import os
 import pathlib
@@ -7,6 +8,8 @@ import subprocess
 
 import pytest
 from desk import Desk, new_user
+from driver.api import request
+from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.processes import binary
 from driver.standin import StandIn
 from driver.waiting import free_ports
@@ -105,6 +108,36 @@ def test_the_directory_itself_may_be_a_link(new_cluster, tmp_path):
     with local_standin((tmp_path / "files").resolve()) as standin:
         desk = desk_of(new_cluster, standin, filesDirectory=f"{tmp_path}/link/")
         assert fetch(desk, *sends(desk, new_user(), kind="photo", bytes=PNG)).body == PNG
+
+
+@pytest.mark.parametrize("option", ["--local", "--dir"])
+def test_a_bot_program_gets_its_own_bots_files(new_cluster, tmp_path, option):
+    directory, content = tmp_path / "files", os.urandom(700_000)
+    standin = StandIn(free_ports(1)[0], tmp_path / "standin.log")
+    standin.command += [option, str(directory)]
+    with standin:
+        directory.mkdir()
+        desk = desk_of(new_cluster, standin, filesDirectory=str(directory))
+        desk.admin.put(f"/api/v1/projects/{desk.id}", {"botProgram": {"enabled": True}})
+        url = desk.cluster[1].url
+        program = BotApi(url + PROGRAM_PATH, desk.token)
+        standin.customer_acts(
+            desk.bot, new_user(), "send", kind="document", bytes=base64.b64encode(content).decode())
+        [update] = program.poll(timeout=20)
+        path = program.call("getFile", file_id=update["message"]["document"]["file_id"])["file_path"]
+
+        def download(path, **headers):
+            return request(url, "GET", f"{PROGRAM_PATH}/file/bot{desk.token}/{path}", headers)
+
+        assert download(path).body == content
+        part = download(path, Range="bytes=10-19")
+        assert (part.status, part.body) == (206, content[10:20])
+        others = directory / "2:other" / "documents" / "a"
+        others.parent.mkdir(parents=True)
+        for file in (others, directory / desk.token / "td.binlog"):
+            file.write_text("private")
+            assert download(file).status == 404
+        assert download("td.binlog").status == 404
 
 
 def test_without_the_setting_the_error_names_it(new_cluster, tmp_path):

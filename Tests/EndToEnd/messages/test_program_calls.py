@@ -264,6 +264,8 @@ def test_the_history_has_buttons_edits_and_deletions(three_nodes, standin):
     user, api = program.customer(), program.api(follower(three_nodes).number)
     first = api.call("sendMessage", chat_id=user, text="<b>Zanzibar</b>?", parse_mode="HTML",
                      reply_markup=INLINE)["message_id"]
+    program.bot_items(user, 1)
+    program.desk.write(user, "Yes")
     api.call("editMessageText", chat_id=user, message_id=first, text="Ordered")
     api.call("editMessageReplyMarkup", chat_id=user, message_id=first, reply_markup=INLINE)
     menu = api.call("sendMessage", chat_id=user, text="Menu",
@@ -271,19 +273,41 @@ def test_the_history_has_buttons_edits_and_deletions(three_nodes, standin):
     api.call("sendChatAction", chat_id=user, action="typing")
     api.call("copyMessage", chat_id=user, from_chat_id=user, message_id=menu)
     api.call("deleteMessages", chat_id=user, message_ids=[first, menu])
-    items = program.bot_items(user, 7)
+    items = program.bot_items(user, 6)
     assert [(item["kind"], item.get("text"), item["bot"]["buttons"]) for item in items] == [
-        ("message", "Zanzibar?", SHOWN), ("revised", "Ordered", []), ("revised", "Ordered", SHOWN),
+        ("message", "Zanzibar?", SHOWN), ("revised", "Ordered", SHOWN),
         ("message", "Menu", [[{"text": "Tea"}, {"text": "Coffee"}]]), ("message", "", []),
         ("deleted", None, []), ("deleted", None, [])]
     assert items[0]["entities"] == [{"type": "bold", "offset": 0, "length": 8}]
-    assert [items[place]["of"] for place in (1, 2, 5)] == [items[0]["ordinal"]] * 3
-    assert items[3]["bot"]["replyKeyboard"]
+    assert [items[place]["of"] for place in (1, 4)] == [items[0]["ordinal"]] * 2
+    assert items[2]["bot"]["replyKeyboard"]
     admin = program.desk.admin
     assert "Zanzibar" in json.dumps(admin.get(f"{program.project}/customers/{user}"))
     found = wait_until("it is indexed", lambda: admin.get(
         "/api/v1/search", text="zanzibar", status="bot", project=program.desk.id)["items"])
     assert len(found) == 1
+
+
+def test_a_streamed_answer_is_one_item_whichever_nodes_it_passes(three_nodes, standin):
+    program = Program(three_nodes, standin)
+    user, admin = program.customer(), program.desk.admin
+    answer = program.api().call("sendMessage", chat_id=user, text="…")["message_id"]
+    program.bot_items(user, 1)
+    for step in range(60):
+        text = f"Draft {step} of a long answer" if step < 59 else "Madagascar"
+        program.api(step % 3 + 1).call("editMessageText", chat_id=user, message_id=answer, text=text)
+    wait_until("the preview has the final text",
+               lambda: program.session(user)["lastMessage"]["text"] == "Madagascar")
+
+    def found(text):
+        return admin.get("/api/v1/search", text=text, status="bot", project=program.desk.id)["items"]
+
+    assert len(wait_until("it is indexed", lambda: found("madagascar"))) == 1
+    assert found("draft") == []
+    [item] = program.bot_items(user, 1)
+    assert (item["kind"], item["text"], item["changed"]) == ("message", "Madagascar", True)
+    exported = json.dumps(admin.get(f"{program.project}/customers/{user}"))
+    assert "Madagascar" in exported and "Draft" not in exported
 
 
 def test_a_notification_opens_no_conversation(program):

@@ -173,6 +173,7 @@ def test_the_program_misses_what_is_written_to_a_person(shop):
     for verb in ("claim", "return-to-bot"):
         session = ana.post(
             f"/api/v1/sessions/{session['id']}/{verb}", {"version": session["version"]})
+    shop.reply(user, text="Back: returned")
     shop.act(user, "send", text="After")
     shop.reply(user, text="Echo: After")
     assert shop.received(user) == ["Before", "After"]

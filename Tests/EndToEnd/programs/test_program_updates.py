@@ -54,7 +54,7 @@ class Shop(Desk):
 class Webhook:
     """A program's HTTP server. `respond` returns the status and body for an update."""
 
-    def __init__(self, respond=lambda update: (200, None), port=0):
+    def __init__(self, respond=lambda update: (200, None), port=0, headers=()):
         self.calls, self.active, self.most_active = [], 0, 0
         lock, webhook = threading.Lock(), self
 
@@ -70,6 +70,8 @@ class Webhook:
                     webhook.calls.append((update, status, self.path, self.headers))
                 body = json.dumps(document).encode() if document else b""
                 self.send_response(status)
+                for name, value in headers:
+                    self.send_header(name, value)
                 self.send_header("Content-Type", "application/json")
                 self.send_header("Content-Length", str(len(body)))
                 self.end_headers()
@@ -194,6 +196,66 @@ def test_a_long_poll_wakes_and_only_one_waits(nodes, standin, pool):
     shop.at(1).call("setWebhook", url=f"http://127.0.0.1:{free_ports(1)[0]}")
     assert waiting.result(timeout=5).status == 409
     assert "webhook is active" in shop.program.attempt("getUpdates").json()["description"]
+
+
+def test_a_repeated_conflict_is_delayed(nodes, standin, pool):
+    shop = Shop(nodes, standin)
+
+    def poll():
+        return pool.submit(shop.program.attempt, "getUpdates", timeout=20)
+
+    started = time.monotonic()
+    [first], [second] = concurrent.futures.wait([poll(), poll()], return_when="FIRST_COMPLETED")
+    [second], [third] = concurrent.futures.wait([second, poll()], return_when="FIRST_COMPLETED")
+    assert (first.result().status, second.result().status) == (409, 409)
+    assert time.monotonic() - started >= 3
+    shop.write(new_user(), "Wake up")
+    assert texts(third.result().json()["result"]) == ["Wake up"]
+
+
+def test_a_program_takes_back_only_a_chat_that_waits_in_silence(nodes, standin):
+    shop, user = Shop(nodes, standin), new_user()
+    shop.program.poll(allowed_updates=["roundhouse_handover"])
+
+    def news():
+        return [(each["roundhouse_handover"]["status"], each["roundhouse_handover"]["cause"])
+                for each in shop.program.poll()]
+
+    def refusal():
+        answer = shop.at(3).attempt("takeBackChat", chat_id=user)
+        assert answer.status == 400
+        return answer.json()["description"]
+
+    assert "chat not found" in refusal()
+    shop.write(user, "Hello")
+    assert texts(shop.program.poll()) == ["Hello"]
+    shop.program.call("requestAgent", chat_id=user)
+    for node in (1, 3):
+        assert shop.at(node).call("takeBackChat", chat_id=user) is True
+    assert shop.state_of(user) == "bot"
+    assert news() == [("started", "program"), ("ended", "takenBack")]
+
+    shop.write(user, "/agent")
+    shop.write(user, "My order is broken")
+    assert "only an agent can see" in refusal()
+    session = shop.session_of(user)
+    shop.browser("Ana").post(
+        f"/api/v1/sessions/{session['id']}/claim", {"version": session["version"]})
+    assert "an agent has this conversation" in refusal()
+    assert news() == [("started", "command")]
+    [item] = [each for each in shop.admin.history(session["id"]) if each["kind"] == "returnedToBot"]
+    assert "agent" not in item
+
+
+def test_retry_after_postpones_an_update_but_not_the_handover(nodes, standin):
+    shop, user = Shop(nodes, standin, unreachableSeconds=3), new_user()
+    with contextlib.closing(
+            Webhook(lambda _: (429, None), headers=[("Retry-After", "600")])) as webhook:
+        shop.program.call("setWebhook", url=webhook.url)
+        shop.write(user, "Hello?")
+        wait_until("it has failed", lambda: shop.status()["backlog"]["failing"])
+        hurry_until(shop, "a person is asked", lambda: shop.state_of(user) != "bot")
+        assert len(webhook.calls) == 1
 
 
 def test_a_program_behind_a_balancer_gets_no_conflict(nodes, standin, pool):

@@ -1,4 +1,4 @@
-"""A shop bot written with aiogram, which knows nothing of Roundhouse. It prints each update.
+"""A shop bot written with aiogram. It prints each update.
 
 One process runs two bots, because aiogram is slow to load: BOT_TOKEN polls, and WEBHOOK_BOT_TOKEN
 has a webhook.
@@ -30,6 +30,16 @@ dispatcher = Dispatcher()
 async def show(handler, update, data):
     print("update", update.model_dump_json(exclude_unset=True, by_alias=True))
     return await handler(update, data)
+
+
+@dispatcher.update.outer_middleware()
+async def handover(handler, update, data):
+    news = update.model_extra.get("roundhouse_handover")
+    if news is None:
+        return await handler(update, data)
+    if news["status"] == "ended":
+        await data["bot"].send_message(news["chat"]["id"], f"Back: {news['cause']}")
+    return None
 
 
 @dispatcher.message(Command("start"))
@@ -76,13 +86,16 @@ async def echo(message):
     return message.answer(f"Echo: {message.text}")
 
 
+KINDS = [*dispatcher.resolve_used_update_types(), "roundhouse_handover"]
+
+
 @dispatcher.startup()
 async def connect(bot):
     await bot.set_my_commands([types.BotCommand(command="start", description="Show the menu")])
     if bot is webhook_bot:
         await bot.set_webhook(
             f"http://127.0.0.1:{PORT}/shop", secret_token=SECRET,
-            allowed_updates=dispatcher.resolve_used_update_types())
+            allowed_updates=KINDS)
     else:
         await bot.delete_webhook()
 
@@ -96,7 +109,7 @@ async def main():
     runner = web.AppRunner(application)
     await runner.setup()
     await web.TCPSite(runner, "127.0.0.1", PORT).start()
-    await dispatcher.start_polling(polling_bot)
+    await dispatcher.start_polling(polling_bot, allowed_updates=KINDS)
 
 
 asyncio.run(main())

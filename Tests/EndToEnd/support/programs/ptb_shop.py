@@ -13,6 +13,12 @@ async def show(update, _):
     print("update", update.to_json())
 
 
+async def handover(update, context):
+    news = update.api_kwargs.get("roundhouse_handover")
+    if news and news["status"] == "ended":
+        await context.bot.send_message(news["chat"]["id"], f"Back: {news['cause']}")
+
+
 async def start(update, _):
     button = telegram.InlineKeyboardButton("Buy tea", callback_data="buy")
     await update.message.reply_html(
@@ -57,6 +63,7 @@ application = (
     ext.Application.builder().token(os.environ["BOT_TOKEN"]).post_init(set_commands)
     .base_url(f"{BASE_URL}/bot").base_file_url(f"{BASE_URL}/file/bot").build())
 application.add_handler(ext.TypeHandler(telegram.Update, show), group=-1)
+application.add_handler(ext.TypeHandler(telegram.Update, handover), group=-2)
 application.add_handlers([
     ext.CommandHandler("start", start),
     ext.CallbackQueryHandler(buy, "buy"),
@@ -68,6 +75,6 @@ application.add_handlers([
 if PORT:
     application.run_webhook(
         port=PORT, url_path="shop", webhook_url=f"http://127.0.0.1:{PORT}/shop",
-        secret_token="secret-of-the-shop")
+        secret_token="secret-of-the-shop", allowed_updates=["roundhouse_handover"])
 else:
-    application.run_polling()
+    application.run_polling(allowed_updates=["roundhouse_handover"])

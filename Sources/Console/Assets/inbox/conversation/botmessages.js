@@ -11,9 +11,10 @@ import { quoteOf } from './quotes.js';
 await Promise.all([loadTexts('bot'), loadStyles('/assets/inbox/conversation/botmessages.css')]);
 
 /**
- * A history as it is shown. An edit that directly follows its message replaces it, because a bot
- * may stream an answer that way. A later edit, such as the next page of a menu, keeps its place in
- * the dialogue. A deletion marks its message in `revisions`, and a press gets its button's label.
+ * A history as it is shown. An edit that directly follows its message replaces it, because below
+ * feature level 5 each edit of a streamed answer is an item. A later edit, such as the next page of
+ * a menu, keeps its place in the dialogue. A deletion marks its message in `revisions`, and a press
+ * gets its button's label.
  */
 export function withBotMessages(items, revisions) {
     const shown = [];
