@@ -7909,7 +7909,7 @@ components:
             - `snoozed`, `woke`: `agent` snoozed the session, or the snooze ended. See `snooze`.
             - `handover`: The conversation went from the bot to a person. `text` is the program's note and `added` its
               tags. If `agent` took the session, the item of that action follows.
-            - `returnedToBot`: `agent` gave the session to the bot.
+            - `returnedToBot`: `agent` gave the session to the bot. Without `agent`, the bot program took it back.
             - `refused`: The bot program tried to send or edit a message during a handover, and `duringHandover` stopped
               it. The customer did not get it. `text` has the call's markup, and an uploaded file is not kept.
             - `botEnded`: The session was completed while the bot had it: by `agent`, by an end step of the menu, or
@@ -7937,7 +7937,8 @@ components:
           type: object
           description: >-
             Present if the bot sent (`message`), edited (`revised`) or deleted (`deleted`) a message, or if its call was
-            `refused`. An edit has the whole new message.
+            `refused`. An edit has the whole new message. From feature level 5, it replaces the item of the version
+            before it, unless the customer may have reacted to that.
             Telegram does not return the content of a copy, whose `messageKind` is `copy`.
           required: [action, buttons]
           properties:
@@ -8078,7 +8079,9 @@ components:
           type: string
           pattern: '^[0-9]+$'
           description: The Telegram message ID of the message that the customer edited or reacted to.
-        changed: {type: boolean, description: True if the author edited the message before it was sent.}
+        changed:
+          type: boolean
+          description: True if the author edited the message before it was sent, or if the bot's edit replaced it.
         override:
           type: boolean
           description: True if a manual assignment overrode the agent's presence or session limits.
@@ -9809,7 +9812,7 @@ components:
         - `message.failed`: An agent's or automatic message failed or became uncertain. `message.sent` follows if it
           is delivered after all.
         - `bot.handover`: A conversation went from the bot to a person.
-        - `bot.resumed`: An agent returned a conversation to the bot.
+        - `bot.resumed`: An agent returned a conversation to the bot, or the bot program took a waiting one back.
         - `bot.completed`: A session ended while the bot had it.
         - `rating.received`: A customer gave a score, changed it or commented.
         - `rating.poor`: A score was at most `ratings.poorAtMost`. Sent once per question.
