@@ -18,7 +18,7 @@ SWIFT_PATHS := Package.swift Sources Tests chaos
 .PHONY: bench-console bench-desk bench-reports limits upgrade-test fuzz lint format clean venv
 .PHONY: bench-compare bench-program bench-broadcast soak sizing test-long release-check
 .PHONY: bench-instructions bench-sustained
-.PHONY: install uninstall package package-test tarball-test kubernetes-test
+.PHONY: install uninstall package package-test tarball-test kubernetes-test translation-test
 
 define HELP
 Run
@@ -33,6 +33,7 @@ Develop
   make test             run all tests except the long ones; the last line gives the totals
   make test MIDNIGHT=5  the same under a faked clock that reaches midnight UTC after 5 minutes
   make test-long        run all tests, with more cases in the random ones
+  make translation-test test with LibreTranslate and llama.cpp; needs micromamba
   make release-check    run every check of a release; resumes after an interruption
 
 Test under faults
@@ -105,6 +106,10 @@ tarball-test: package venv
 
 kubernetes-test: venv
 	@$(PYTHON) -m pytest -v Tests/Packaging/kubernetes_checks.py
+
+translation-test: venv
+	@cluster/prepare translation-test
+	@Tests/EndToEnd/real_translators/run
 
 venv: .venv/.done
 .venv/.done: Tests/requirements.txt

@@ -1180,12 +1180,13 @@ paths:
     post:
       operationId: translateMessages
       tags: [sessions]
-      summary: Translate a customer's messages
+      summary: Translate a session's messages
       description: |
         Translates messages, captions, edits and rating comments, for anyone who can read the session's history. The
         request can take 45 seconds. Each new result is added to the history as a `translation` item, so a message is
         translated and charged once per language, and repeating the request needs no idempotency key. A message that a
-        moderation rule hides or that the bot program has deleted is translated only if `revealed` lists it.
+        moderation rule hides or that the bot program has deleted is translated only if `revealed` lists it. From feature
+        level 5 on, the request also updates the session's `replyLanguage.detected`.
 
         The budget is spent in the order of `ordinals`, and a failed call is refunded. If a node fails during a call, its
         messages stay charged and are `pending` for 90 seconds. Fails with 409 `translation_off` unless the project has
@@ -1228,7 +1229,8 @@ paths:
       description: >-
         Translates an agent's text without storing or sending it. Send the result as a reply, with the draft in
         `original`. Every successful request is charged, unless the text has no words and is returned as it is. Requires
-        the `reply` or `manage` permission. Fails with 409 `translation_off` unless the project has `translation`.
+        the `reply` or `manage` permission. Fails with 409 `translation_off` unless the project has `translation`. Links,
+        numbers, text in backticks and the values that a canned reply filled in are not translated.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1250,6 +1252,64 @@ paths:
         '422': {$ref: '#/components/responses/Invalid'}
         '429': {$ref: '#/components/responses/TranslationBudget'}
         '502': {$ref: '#/components/responses/TranslationFailed'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/sessions/{id}/translations/language:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: getReplyLanguage
+      tags: [sessions]
+      summary: Retrieve a session's reply language
+      description: >-
+        Derives the customer's language from the stored translations, without calling the service. Unlike the session's
+        `replyLanguage`, this also covers translations that were stored below feature level 5.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The detected and the chosen language.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ReplyLanguage'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '500': {$ref: '#/components/responses/Storage'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: chooseReplyLanguage
+      tags: [sessions]
+      summary: Choose a session's reply language
+      description: >-
+        Sets the language into which the console translates every agent's replies in the session. It does not affect
+        routing or replies that are sent through the API. Requires the `reply` or `manage` permission and feature level 5.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/ReplyLanguageChange'}}}
+      responses:
+        '200':
+          description: The updated session.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Session'}}}
+        '204':
+          description: The request succeeded, and the session is no longer visible to the caller.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
@@ -2597,7 +2657,8 @@ paths:
       summary: Test the translation service
       description: >-
         Translates a fixed English sentence into German with the saved settings, also while translation is off. The
-        budget is not charged. Fails with 422 if a setting that the service needs is missing. Requires an administrator.
+        budget is not charged. Fails with 422 if a setting that the service needs is missing, and with 502 if the result
+        is no German version of the sentence. Requires an administrator.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -7123,7 +7184,7 @@ components:
       type: string
       pattern: '^[A-Za-z]{2,3}(-[A-Za-z0-9]{2,4}){0,2}$'
     SourceLanguage:
-      description: The language that the service detected, without a script or region. Null if it is unknown.
+      description: The language that the request named or the service detected, without a script or region. Null if it is unknown.
       type: [string, 'null']
     ChangedParts:
       description: The links, amounts, order numbers and addresses that the service lost, repeated or invented.
@@ -7164,6 +7225,25 @@ components:
           minimum: 1
           maximum: 1000000000
           description: The most Unicode code points that all nodes translate in one UTC day. Initially 100,000.
+    ReplyLanguage:
+      description: >-
+        The language for translated replies is `chosen`, or else `detected`, or else the session's `spokenLanguage`. A
+        session has this from feature level 5 on, once a language is detected or chosen.
+      type: object
+      required: [detected, chosen]
+      properties:
+        detected:
+          description: The customer's language, judged by all translated messages and by `spokenLanguage`.
+          type: [string, 'null']
+        chosen: {type: [string, 'null'], description: "An agent's choice: a language tag, or `off` for no translation."}
+    ReplyLanguageChange:
+      type: object
+      required: [language]
+      properties:
+        language:
+          description: A language tag, `off` for no translation, or `auto` to follow the customer.
+          type: string
+          pattern: '^(auto|[A-Za-z]{2,3}(-[A-Za-z0-9]{2,4}){0,2})$'
     TranslationsRequest:
       type: object
       required: [languages, ordinals]
@@ -7175,6 +7255,14 @@ components:
           maxItems: 8
           items: {$ref: '#/components/schemas/TranslationLanguage'}
         ordinals: {type: array, minItems: 1, maxItems: 20, items: {type: string, pattern: '^(0|[1-9][0-9]{0,17})$'}}
+        force:
+          description: >-
+            Translates and charges the messages even if they have a translation, which the new one replaces. It also
+            translates messages of agents, the project and its bot. Their `translation` items have no text.
+          type: boolean
+        sourceLanguage:
+          description: The language of the messages. Without it, the service detects the language.
+          $ref: '#/components/schemas/TranslationLanguage'
         revealed:
           description: Those of `ordinals` that are hidden, and that the reader has chosen to see.
           type: array
@@ -7223,6 +7311,14 @@ components:
       properties:
         text: {type: string, minLength: 1, maxLength: 16384, description: 'Plain text of up to 16,384 bytes.'}
         language: {$ref: '#/components/schemas/TranslationLanguage'}
+        sourceLanguage:
+          description: The language of `text`. Without it, the service detects the language, which often fails for short texts.
+          $ref: '#/components/schemas/TranslationLanguage'
+        keep:
+          description: Words and phrases that must not be translated, of up to 16,384 bytes in all.
+          type: array
+          maxItems: 200
+          items: {type: string}
     DraftTranslation:
       type: object
       required: [text, language, sourceLanguage, changed]
@@ -7231,6 +7327,13 @@ components:
         language: {$ref: '#/components/schemas/TranslationLanguage'}
         sourceLanguage: {$ref: '#/components/schemas/SourceLanguage'}
         changed: {$ref: '#/components/schemas/ChangedParts'}
+        warning:
+          description: >-
+            Present if `text` is probably no translation. It is `unchanged` if it has the words of the draft, and
+            `unrelated` if it repeats the model's instructions or is far too long.
+          type: string
+          enum: [unchanged, unrelated]
+        kept: {type: array, items: {type: string}, description: 'The phrases of `keep`, and the filled-in values that were found.'}
     Original:
       description: >-
         The agent's own words, if `text` is their translation. They are stored and searchable, but neither moderated nor
@@ -7617,6 +7720,7 @@ components:
         pool:
           $ref: '#/components/schemas/MaybeNamed'
           description: The pool to which a magic link restricted the session, or null.
+        replyLanguage: {$ref: '#/components/schemas/ReplyLanguage'}
         spokenLanguage:
           type: string
           description: >-

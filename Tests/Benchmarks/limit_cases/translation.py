@@ -44,9 +44,29 @@ def messages(world: World, op: Operation) -> None:
     op.over("9 languages", session["id"], body={**body, "languages": [*LANGUAGES, "pt"]})
 
 
+@case("getReplyLanguage", "chooseReplyLanguage")
+def reply_language(world: World, op: Operation) -> None:
+    settings(world)
+    session = world.own_session()
+    if op.name == "chooseReplyLanguage":
+        op.worst("a script and a region", session["id"], body={"language": "zh-Hant-HK"})
+        return
+    for _ in range(20):
+        world.deliver(world.update(int(session["customer"]["id"]), MESSAGE))
+    items = world.get(f"/sessions/{session['id']}/history?fresh=1")["items"]
+    ordinals = [item["ordinal"] for item in items if item.get("text") == MESSAGE]
+    world.call("POST", f"/sessions/{session['id']}/translations",
+               {"languages": ["de"], "ordinals": ordinals[-20:]})
+    op.worst("20 translations of 4,096 characters", session["id"])
+
+
 @case("translateDraft")
 def draft(world: World, op: Operation) -> None:
     settings(world)
     session, text = world.own_session()["id"], MESSAGE * 4
     op.worst("16 KiB", session, body={"text": text, "language": "de"})
+    keep = [f"Order 12345 costs {number}" for number in range(201)]
+    body = {"text": text, "language": "de"}
+    op.worst("200 phrases to keep", session, body={**body, "keep": keep[:200]})
+    op.over("201 phrases to keep", session, body={**body, "keep": keep})
     op.over("16 KiB + 1", session, body={"text": f"{text}.", "language": "de"})

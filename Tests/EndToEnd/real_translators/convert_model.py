@@ -3,16 +3,17 @@
 llama.cpp's own converter needs PyTorch, which is many times the size of this model.
 """
 
-import importlib
 import json
 import sys
 import tempfile
 from pathlib import Path
 from typing import Any
 
+import gguf
+import numpy as np
+from huggingface_hub import hf_hub_download
+
 MODEL = "HuggingFaceTB/SmolLM2-135M-Instruct"
-# These packages are installed only in .build/real-translators, where mypy does not look.
-gguf, hub, numpy = map(importlib.import_module, ("gguf", "huggingface_hub", "numpy"))
 
 
 def tensors(file: Path) -> dict[str, Any]:
@@ -26,7 +27,7 @@ def tensors(file: Path) -> dict[str, Any]:
         if entry["dtype"] != "BF16":
             sys.exit(f"{name} of {MODEL} is {entry['dtype']}, not BF16")
         first, end = entry["data_offsets"]
-        halves = numpy.frombuffer(data[start + first:start + end], "<u2")
+        halves = np.frombuffer(data[start + first:start + end], "<u2")
         found[name] = (halves.astype("<u4") << 16).view("<f4").reshape(entry["shape"])
     return found
 
@@ -86,7 +87,7 @@ def main() -> None:
     with tempfile.TemporaryDirectory(dir=target.parent) as name:
         folder = Path(name)
         for file in ("config.json", "tokenizer.json", "tokenizer_config.json", "model.safetensors"):
-            hub.hf_hub_download(MODEL, file, local_dir=folder)
+            hf_hub_download(MODEL, file, local_dir=folder)
         convert(folder, folder / target.name)
         (folder / target.name).rename(target)
 
