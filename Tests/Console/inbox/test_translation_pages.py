@@ -241,7 +241,7 @@ def test_a_reply_is_checked_before_it_is_sent_and_keeps_both_texts(inbox, fake):
     button(page, "Link").click()
     dialog.get_by_role("textbox").last.fill("https://shop.example/manual")
     dialog.get_by_role("textbox").last.press("Enter")
-    button(page, "Translate").click()
+    button(page.locator(".composer"), "Translate").click()
     expect(preview(page)).to_have_value("(de) See the manual (https://shop.example/manual)")
 
     fake.fault(mangle=True)
@@ -278,8 +278,11 @@ def test_nothing_is_sent_untranslated_without_the_agents_choice(inbox, fake):
     expect(second.get_by_label("Translate replies")).to_have_value("es")
     send(second, THANKS)
     expect(preview(second)).to_have_value("¡Encantado de ayudar!")
+    # Only its own page turns a draft's translation off.
     page.get_by_label("Translate replies").select_option("off")
+    second.get_by_label("Translate replies").select_option("off")
     expect(preview(second)).to_have_count(0)
+    expect(second.locator("button.send")).to_have_text("Send untranslated")
     reply_box(second).press("Enter")
     assert chat.received(2)[1]["text"] == THANKS
 
@@ -291,6 +294,89 @@ def test_nothing_is_sent_untranslated_without_the_agents_choice(inbox, fake):
     expect(page.get_by_text("Language not detected")).to_be_visible()
     expect(page.locator("button.send")).to_have_text("Send untranslated")
     check_both_themes(page, "translation-undetected")
+
+
+def test_the_reply_language_is_shared_and_never_changes_unseen(inbox, fake):
+    chat = german_chat(inbox, fake)
+    page, notice = chat.page, chat.page.locator(".language-change")
+    language = page.get_by_label("Translate replies").locator("option:checked")
+    chat.send(text="nl: Alles in Ordnung")
+    expect(page.get_by_text("Translated from Dutch")).to_be_visible()
+    expect(page.get_by_text("Translating messages…")).to_be_hidden()
+    expect(language).to_have_text("German (automatic)")
+    expect(notice).to_have_count(0)
+
+    path = f"/api/v1/sessions/{inbox.session_of(chat.user)['id']}/translations/language"
+    inbox.admin.put(path, {"language": "es"})
+    expect(notice).to_have_text("Replies are now translated into Spanish instead of German.")
+    check_both_themes(page, "translation-changed")
+    button(notice, "Dismiss").click()
+    chat.field.fill(THANKS)
+    inbox.admin.put(path, {"language": "off"})
+    chat.field.press("Enter")
+    expect(preview(page)).to_have_value("¡Encantado de ayudar!")
+    chat.field.press("Enter")
+    assert chat.received(1)[0]["text"] == "¡Encantado de ayudar!"
+    expect(notice).to_contain_text("no longer translated into Spanish")
+    page.get_by_label("Translate replies").select_option("Russian")
+    expect(notice).to_have_count(0)
+    wait_until("it is stored", lambda: inbox.admin.get(path)["chosen"] == "ru")
+
+
+def test_any_message_can_be_translated_again(inbox, fake):
+    chat = german_chat(inbox, fake)
+    page, last = chat.page, chat.page.locator(".log .message").last
+    expect(button(last, "Translate again")).to_be_attached()
+    fake.fault(detect="en")
+    chat.send(text="Ja, genau das.")
+    session = inbox.session_of(chat.user)["id"]
+    wait_until("it is taken for English", lambda: any(
+        item.get("translation", {}).get("sourceLanguage") == "en"
+        for item in inbox.admin.history(session)))
+    page.reload()
+    expect(last).to_contain_text("Ja, genau das.")
+    last.hover()
+    button(last, "Translate").click()
+    dialog = page.get_by_role("dialog")
+    expect(dialog.get_by_label("Language of the message")).to_have_value("de")
+    check_both_themes(page, "translation-again")
+    button(dialog, "Translate").click()
+    expect(last.locator(".translated")).to_have_text("Yes, that is the one.")
+    page.reload()
+    expect(last.locator(".translated")).to_have_text("Yes, that is the one.")
+
+    fake.fault()
+    inbox.admin.post(f"/api/v1/sessions/{session}/reply", {"text": "很高兴为您服务！"})
+    expect(last).to_contain_text("很高兴为您服务！")
+    last.hover()
+    button(last, "Translate").click()
+    expect(last.locator(".translated")).to_have_text(THANKS)
+
+
+def test_a_draft_is_translated_from_the_agents_language_and_back(inbox, fake):
+    chat = german_chat(inbox, fake)
+    page, panel = chat.page, chat.page.locator(".translation-preview")
+    fake.fault(detect="de")
+    send(page, REPLY)
+    expect(preview(page)).to_have_value(REPLY_DE)
+    preview(page).fill(THANKS_DE)
+    button(panel, "Translate back").click()
+    expect(panel.locator(".back-translation .text")).to_have_text(THANKS)
+    check_both_themes(page, "translation-back")
+    preview(page).fill(REPLY_DE)
+    expect(panel.locator(".back-translation")).to_be_hidden()
+
+    chat.field.fill("Use the code WELCOME")
+    select(chat.field, "WELCOME")
+    button(page, "Code").click()
+    button(page.locator(".composer"), "Translate").click()
+    expect(preview(page)).to_have_value("(de) Use the code WELCOME")
+    assert fake.texts()[-1] == "Use the code [1]"
+
+    # A draft in a script that none of the agent's languages has is left to the detector.
+    send(page, "Рады помочь!")
+    expect(panel).to_contain_text("Probably not translated into German")
+    expect(panel).to_contain_text("The service returned the text unchanged.")
 
 
 def test_a_chinese_agent_replies_on_a_phone(office, fake):
@@ -306,7 +392,7 @@ def test_a_chinese_agent_replies_on_a_phone(office, fake):
     fake.fault()
     expect(page.locator(".log .translated")).to_have_text("我的订单在哪里？")
     expect(language).to_have_text("西班牙语（自动）")
-    button(page, "翻译").click()
+    button(page.locator(".composer"), "翻译").click()
     expect(preview(page)).to_have_value("¡Encantado de ayudar!")
     check_both_themes(page, "translation-phone")
     # The on-screen keyboard takes half of the height.
@@ -325,7 +411,8 @@ def test_a_chinese_agent_replies_on_a_phone(office, fake):
     expect(ours.get_by_text("很高兴为您服务！")).to_be_hidden()
 
     # The customer's app is in English, but a reloaded draft follows what the customer writes.
-    office.customer_writes("Marta Kowalska", "这款有蓝色的吗？", user)
+    for text in ("这款有蓝色的吗？", "还有一件事：可以刷卡吗？"):
+        office.customer_writes("Marta Kowalska", text, user)
     expect(language).to_have_text("不翻译（自动）")
     page.locator(".composer rich-text").fill("有的")
     page.reload()

@@ -12,6 +12,7 @@ from driver import telegram
 from driver.api import request
 from driver.translation import KEY, NODE_SETTINGS, FakeTranslator
 from driver.waiting import wait_until
+from held_levels import start_at
 
 GERMAN, ENGLISH = "Wo ist meine Bestellung?", "Where is my order?"
 OWN_WORDS = {"text": "Zebras are in stock", "language": "en"}
@@ -63,13 +64,13 @@ class Shop:
     def complete(self):
         self.admin.post(f"{self.path}/complete", {"version": self.session["version"]})
 
-    def translate(self, *ordinals, languages=("en",), node=1):
-        body = {"languages": languages, "ordinals": [str(each) for each in ordinals]}
+    def translate(self, *ordinals, languages=("en",), node=1, **fields):
+        body = {"languages": languages, "ordinals": [str(each) for each in ordinals], **fields}
         api = self.desk.browser("Ana", node)
         return api.post(f"{self.path}/translations", body)["translations"]
 
-    def draft(self, text=ENGLISH, api=None):
-        body = {"text": text, "language": "de"}
+    def draft(self, text=ENGLISH, api=None, **fields):
+        body = {"text": text, "language": "de", **fields}
         return (api or self.ana).attempt("POST", f"{self.path}/translations/draft", body)
 
     def stored(self):
@@ -157,6 +158,10 @@ def test_bad_input_names_its_field(shop):
         ("POST", messages, {**valid, "ordinals": ["0"] * 21}, "ordinals"),
         ("POST", f"{messages}/draft", {"text": "", "language": "de"}, "text"),
         ("POST", f"{messages}/draft", {"text": "Hi", "language": ""}, "language"),
+        ("POST", messages, {**valid, "sourceLanguage": "German"}, "sourceLanguage"),
+        ("POST", f"{messages}/draft", {"text": "Hi", "language": "de", "keep": ["a"] * 201},
+         "keep"),
+        ("PUT", f"{messages}/language", {"language": ""}, "language"),
         ("POST", f"{shop.path}/reply", {"text": "Hi", "original": {**OWN_WORDS, "text": ""}},
          "original.text"),
     ]:
@@ -174,7 +179,8 @@ def test_a_message_is_translated_once_per_language_and_found_in_both(shop):
     assert states(first) == ["translated", "readable", "readable"]
     assert shop.used() == len(GERMAN + "Thank you very much")
     assert [each.get("text") for each in shop.stored()] == [ENGLISH, None]
-    assert shop.ana.get(shop.path) == before
+    language = {"replyLanguage": {"detected": "en", "chosen": None}}
+    assert shop.ana.get(shop.path) == before | language
 
     calls = len(shop.service.requests())
     assert shop.translate(0, 1, 2, node=2) == first
@@ -191,6 +197,73 @@ def test_a_message_is_translated_once_per_language_and_found_in_both(shop):
     body = {"languages": ["en"], "ordinals": ["0"]}
     assert wei.attempt("POST", f"{shop.path}/translations", body).status == 404
     assert shop.draft(api=wei).status == 404
+
+
+def test_the_session_stores_the_language_of_the_whole_conversation_and_a_choice(shop):
+    shop.writes("Где мой заказ?", "Да, именно он.", "Можно оплатить картой?", "uk: Дайте номер")
+    shop.translate(0, 1, 2)
+    assert shop.translate(3)[0]["sourceLanguage"] == "uk"
+    path, other = f"{shop.path}/translations/language", shop.desk.browser("Ana", 2)
+    assert other.get(shop.path, fresh=1)["replyLanguage"] == other.get(path) == {
+        "detected": "ru", "chosen": None}
+    for choice, stored in [("pt-BR", "pt-br"), ("off", "off"), ("auto", None)]:
+        assert shop.ana.put(path, {"language": choice})["replyLanguage"]["chosen"] == stored
+    assert shop.desk.browser("Wei").attempt("PUT", path, {"language": "de"}).status == 404
+
+
+def test_below_level_5_the_language_is_derived_but_not_stored(new_cluster, standin):
+    cluster, _ = start_at(4, lambda nodes, changes: new_cluster(
+        nodes, telegram=standin.url, changes=changes | NODE_SETTINGS))
+    wait_until("level 4", lambda: int(cluster[1].status()["level"]) == 4)
+    shop = Shop(cluster, standin)
+    shop.reset()
+    shop.writes(GERMAN)
+    assert states(shop.translate(0)) == ["translated"]
+    path = f"{shop.path}/translations/language"
+    assert shop.ana.get(path) == {"detected": "de", "chosen": None}
+    assert "replyLanguage" not in shop.ana.get(shop.path)
+    assert problem(shop.ana.attempt("PUT", path, {"language": "es"})) == (409, "needs_level")
+    shop.desk.close()
+
+
+def test_a_misjudged_message_and_a_colleagues_reply_are_translated_on_request(shop):
+    shop.writes(GERMAN)
+    shop.service.fault(detect="en")
+    assert states(shop.translate(0)) == ["readable"]
+    again = shop.translate(0, force=True, sourceLanguage="de")
+    assert (again[0]["text"], shop.used()) == (ENGLISH, 2 * len(GERMAN))
+    assert shop.translate(0, node=2) == again
+    shop.service.fault()
+
+    shop.ana.post(f"{shop.path}/reply", {"text": "很高兴为您服务！"})
+    [reply] = [item["ordinal"] for item in shop.ana.history(shop.session["id"])
+               if item.get("from") == "agent"]
+    assert states(shop.translate(reply)) == ["readable"]
+    assert shop.translate(reply, force=True)[0]["text"] == "Glad to help!"
+    assert "text" not in shop.stored()[-1]
+    assert shop.ana.get(shop.path)["replyLanguage"]["detected"] == "de"
+
+
+def test_code_and_the_values_of_canned_replies_are_kept(shop):
+    shop.writes(GERMAN)
+    shop.admin.put(f"{shop.project}/desk", {"canned": [{"name": "hi", "text": "This is {agent}."}]})
+    draft = "This is Ana. Use `WELCOME` or SUMMER"
+    result = shop.draft(draft, keep=["SUMMER"]).json()
+    assert (result["text"], result["kept"]) == (f"(de) {draft}", ["SUMMER", "Ana"])
+    shop.draft("Ana is a name")
+    assert shop.service.texts() == ["This is [1]. Use [2] or [3]", "Ana is a name"]
+
+
+def test_what_is_no_translation_gets_a_warning_and_fails_the_test(shop):
+    shop.writes(GERMAN)
+    shop.admin.put(shop.settings, shop.service.settings("openai"))
+    instructions = "You translate messages of a customer service chat"
+    for text, warning in [(ENGLISH, "unchanged"), ("Sure!", None), (instructions, "unrelated")]:
+        shop.service.fault(text=text)
+        assert shop.draft().json().get("warning") == warning
+        tested = shop.admin.attempt("POST", f"{shop.settings}/test", {})
+        assert problem(tested) == (502, "translation_failed")
+    assert (states(shop.translate(0)), shop.stored()) == (["translation_failed"], [])
 
 
 def test_captions_and_edits_are_translated_and_a_shared_word_is_found_once(shop):

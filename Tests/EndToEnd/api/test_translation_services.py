@@ -31,10 +31,10 @@ def shop(module_cluster, standin, tmp_path_factory):
             desk.admin.put(settings, fake.settings(service) | changes)
             return fake
 
-        def draft(text=DRAFT, language="de"):
+        def draft(text=DRAFT, language="de", **fields):
             return desk.browser("Ana").attempt(
                 "POST", f"/api/v1/sessions/{session['id']}/translations/draft",
-                {"text": text, "language": language})
+                {"text": text, "language": language, **fields})
 
         yield types.SimpleNamespace(
             use=use, draft=draft, node=cluster[1], proxy=proxy,
@@ -66,9 +66,12 @@ def test_an_openai_request_equals_the_packages(shop):
     body = fake.requests()[0]["body"]
     adapter = pydantic.TypeAdapter(CompletionCreateParamsNonStreaming)
     messages = list(adapter.validate_python(body)["messages"])
+    assert body["response_format"]["type"] == "json_schema"
     http = openai.DefaultHttpxClient(trust_env=False)
     with openai.OpenAI(api_key=KEY, base_url=fake.url + "/v1", http_client=http) as client:
-        client.chat.completions.create(model="standin", messages=messages)
+        client.chat.completions.create(
+            model="standin", messages=messages, response_format=body["response_format"],
+            max_tokens=body["max_tokens"])
     ours, theirs = fake.requests()
     assert ours == theirs
 
@@ -79,6 +82,14 @@ def test_a_libretranslate_request_has_the_fields_that_its_server_reads(shop):
     assert fake.requests()[0]["body"] == {
         "q": "Glad to help!", "source": "auto", "target": "zh", "format": "text", "api_key": KEY}
     assert "does not support this language" in shop.draft(language="xx").json()["detail"]
+
+
+@pytest.mark.parametrize("service", SERVICES)
+def test_a_named_source_replaces_the_detection(shop, service):
+    shop.use(service).fault(detect="de")
+    assert shop.draft("Glad to help!").json()["warning"] == "unchanged"
+    assert shop.draft("Glad to help!", sourceLanguage="en-GB").json() == {
+        "text": "Gern geschehen!", "language": "de", "sourceLanguage": "en", "changed": []}
 
 
 @pytest.mark.parametrize("service", SERVICES)
