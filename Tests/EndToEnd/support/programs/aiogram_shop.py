@@ -37,8 +37,10 @@ async def handover(handler, update, data):
     news = update.model_extra.get("roundhouse_handover")
     if news is None:
         return await handler(update, data)
+    chat = news["chat"]["id"]
+    await dispatcher.fsm.get_context(data["bot"], chat, chat).clear()
     if news["status"] == "ended":
-        await data["bot"].send_message(news["chat"]["id"], f"Back: {news['cause']}")
+        await data["bot"].send_message(chat, f"Back: {news['cause']}")
     return None
 
 

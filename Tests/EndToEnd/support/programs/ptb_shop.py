@@ -16,6 +16,7 @@ async def show(update, _):
 async def handover(update, context):
     news = update.api_kwargs.get("roundhouse_handover")
     if news and news["status"] == "ended":
+        context.application.drop_user_data(news["chat"]["id"])
         await context.bot.send_message(news["chat"]["id"], f"Back: {news['cause']}")
 
 
