@@ -129,7 +129,7 @@ def test_a_draft_is_translated_from_the_agents_language_and_back(desk, libre):
 
 def test_a_message_that_is_taken_for_english_can_be_translated(desk, libre):
     chat = Chat(desk, libre)
-    assert chat.writes("Es un error fatal")["text"] != "It is a fatal error"
+    assert chat.writes("Es un error fatal")["state"] == "readable"
     again = chat.translate(force=True, sourceLanguage="es")
     assert "fatal error" in again["text"]
     assert chat.translate() == again
