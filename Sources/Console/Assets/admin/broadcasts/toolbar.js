@@ -32,7 +32,7 @@ function faultOf(problem) {
     const [, path, language = DEFAULT] = TEXT_PATH.exec(field) ?? [];
     if (path) return { path, language, text };
     const name = field.split('.').at(-1);
-    const isKnown = ['segmentId', 'startAt', 'step'].includes(name);
+    const isKnown = ['segmentId', 'startAt', 'step', 'url'].includes(name);
     return field && {
         path: field === 'fileAs' ? 'fileId' : field,
         text: isKnown ? t(`broadcast.error.${name}`) : text,

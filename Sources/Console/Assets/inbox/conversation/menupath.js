@@ -21,6 +21,8 @@ const withLabel = (item) => (item.menu?.field
 export function withMenuPaths(items) {
     let visits = [];
     return items.map(withLabel).map((item) => {
+        // An edit after a handover belongs to no later run.
+        if (item.menu?.via === 'edit' && !visits.length) return item;
         if (item.menu) visits = [...(STARTS.includes(item.menu.via) ? [] : visits), item.menu];
         if (item.kind !== 'handover' || !visits.length) return item;
         return { ...item, visits: visits.splice(0) };
@@ -30,7 +32,7 @@ export function withMenuPaths(items) {
 /** The element of a row with a menu item. After an erasure, the item has only its step. */
 export function menuLine(row) {
     const { via, text, label: field, step } = row.item.menu;
-    const isErased = !text && ['button', 'command', 'answer'].includes(via);
+    const isErased = !text && ['button', 'command', 'answer', 'edit'].includes(via);
     const key = `event.menu.${via}`;
     return eventLine(row, 'tree',
         t(has(key) && !isErased ? key : 'event.menu.step', { text, field, step }));
@@ -41,10 +43,11 @@ export function menuSummary(visits) {
     const path = [];
     const answers = new Map();
     for (const visit of visits) {
+        if (visit.field && visit.text) answers.set(visit.field, visit);
+        if (visit.via === 'edit') continue;
         const at = path.findIndex(({ step }) => step === visit.step);
         if (at < 0) path.push(visit);
         else path.length = at + 1;
-        if (visit.field && visit.text) answers.set(visit.field, visit);
     }
     const name = ({ via, text, step }) => (['button', 'command'].includes(via) && text) || step;
     const fact = (label, value) => h('div', h('dt', label), h('dd', value));
