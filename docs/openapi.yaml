@@ -3513,6 +3513,10 @@ paths:
         `menu_incomplete` if the draft has a blocking problem, and with `bot_conflict` while the project's bot program
         is enabled. Requires the `manage` permission.
       parameters:
+        - name: checkButtons
+          in: query
+          description: With `false`, buttons that Telegram would refuse do not prevent publishing. An import uses this.
+          schema: {type: boolean, default: true}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
         - {$ref: '#/components/parameters/Key'}
@@ -8224,8 +8228,10 @@ components:
             type: {type: string, enum: [buttons, question, handover, end]}
             via:
               type: string
-              enum: [start, command, link, button, back, answer, closed, broadcast]
-              description: How the customer came to the step. `closed` is the `whenClosed` branch of a handover step.
+              enum: [start, command, link, button, back, answer, closed, broadcast, edit]
+              description: >-
+                How the customer came to the step. `closed` is the `whenClosed` branch of a handover step. With `edit`,
+                the customer has not moved, but has corrected their answer to this step.
             text: {type: string, description: "The button's default label, the command or the answer."}
             field: {type: string, description: The key of the field that was answered.}
         rating: {$ref: '#/components/schemas/Rating'}
@@ -8845,10 +8851,10 @@ components:
               url: {type: string, maxLength: 1024, description: 'An `https`, `http` or `tg` URL, instead of `step`.'}
         answer:
           description: >-
-            For `question`, what it accepts. `phone` accepts only the customer's own contact. A second invalid answer
-            reaches a person.
+            For `question`, what it accepts. `phone` accepts only the customer's own contact, and `anyPhone` (feature
+            level 5) also a typed number. A second invalid answer reaches a person.
           type: string
-          enum: [text, number, email, phone]
+          enum: [text, number, email, phone, anyPhone]
           default: text
         field:
           description: >-
@@ -8860,10 +8866,12 @@ components:
           description: For `question`, the step after a valid answer.
         retry:
           $ref: '#/components/schemas/LocalizedText'
-          description: For `question`, the message after an invalid answer. Without it, the question is repeated.
+          description: >-
+            For `question`, the message after an invalid answer. Without it, the question is repeated, and a `phone`
+            question first says to press the button.
         contactLabel:
           $ref: '#/components/schemas/LocalizedText'
-          description: For a `phone` question, the label of the contact button, at most 64 characters.
+          description: For a `phone` or `anyPhone` question, the label of the contact button, at most 64 characters.
         poolId: {type: [string, 'null'], description: 'For `handover`, the ID of the pool to route the session in.'}
         tags: {type: array, items: {type: string}, description: 'For `handover`, session tags to add.'}
         language: {type: string, description: 'For `handover`, the language to route by, such as `pt-br`.'}
@@ -8879,7 +8887,8 @@ components:
         code:
           type: string
           enum: [noStart, missingText, deadEnd, unknownStep, noWayOut, tooDeep, unreachable, unknownField, fieldType,
-                 unknownPool, unknownTag, unknownLink, unknownPicture, noHours]
+                 unknownPool, unknownTag, unknownLink, unknownPicture, noHours, refusedUrl, invisibleLabel,
+                 buttonsTooLarge]
         step: {type: [string, 'null'], description: 'The `id` of the step, or null for a problem of the starts.'}
         field: {type: string, description: 'The path in the menu, such as `steps[2].buttons[0].step`.'}
         blocking: {type: boolean, description: Whether it prevents publishing. All do but `unreachable` and `noHours`.}
