@@ -164,6 +164,25 @@ def test_the_preview_and_outline_follow_the_menu_and_edits_are_protected(office,
     assert not office.admin.get(path)["hasChanges"]
 
 
+def test_the_preview_says_why_it_asks_again(office, path):
+    office.admin.put(f"{path}/draft", {"start": "order", "steps": [
+        menus.question("order", "Amount?", "number", "order", "phone"),
+        menus.question("phone", "Phone?", "phone", "order", "site"),
+        menus.buttons("site", "Visit us", ("Wiki", "https://wiki"))]})
+    page = office.desk_of_admin(at="#/admin/menus")
+    chat, write = page.get_by_role("log", name="Trial"), label(page, "Write as the customer")
+    for answer, response in (("1.500", "Please send 1500 or 1.5."), ("١٥٠٠", "Phone?"),
+                             ("+1 202 555 0100", "press the button “Share my phone number”")):
+        write.fill(answer)
+        write.press("Enter")
+        expect(chat).to_contain_text(response)
+    label(page, "Answer").select_option("anyPhone")
+    write.fill("+1 202 555 0100")
+    write.press("Enter")
+    expect(chat).to_contain_text("Visit us")
+    expect(page.locator(".mn-error")).to_contain_text("Telegram would refuse this URL")
+
+
 def test_the_agent_sees_the_path_and_answers_and_the_report_counts_them(office, path):
     office.add_agent("Ana")
     agent = office.desk_of("Ana")

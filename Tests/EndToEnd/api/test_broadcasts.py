@@ -91,6 +91,8 @@ def test_bad_input_names_its_field(shop):
             ("fileId", {"fileId": "1"}), ("fileAs", {"fileAs": "video"}),
             ("buttons", {"buttons": [{"label": "a"}] * 9}), ("buttons[0].label", {"buttons": [{}]}),
             ("buttons[0].url", {"buttons": [{"label": "a", "url": "javascript:1"}]}),
+            ("buttons[0].url", {"buttons": [{"label": "a", "url": "https://localhost"}]}),
+            ("buttons[0].label", {"buttons": [{"label": "\u200b"}]}),
             ("buttons[0].step", {"buttons": [{"label": "a", "step": "none"}]}),
             ("startAt", {"startAt": "tomorrow"})]:
         status, _, found = shop.refusal("POST", shop.list, shop.body(**change))

@@ -214,3 +214,18 @@ def test_an_import_with_a_broken_menu_changes_nothing(node, desk):
         assert done.returncode == 65, done
         assert f"$.projects[0].menu.published.steps[{step}].{field}" in done.stderr
     assert exported(node, desk.bot) == good
+
+
+def test_a_button_that_telegram_refuses_blocks_publishing_but_not_an_import(node, desk, load):
+    path = f"/projects/{desk.id}/menu"
+    publish(desk.admin, desk.id, SMALL)
+    document = exported(node, desk.bot)
+    menu = {"start": "main", "steps": [buttons("main", "Hello", ("Wiki", "http://wiki/help"))]}
+    [problem] = desk.admin.put(f"/api/v1{path}/draft", menu)["problems"]
+    assert (problem["code"], problem["field"]) == ("refusedUrl", "steps[0].buttons[0].url")
+    assert desk.admin.post(f"/api/v1{path}/check", menu)["problems"] == [problem]
+    assert outcome(desk.admin, "POST", f"{path}/publish") == "menu_incomplete"
+    document["projects"][0]["menu"]["published"] = menu
+    assert load(node, document)[:2] == [f"needs fixing. {problem['text']}", "published"]
+    state = desk.admin.get(f"/api/v1{path}")
+    assert state["published"]["steps"][0]["buttons"] == menu["steps"][0]["buttons"]

@@ -166,6 +166,39 @@ def test_a_second_quick_message_answers_nothing_and_a_what_if_replays_it(desk):
     assert report(desk)[1]["bye"] == {"reached": 1, "handedOver": 1}
 
 
+def test_typed_answers_captions_and_edits_are_stored_and_a_what_if_replays_them(desk):
+    with_journals(desk).open_consoles()
+    start = desk.admin.get("/api/v1/cluster")["logTime"]
+    code = {"key": "code", "label": "Code", "type": "text"}
+    desk.admin.put(f"{desk.project}/customer-schema", {"fields": [*FIELDS, code]})
+    publish(desk.admin, desk.id, {"start": "code", "steps": [
+        question("code", "Code?", "number", "code", "order"),
+        question("order", "Number?", "number", "order", "phone"),
+        question("phone", "Phone?", "anyPhone", "phone", "bye"), end("bye", "Thank you")]})
+    customer = Customer(desk)
+
+    def does(action, **content):
+        return desk.standin.customer_acts(*customer.chat, action, **content).get("message_id")
+
+    customer.sees("Code?")
+    does("send", kind="photo", bytes="cGljdHVyZQ", caption="4.510")
+    customer.sees("Number?")
+    ambiguous = does("send", text="1.000")
+    customer.sees("This number can be read in two ways. Please send 1000 or 1.\n\nNumber?")
+    does("edit", message_id=ambiguous, text="۱۰۰۰")
+    customer.sees("Phone?")
+    phone = does("send", text="+1 202 555 0100")
+    session, history = customer.handed_over()
+    assert "photo" in str(history)
+    does("edit", message_id=phone, text="+1 202 555 0199")
+    wait_until("the correction", lambda: path_of(desk.admin.history(session["id"]))[-1] == (
+        "phone", "+12025550199"))
+    profile = desk.admin.get(f"{desk.project}/customers/{customer.id}/profile")
+    assert profile["fields"] == {"code": "4.510", "order": 1000, "phone": "+12025550199"}
+    assert ask(desk, 2, start)["record"] == {"compared": 1, "different": 0}
+    assert report(desk)[0] == 1
+
+
 @pytest.mark.parametrize("kind", ["text", "file"])
 def test_an_agents_first_reply_removes_the_contact_button(desk, kind):
     desk.open_console("Ana")
