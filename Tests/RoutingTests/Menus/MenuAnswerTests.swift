@@ -143,6 +143,16 @@ import Wire
         #expect(shop.sent.last?.text == "Tap below")
     }
 
+    @Test(arguments: ["name", "hours"] as [Text])
+    func `Erasure forgets the last answer`(next: Text) throws {
+        var shop = asked(.email, next: next)
+        shop.write("ann@example.com")
+        let id = shop.session.id
+        shop.world.done(.erasure(.eraseCustomer(shop.chat.user, of: shop.project, by: nil)))
+        #expect(try #require(shop.world.state.session(id)).lastMenuAnswer == nil)
+        try shop.world.checkRestart()
+    }
+
     @Test func `The journal has no answer, field or step`() {
         var shop = asked(.number)
         shop.write("004512")

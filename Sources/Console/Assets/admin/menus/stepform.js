@@ -56,7 +56,8 @@ function questionFields(editor, step) {
                 { fallback: builtIn('contact', editor.language) }),
             t('menu.question.contactHint')),
         field(t('menu.question.retry'), textControl(editor, step.retry, 'retry'),
-            t(step.answer === 'phone' ? 'menu.question.retryHintPhone' : 'menu.question.retryHint')),
+            t(step.answer === 'phone'
+                ? 'menu.question.retryHintPhone' : 'menu.question.retryHint')),
         targetField(editor, step, 'next', t('menu.way.next')),
     ];
 }
