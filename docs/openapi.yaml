@@ -2737,6 +2737,133 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/projects/{id}/spend:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: listSpend
+      tags: [administration]
+      summary: List ad spend
+      description: >-
+        Requires the `manage` permission. The CSV form has all matching entries instead of a page, and can be imported.
+      parameters:
+        - {name: firstDay, in: query, schema: {type: string, format: date}}
+        - {name: lastDay, in: query, description: Inclusive., schema: {type: string, format: date}}
+        - {name: link, in: query, schema: {$ref: '#/components/schemas/ID'}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: format, in: query, schema: {type: string, enum: [json, csv], default: json}}
+        - {$ref: '#/components/parameters/Cursor'}
+        - {$ref: '#/components/parameters/BOM'}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The entries, newest day first.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/SpendEntries'}}
+            text/csv: {schema: {type: string}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: setSpend
+      tags: [administration]
+      summary: Set ad spend
+      description: >-
+        Replaces what some links cost on some days, and leaves other entries as they are. An amount of zero removes an
+        entry. A project can have 200,000. Requires the `manage` permission and feature level 5.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/SpendChange'}}}
+      responses:
+        '200':
+          description: What was set, and how much of it changed.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SpendResult'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/spend/import:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: importSpend
+      tags: [administration]
+      summary: Import ad spend from CSV
+      description: |
+        Send a file of up to 8 MiB and 50,000 rows as the raw request body. docs/guides/ad-spend.md describes its
+        columns. Rows of the same link and day are added up to at most 10,000 entries, which replace the stored ones, so
+        a repeated import changes nothing. Requires the `manage` permission and feature level 5.
+
+        If a row is refused, nothing is imported. The problem then has `line` and `value`, and its `field` is a column
+        (`day`, `link`, `amount`, `currency`), the parameter that would settle an ambiguity, `header`, `encoding` or
+        `file`.
+      parameters:
+        - name: link
+          in: query
+          description: The link of all rows. Any column for the link is then ignored.
+          schema: {$ref: '#/components/schemas/ID'}
+        - name: currency
+          in: query
+          description: The currency of amounts that name none, or only a shared symbol such as `$`.
+          schema: {type: string}
+        - name: dateOrder
+          in: query
+          description: Required if no date in the file shows whether the day or the month comes first.
+          schema: {type: string, enum: [dmy, mdy, ymd]}
+        - name: decimalMark
+          in: query
+          description: Required for an amount such as `1,234`, unless the other amounts show the mark.
+          schema: {type: string, enum: [point, comma]}
+        - name: unknownLinks
+          in: query
+          description: What to do with a row that names no link of the project.
+          schema: {type: string, enum: [refuse, skip], default: refuse}
+        - name: preview
+          in: query
+          description: '`1` reads the file and changes nothing.'
+          schema: {type: integer, minimum: 0, maximum: 1, default: 0}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {'*/*': {schema: {type: string, format: binary}}}
+      responses:
+        '200':
+          description: What was set, and how much of it changed.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SpendResult'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '414': {$ref: '#/components/responses/HeadTooLarge'}
+        '415': {$ref: '#/components/responses/NotRaw'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '431': {$ref: '#/components/responses/HeadTooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
   /api/v1/projects/{id}/customers/{user}/outcomes:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -6330,6 +6457,7 @@ paths:
             Without `to`, the series ends now. A series covers at most 10,000 intervals.
           schema: {type: string, enum: [hour, day]}
         - {$ref: '#/components/parameters/Touch'}
+        - {$ref: '#/components/parameters/IgnoreCase'}
         - {name: format, in: query, schema: {type: string, enum: [json, csv], default: json}}
         - name: what
           in: query
@@ -6337,10 +6465,12 @@ paths:
             The part of the report to return when `format` is `csv`. `breakdown` and `groups` return `items`, and
             `totals` returns `clicks`. `periods` is by day unless `interval` is `hour`.
             `revenue`, `revenueGroups` and `revenueAgents` return the `links`, `groups` and `agents` of `outcomes`, with
-            the columns `count.KEY`, `gross.CURRENCY`, `refunds.CURRENCY` and `net.CURRENCY`.
+            the columns `count.KEY`, `gross.CURRENCY`, `refunds.CURRENCY` and `net.CURRENCY`. `revenueDays` returns its
+            `days`. With ad spend or a reporting currency, the columns `spend.CURRENCY` and `returns.FIELD` follow.
           schema:
             type: string
-            enum: [breakdown, totals, funnel, attribution, groups, periods, revenue, revenueGroups, revenueAgents]
+            enum: [breakdown, totals, funnel, attribution, groups, periods, revenue, revenueGroups, revenueAgents,
+              revenueDays]
             default: breakdown
         - {$ref: '#/components/parameters/Zone'}
         - {$ref: '#/components/parameters/BOM'}
@@ -6393,6 +6523,7 @@ paths:
             Without `to`, the series ends now. A series covers at most 10,000 intervals.
           schema: {type: string, enum: [hour, day]}
         - {$ref: '#/components/parameters/Touch'}
+        - {$ref: '#/components/parameters/IgnoreCase'}
         - {name: format, in: query, schema: {type: string, enum: [json, csv], default: json}}
         - name: what
           in: query
@@ -6400,10 +6531,12 @@ paths:
             The part of the report to return when `format` is `csv`. `breakdown` has one row per link. The other parts
             cover all links combined. `periods` is by day unless `interval` is `hour`.
             `revenue`, `revenueGroups` and `revenueAgents` return the `links`, `groups` and `agents` of `outcomes`, with
-            the columns `count.KEY`, `gross.CURRENCY`, `refunds.CURRENCY` and `net.CURRENCY`.
+            the columns `count.KEY`, `gross.CURRENCY`, `refunds.CURRENCY` and `net.CURRENCY`. `revenueDays` returns its
+            `days`. With ad spend or a reporting currency, the columns `spend.CURRENCY` and `returns.FIELD` follow.
           schema:
             type: string
-            enum: [breakdown, totals, funnel, attribution, groups, periods, revenue, revenueGroups, revenueAgents]
+            enum: [breakdown, totals, funnel, attribution, groups, periods, revenue, revenueGroups, revenueAgents,
+              revenueDays]
             default: breakdown
         - {$ref: '#/components/parameters/Zone'}
         - {$ref: '#/components/parameters/BOM'}
@@ -6617,6 +6750,11 @@ components:
       description: >-
         The IANA time zone, such as `Asia/Kathmandu`, in which the response prints times and groups by hour or day.
       schema: {type: string, default: UTC}
+    IgnoreCase:
+      name: ignoreCase
+      in: query
+      description: '`1` merges UTM values that differ only in letter case, under the most clicked spelling.'
+      schema: {type: integer, minimum: 0, maximum: 1, default: 0}
     Touch:
       name: touch
       in: query
@@ -6850,6 +6988,8 @@ components:
             list. If the check does not identify an element, the path ends at the list or omits the index. Absent if no
             single field is at fault.
           type: string
+        line: {type: integer, description: The line of an imported file that is wrong.}
+        value: {type: string, description: The start of the offending cell in that line.}
         rule:
           description: |
             The kind of check that the request failed. Present for `invalid`, `invalid_token`, `private_address`,
@@ -10495,7 +10635,7 @@ components:
     RevenueReport:
       type: object
       description: |
-        Outcomes and revenue. Present only if the project has outcome types or the range has outcomes.
+        Outcomes and revenue. Present only if the project has outcome types or the range has outcomes or ad spend.
 
         `from` and `to` select outcomes by the time they were recorded, not by the time of the click. A correction changes
         the figures of that time, and a voided outcome is not counted. `links`, `groups` and `agents` each add up to
@@ -10504,6 +10644,9 @@ components:
         A link's report covers the outcomes that credit the link. A project's report covers all of its outcomes. If a
         link's rule sends customers to another project, both also cover the outcomes there that credit the link, provided
         that the caller manages that project.
+
+        Ad spend counts in full for each day in `zone` that the range touches. It is not divided among `groups` or
+        `agents`.
       required: [touch, types, currencies, total, attributed, links, groups, agents]
       properties:
         touch: {type: string, enum: [first, last]}
@@ -10524,9 +10667,40 @@ components:
         total: {$ref: '#/components/schemas/RevenueFigures'}
         attributed:
           $ref: '#/components/schemas/RevenueFigures'
-          description: The outcomes that credit a link. Their counts extend the funnel.
+          description: The outcomes that credit a link.
+        paid:
+          $ref: '#/components/schemas/RevenueFigures'
+          description: The sum of the links that have ad spend in the range. Absent if none has.
+        funnel:
+          description: >-
+            For each type of lead or sale, the customers with such an outcome that credits one of the report's clicks.
+            Unlike the other figures, it follows the time of the click.
+          type: array
+          items:
+            type: object
+            required: [type, customers, unidentified]
+            properties:
+              type: {type: string, description: The key of the type.}
+              customers: {type: integer}
+              unidentified:
+                type: integer
+                description: >-
+                  The part of `customers` that comes from sessions deleted by retention. Each of their outcomes counts
+                  as one customer, at the time it was recorded.
+        days:
+          description: >-
+            The days in `zone` with an outcome or ad spend, in chronological order. Those before the newest 10,000 are
+            combined under `(rest)`.
+          type: array
+          items:
+            type: object
+            required: [day, figures]
+            properties:
+              day: {type: string}
+              figures: {$ref: '#/components/schemas/RevenueFigures'}
         links:
-          description: The links with outcomes. `link` is null for those without a link in the attribution window.
+          description: >-
+            The links with outcomes or ad spend. `link` is null for the outcomes without a link in the attribution window.
           type: array
           items:
             type: object
@@ -10575,6 +10749,8 @@ components:
               gross: {type: string, description: The sum of the sales.}
               refunds: {type: string, description: The sum of the refunds.}
               net: {type: string, description: '`gross` minus `refunds`, which can be negative.'}
+        spend: {$ref: '#/components/schemas/SpendTotals'}
+        returns: {$ref: '#/components/schemas/Returns'}
     ClickPeriods:
       description: >-
         Every hour or day of the range in chronological order, including those without clicks. The first and the last
@@ -10698,7 +10874,7 @@ components:
             endedSignIns, storedFile, deletedFile, changedMenuDraft, publishedMenu, unpublishedMenu,
             changedDesk, createdPool, changedPool, removedPool, createdLink, changedLink, createdToken,
             revokedToken, raisedLevel, rotatedKey, changedWebhook, changedCustomerSchema,
-            changedOutcomeTypes, correctedOutcome, changedTranslation,
+            changedOutcomeTypes, changedSpend, correctedOutcome, changedTranslation,
             changedModeration, createdHook, changedHook, removedHook,
             createdDestination, changedDestination, removedDestination,
             erasedCustomer]
@@ -10829,6 +11005,80 @@ components:
         key: {type: string, pattern: '^[A-Za-z][A-Za-z0-9_]{0,31}$', description: Identifies the type in the API.}
         name: {type: string, minLength: 1, maxLength: 64, description: At most 64 bytes. Defaults to the key.}
         kind: {$ref: '#/components/schemas/OutcomeKind'}
+    SpendChange:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          description: Each pair of a link and a day can appear once.
+          items:
+            type: object
+            required: [link, day, amount, currency]
+            properties:
+              link: {$ref: '#/components/schemas/ID'}
+              day: {type: string, format: date, description: From 2000 to a year from now.}
+              amount: {type: [string, integer], description: 'A decimal string such as `"19.90"`, or an integer.'}
+              currency: {type: string, description: As for an outcome.}
+    SpendEntry:
+      type: object
+      required: [day, link, code, amount, currency]
+      properties:
+        day: {type: string, format: date}
+        link: {$ref: '#/components/schemas/Named'}
+        code: {type: string, description: The link's code.}
+        amount: {type: [string, 'null'], description: Null only for a zero in the `sample` of an import.}
+        currency: {type: [string, 'null']}
+    SpendEntries:
+      type: object
+      required: [index, items, next]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        items: {type: array, items: {$ref: '#/components/schemas/SpendEntry'}}
+        next: {$ref: '#/components/schemas/Next'}
+    SpendTotals:
+      description: Exact decimal sums of ad spend for each currency.
+      type: array
+      items:
+        type: object
+        required: [currency, amount]
+        properties:
+          currency: {type: string}
+          amount: {type: string}
+    SpendResult:
+      type: object
+      description: Only an import has the fields from `sample` on. Each of those lists has at most 20 elements.
+      required: [entries, changed, totals, firstDay, lastDay]
+      properties:
+        entries: {type: integer, description: The pairs of a link and a day in the request.}
+        changed: {type: integer, description: How many of them differed from the stored spend.}
+        totals: {$ref: '#/components/schemas/SpendTotals'}
+        firstDay: {type: [string, 'null']}
+        lastDay: {type: [string, 'null']}
+        sample: {type: array, items: {$ref: '#/components/schemas/SpendEntry'}}
+        skippedRows: {type: integer, description: 'Totals, rows without an amount, and rows of skipped unknown links.'}
+        skippedLines: {type: array, items: {type: integer}}
+        unknownLinks: {type: array, items: {type: string}}
+    Returns:
+      type: object
+      description: >-
+        Figures in the reporting currency, or in a currency of the spend if the project has none. They are decimal
+        strings, rounded half away from zero. A figure is null if it needs a missing rate or would divide by zero, and
+        all but `net` are null without spend. Present if the project has a reporting currency or the range has spend.
+      required: [currency, net, spend, costPerLead, costPerSale, roas, converted, missingRates]
+      properties:
+        currency: {type: string}
+        net: {type: [string, 'null']}
+        spend: {type: [string, 'null']}
+        costPerLead: {type: [string, 'null'], description: '`spend` divided by the outcomes of kind `lead`.'}
+        costPerSale: {type: [string, 'null'], description: '`spend` divided by the outcomes of kind `sale`.'}
+        roas: {type: [string, 'null'], description: '`net` divided by `spend`, with four decimal places.'}
+        converted:
+          description: The figures that depend on an exchange rate.
+          type: array
+          items: {type: string, enum: [net, spend, costPerLead, costPerSale, roas]}
+        missingRates: {type: array, items: {type: string}, description: The currencies that could not be converted.}
     OutcomeTypesChange:
       type: object
       properties:
@@ -10853,6 +11103,18 @@ components:
         refund:
           type: [string, 'null']
           description: The key of a type of kind `refund` that Telegram's `refunded_payment` messages record.
+        reportingCurrency:
+          type: [string, 'null']
+          description: >-
+            The currency to which reports and conversions convert amounts. Null removes it with its rates, and another
+            currency requires new `rates`. Requires feature level 5.
+        rates:
+          type: object
+          maxProperties: 200
+          additionalProperties: {type: [string, integer]}
+          description: >-
+            Replaces all rates. For each other currency, the value of one unit in the reporting currency, as a decimal
+            string above zero with at most 15 significant digits and 18 places, such as `{"XTR": "0.013"}`.
     OutcomeTypes:
       type: object
       required: [types, attributionDays, payment, refund]
@@ -10861,6 +11123,8 @@ components:
         attributionDays: {type: integer}
         payment: {type: [string, 'null']}
         refund: {type: [string, 'null']}
+        reportingCurrency: {type: [string, 'null']}
+        rates: {type: object, additionalProperties: {type: string}}
         etag: {type: string, description: The value for `If-Match`.}
     OutcomeAmount:
       type: [string, integer, 'null']

@@ -36,6 +36,7 @@ from limit_cases import (  # noqa: F401
     push,
     reports,
     sessions,
+    spend,
     translation,
     two_factor,
 )

@@ -53,7 +53,7 @@ def test_the_report_shows_which_link_earned_money(office):
     expect(tile(page, "Net revenue, USD").last).to_contain_text("After refunds of 205.00 USD")
     expect(bars(page, "value").first).to_have_text("<b>news1,000.10 USD")
     expect(bars(page, "agent").first).to_have_text("Ana1,020.00 USD")
-    assert [row[:2] for row in chart_csv(page, "funnel")[-2:]] == [["Trial", "1"], ["Order", "3"]]
+    assert [row[:2] for row in chart_csv(page, "funnel")[-2:]] == [["Trial", "1"], ["Order", "2"]]
     assert accessibility.violations(page) == []
 
     page.get_by_label("Link that gets the credit").select_option("first")

@@ -92,6 +92,8 @@ function label(name, item, names) {
     if (item && TRANSLATED.includes(name)) {
         return t('audit.inLanguage', { field: t(`audit.field.${name}`), language: item });
     }
+    // The link's ID at the end only tells apart links that had the same code.
+    if (name === 'spend') return t('audit.field.spend', { item: item.replace(/ #\d+$/, '') });
     const shown = name === 'closure' ? item.replace(' to ', ' – ') : item;
     return t(`audit.field.${name}`, { item: name === 'member' ? names.get(item) ?? item : shown });
 }

@@ -84,8 +84,9 @@ export async function call(method, path, body, { timeout = 20_000, etag, key, is
     // A sign-in waits for nothing.
     if (seen > 0 && path !== '/sign-in') options.headers['Roundhouse-At-Least'] = String(seen);
     if (method !== 'GET') {
-        options.headers['Content-Type'] = 'application/json';
-        options.body = JSON.stringify(body ?? {});
+        const isFile = body instanceof Blob;
+        options.headers['Content-Type'] = isFile ? 'application/octet-stream' : 'application/json';
+        options.body = isFile ? body : JSON.stringify(body ?? {});
         if (etag) options.headers['If-Match'] = `"${etag}"`;
         if (key) options.headers['Idempotency-Key'] = key;
     }

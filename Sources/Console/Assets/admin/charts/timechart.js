@@ -75,7 +75,8 @@ function plot({ title, times, interval, unit, drawn, describe }) {
     let chosen = null;
     const band = () => (width - LEFT - RIGHT) / times.length;
     const x = (at) => LEFT + (at + 0.5) * band();
-    const y = (value) => BASE - value / axis.at(-1)[0] * (BASE - TOP);
+    // A negative value, such as a day of refunds, is drawn at zero.
+    const y = (value) => BASE - Math.max(0, value) / axis.at(-1)[0] * (BASE - TOP);
 
     function draw() {
         const room = Math.max(2, (width - LEFT) / LABEL_WIDTH);

@@ -15,6 +15,7 @@ import {
 } from '../reports/view.js';
 import { csvAddress } from '../zone.js';
 import { deviceName } from './linkparts.js';
+import { dailyCharts, rateNotes, returnsSection } from './returns.js';
 import { outcomeSteps, revenueColumns, revenueSection } from './revenue.js';
 
 const PROPERTIES = ['source', 'medium', 'campaign', 'term', 'content', 'referrer', 'network',
@@ -25,7 +26,9 @@ const UNIQUE_HOURS = { usual: 24, most: 8784 };
 
 /** Fills the page with `head` and a link's report. Returns a function that stops it. */
 export function linkReport(page, head, link) {
-    const view = report(() => `/links/${link.id}/report`, (data) => data.items);
+    const view = report(() => `/links/${link.id}/report`, (data) => data.items, {
+        home: link.project,
+    });
     return showReport(page, head, view);
 }
 
@@ -36,12 +39,13 @@ export function projectReport(page, head) {
         return null;
     }
     const project = projectFilter(() => view.draw());
-    const view = report(
-        () => `/projects/${project.id()}/links/report`, (data) => data.groups, linkTable);
+    const view = report(() => `/projects/${project.id()}/links/report`, (data) => data.groups,
+        { footer: linkTable });
     return showReport(page, head, view, project.node);
 }
 
-function report(pathOf, groupsOf, footer) {
+/** `home` is the project of a link's report. */
+function report(pathOf, groupsOf, { footer, home }) {
     const changed = (values) => {
         setParameters(values);
         view.draw();
@@ -68,7 +72,7 @@ function report(pathOf, groupsOf, footer) {
     const view = reportView(async ({ read, interval, current, previous, comparable }) => {
         if (!unique.validity.valid) unique.value = UNIQUE_HOURS.usual;
         const [path, by] = [pathOf(), property.value];
-        const asked = { uniqueHours: unique.valueAsNumber };
+        const asked = { uniqueHours: unique.valueAsNumber, ignoreCase: 1 };
         if (touch.value === 'first') asked.touch = 'first';
         const [data, before, earlier] = await Promise.all([
             read(path, current, asked, { interval, by }), read(path, comparable, asked),
@@ -78,9 +82,12 @@ function report(pathOf, groupsOf, footer) {
             csvAddress(path, Object.entries({ ...current, ...asked, ...more }));
         return () => [
             note,
+            data.outcomes && rateNotes(data.outcomes, data.project ?? home),
+            data.outcomes && returnsSection(data.outcomes, address({ what: 'revenue' }), !home),
             data.outcomes && revenueSection(data.outcomes, {
                 before: before.outcomes, gap, isProject: Boolean(data.project), touch,
                 property: revenueProperty,
+                daily: dailyCharts(data, earlier, address({ what: 'revenueDays' })),
                 by: { name: t(`link.by.${by}`), label: (value) => valueLabel(value, by) },
                 address: (what) => address({ what, by }),
             }),
@@ -142,10 +149,13 @@ function breakdownChart(groups, by, control) {
 }
 
 function funnel(data) {
+    const hasDeleted = data.outcomes?.funnel?.some((each) => each.unidentified);
     return funnelChart({
-        name: 'funnel', title: t('link.funnel'), hint: t('link.funnelHint'),
+        name: 'funnel', title: t('link.funnel'),
+        hint: [t('link.funnelHint'), data.outcomes && t('link.funnelCustomers'),
+            hasDeleted && t('link.funnelDeleted')].filter(Boolean).join(' '),
         steps: [...STEPS.map((step) => [t(`link.step.${step}`), data.funnel[step]]),
-            ...outcomeSteps(data.outcomes)],
+            ...outcomeSteps(data.outcomes, data.funnel.starts)],
     });
 }
 

@@ -5,6 +5,7 @@ import { field, formDialog, select } from '../../lib/dialog.js';
 import { h, icon, loadStyles } from '../../lib/dom.js';
 import { full, labelled, number } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
+import { queued } from '../../lib/modules.js';
 import { alertOf, tell } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
 import { project as projectOf, state } from '../../state/store.js';
@@ -18,9 +19,9 @@ import { projectReport } from './linkreport.js';
 
 await loadStyles('/assets/admin/links/links.css');
 
-/** Shows the links, one link, or the report on all links of a project ("compare"). */
+/** Shows the links, one link, or a project's report ("compare") or ad spend ("spend"). */
 export async function openLinks(page, item, tab) {
-    if (item && item !== 'compare') return openLink(page, item, tab);
+    if (item && !['compare', 'spend'].includes(item)) return openLink(page, item, tab);
     const draw = () => {
         setParameters({ status: '' });
         again(() => openLinks(page));
@@ -31,8 +32,10 @@ export async function openLinks(page, item, tab) {
             && h('button.primary', { type: 'button', onclick: () => create(showList) },
                 icon('plus'), t('link.new'))),
         tabs(t('nav.page.links'), [['#/admin/links', t('link.tab.list'), !item],
-            ['#/admin/links/compare', t('link.tab.report'), Boolean(item)]]),
+            ['#/admin/links/compare', t('link.tab.report'), item === 'compare'],
+            ['#/admin/links/spend', t('link.tab.spend'), item === 'spend']]),
     ];
+    if (item === 'spend') return (await queued(() => import('./spend.js'))).spendPage(page, head);
     if (item) return projectReport(page, head);
     const list = h('div');
     async function fill() {

@@ -9,6 +9,7 @@ import { figure } from '../charts/figure.js';
 import { COUNT } from '../charts/units.js';
 import { tiles } from '../page.js';
 import { compared } from '../reports/view.js';
+import { returnText } from './returns.js';
 
 await loadTexts('link');
 
@@ -20,14 +21,19 @@ const AMOUNTS = ['net', 'gross', 'refunds'];
 const NOTHING = { counts: {}, revenue: [] };
 
 const amountsIn = (figures, currency) => figures.revenue.find((each) => each.currency === currency);
+/** Whether some revenue is in another currency than the reporting one. */
+const isMixed = ({ currencies, total }) =>
+    Boolean(total.returns) && currencies.some((each) => each !== total.returns.currency);
+const convertedName = ({ returns }) => t('link.revenue.allIn', { currency: returns.currency });
 const countOf = (figures, { key }) => Object.hasOwn(figures.counts, key) ? figures.counts[key] : 0;
 
 /**
  * The section for a report's `outcomes`. `before` has those of the comparable period. `touch` and
  * `property` are the controls, `by` is { name, label(value) } for the chosen property, and
- * `address(part)` returns the address of a CSV file.
+ * `address(part)` returns the address of a CSV file. `daily` has the charts by day.
  */
-export function revenueSection(outcomes, { before, gap, isProject, touch, property, by, address }) {
+export function revenueSection(outcomes, options) {
+    const { before, gap, isProject, touch, property, by, address, daily } = options;
     const chart = (name, part, heading, rows, control) =>
         revenueChart(outcomes, heading, rows, {
             name: `revenue-${name}`, title: t(`link.revenue.by.${name}`),
@@ -39,6 +45,7 @@ export function revenueSection(outcomes, { before, gap, isProject, touch, proper
         h('header', h('h2', t('link.revenue.title')), touch),
         h('p.hint', t('link.revenue.dates')),
         keyFigures(outcomes, before?.total ?? NOTHING, gap),
+        daily.length > 0 && h('div.report-charts', daily),
         h('div.report-charts',
             isProject && chart('link', 'revenue', t('link.revenue.link'),
                 outcomes.links.map(({ link, figures }) =>
@@ -68,7 +75,9 @@ function keyFigures({ currencies, types, total }, before, gap) {
     const count = (type) => compared(type.name, COUNT, countOf(total, type), countOf(before, type),
         { better: type.kind === 'refund' ? -1 : 1, gap });
     const counted = [...types].sort((a, b) => !countOf(total, a) - !countOf(total, b));
-    return tiles([...currencies.slice(0, MAX_CURRENCIES).map(net),
+    const converted = isMixed({ currencies, total }) && [[convertedName(total),
+        returnText(total, 'net').replace(/\u00a0(?=[A-Z])/, ' ')]];
+    return tiles([...converted || [], ...currencies.slice(0, MAX_CURRENCIES).map(net),
         ...counted.slice(0, MAX_TYPES).map(count)]);
 }
 
@@ -76,14 +85,16 @@ function keyFigures({ currencies, types, total }, before, gap) {
 function revenueChart(outcomes, heading, rows, frame) {
     const { currencies, types } = outcomes;
     const amounts = currencies.flatMap((currency) => AMOUNTS.map((name) => [currency, name]));
+    const mixed = isMixed(outcomes)
+        ? [{ name: convertedName(outcomes.total), isNumeric: true }] : [];
     return figure({
         ...frame,
         chart: rows.length ? bars(outcomes, rows) : h('p.chart-none', t('link.revenue.none')),
-        columns: [{ name: heading },
+        columns: [{ name: heading }, ...mixed,
             ...amounts.map(([currency, name]) =>
                 ({ name: t(`link.revenue.${name}In`, { currency }), isNumeric: true })),
             ...types.map(({ name }) => ({ name, unit: COUNT }))],
-        rows: rows.map(([label, figures]) => [label,
+        rows: rows.map(([label, figures]) => [label, ...mixed.map(() => returnText(figures, 'net')),
             ...amounts.map(([currency, name]) => amountText(figures, currency, name)),
             ...types.map((type) => countOf(figures, type))]),
     });
@@ -117,10 +128,17 @@ function bars({ currencies }, rows) {
         isCut && h('p.hint', t('link.revenue.more')));
 }
 
-/** The steps that extend a funnel, as [name, count]: leads, then sales. */
-export function outcomeSteps(outcomes) {
-    return ['lead', 'sale'].flatMap((kind) => outcomes?.types.filter((each) => each.kind === kind)
-        .map((type) => [type.name, countOf(outcomes.attributed, type)]) ?? []);
+/** The steps that extend a funnel, as [name, number of customers]: leads, then sales. */
+export function outcomeSteps(outcomes, starts) {
+    // A node of release 0.3.0 does not count customers.
+    if (!outcomes?.funnel) return [];
+    const customers = ({ key }) => {
+        const step = outcomes.funnel.find(({ type }) => type === key);
+        // Each outcome of a deleted session counts as a customer, which can be too many.
+        return step.unidentified ? Math.min(step.customers, starts) : step.customers;
+    };
+    return ['lead', 'sale'].flatMap((kind) => outcomes.types.filter((each) => each.kind === kind)
+        .map((type) => [type.name, customers(type)]));
 }
 
 /** The columns that extend the table of links, as { name, cell(link ID) }. */

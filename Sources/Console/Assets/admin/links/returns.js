@@ -1,0 +1,119 @@
+// Ad spend, its return, and revenue per day in a link report.
+
+import { h } from '../../lib/dom.js';
+import { labelled } from '../../lib/format.js';
+import { loadTexts, locale, t } from '../../lib/i18n.js';
+import { moneyText } from '../../lib/money.js';
+import { timeChart } from '../charts/timechart.js';
+import { COUNT } from '../charts/units.js';
+import { table, tiles } from '../page.js';
+import { tableSection } from '../reports/view.js';
+
+await loadTexts('link');
+
+const FIGURES = ['spend', 'net', 'roas', 'costPerLead', 'costPerSale'];
+const MAX_DAILY_CHARTS = 3;
+const LIST = new Intl.ListFormat(locale);
+const RATIO = new Intl.NumberFormat(locale, { minimumFractionDigits: 2, maximumFractionDigits: 2 });
+
+const marked = (text, isConverted) => (isConverted ? `≈\u00a0${text}` : text);
+
+/** One of the figures in `returns`, which is marked if it depends on a rate. */
+export function returnText({ returns, spend }, name) {
+    const value = returns[name];
+    if (value !== null) {
+        const text = name === 'roas'
+            ? `${RATIO.format(value)}×` : moneyText(value, returns.currency);
+        return marked(text, returns.converted.includes(name));
+    }
+    const lacksSpend = Boolean(spend) && returns.spend === null;
+    const lacksNet = returns.net === null;
+    const lacksEither = Boolean(spend) && (lacksSpend || lacksNet);
+    const lacksRate = { net: lacksNet, roas: lacksEither }[name] ?? lacksSpend;
+    return lacksRate ? t('link.returns.noRate') : '—';
+}
+
+/** Says which rates are missing, and what the mark of converted figures means. */
+export function rateNotes({ total, links, groups, agents, days }, project) {
+    if (!total.returns) return null;
+    // A currency can net to zero in the total, and not in one row.
+    const all = [...links, ...groups, ...agents, ...days].map(({ figures }) => figures.returns);
+    const missing = [...new Set(all.flatMap((each) => each.missingRates))].sort();
+    const { currency } = total.returns;
+    return [
+        missing.length > 0 && h('p.report-note', { role: 'status' },
+            t('link.returns.missing', { list: LIST.format(missing), currency }), ' ',
+            h('a', { href: `#/admin/links/spend?project=${project}` }, t('link.returns.setRates'))),
+        all.some((each) => each.converted.length)
+            && h('p.hint', t('link.returns.converted', { currency })),
+    ];
+}
+
+/** The section for a report with ad spend. `href` is the address of its CSV file. */
+export function returnsSection({ paid, links }, href, isProject) {
+    if (!paid) return null;
+    const title = t('link.returns.title');
+    const cell = (figures, name) => {
+        const exact = { spend: figures.spend, net: figures.revenue }[name] ?? [];
+        const needsRate = exact.some(({ currency }) => currency !== figures.returns.currency);
+        return [returnText(figures, name), needsRate && h('span.hint', exact.map(
+            ({ amount, net, currency }) => moneyText(amount ?? net, currency)).join(' + '))];
+    };
+    const section = tableSection(title, href, 'return-on-ad-spend.csv',
+        h('p.hint', t('link.returns.hint')),
+        tiles(FIGURES.map((name) => {
+            const [text, exact] = cell(paid, name);
+            // A narrow tile breaks the line before the currency instead of inside it.
+            return [t(`link.returns.figure.${name}`), text.replace(/\u00a0(?=[A-Z])/, ' '), exact];
+        })),
+        isProject && table(title,
+            [t('link.revenue.link'), ...FIGURES.map((name) =>
+                ({ name: t(`link.returns.figure.${name}`), isNumeric: true }))],
+            links.filter(({ figures }) => figures.spend).map(({ link, figures }) =>
+                [labelled(link), ...FIGURES.map((name) => cell(figures, name))])));
+    section.classList.add('returns');
+    return section;
+}
+
+/** The days of a report's series, with their figures. The series itself may be by hour. */
+function daysOf({ periods, outcomes }) {
+    const figures = new Map(outcomes?.days?.map((each) => [each.day, each.figures]));
+    return periods.map((each) => ({ ...each, day: each.from.slice(0, 10) }))
+        .filter(({ day }, at, all) => day !== all[at - 1]?.day)
+        .map((each) => ({ ...each, figures: figures.get(each.day) }));
+}
+
+/** One chart in the reporting currency if every rate is there, and otherwise one per currency. */
+export function dailyCharts(data, earlier, href) {
+    const { total, currencies, days = [] } = data.outcomes;
+    if (!days.length) return [];
+    const chart = (currency, sample, isConverted, series) => {
+        const places = sample.split('.')[1]?.length ?? 0;
+        const text = (value) => marked(moneyText(value.toFixed(places), currency), isConverted);
+        return timeChart({
+            name: `revenue-day-${currency}`, title: t('link.returns.daily', { currency }),
+            hint: t('link.returns.dailyHint'), unit: { ...COUNT, text }, href, series,
+            interval: 'day', periods: daysOf(data), previous: daysOf(earlier),
+        });
+    };
+    const line = (name, value) => ({
+        name: t(`link.returns.figure.${name}`), style: name === 'net' ? 'bar' : 'line', value,
+    });
+    const all = days.map(({ figures }) => figures.returns);
+    if (!total.returns || [total.returns, ...all].some((each) => each.missingRates.length)) {
+        const net = (figures, currency) =>
+            figures?.revenue.find((each) => each.currency === currency)?.net ?? '0';
+        return currencies.slice(0, MAX_DAILY_CHARTS).map((currency) =>
+            chart(currency, net(total, currency), false,
+                [line('net', ({ figures }) => Number(net(figures, currency)))]));
+    }
+    const { currency, net } = total.returns;
+    // The previous period may lack a rate, or have been reported in another currency.
+    const value = (name) => ({ figures }) => {
+        if (!figures) return 0;
+        const isKnown = figures.returns?.currency === currency && figures.returns.net !== null;
+        return isKnown ? Number(figures.returns[name]) : null;
+    };
+    return [chart(currency, net, all.some((each) => each.converted.length),
+        (total.spend ? ['net', 'spend'] : ['net']).map((name) => line(name, value(name))))];
+}
