@@ -27,7 +27,7 @@ export function cssOf(element) {
 /** The [selector, style] pairs of a document's style sheets, except those inside at-rules. */
 export function rulesOf(page) {
     const source = [...page.querySelectorAll('noframes')].map((each) => each.textContent).join('')
-        .replace(/\/\*[^]*?(\*\/|$)|<!--|-->/g, '');
+        .replace(/\/\*.*?(\*\/|$)|<!--|-->/gs, '');
     const pieces = source.split(/([{}])/);
     const rules = [];
     let depth = 0;
