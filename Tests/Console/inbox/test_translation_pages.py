@@ -368,7 +368,7 @@ def test_a_draft_is_translated_from_the_agents_language_and_back(inbox, fake):
 
     chat.field.fill("Use the code WELCOME")
     select(chat.field, "WELCOME")
-    button(page, "Code").click()
+    button(page, "Monospace").click()
     button(page.locator(".composer"), "Translate").click()
     expect(preview(page)).to_have_value("(de) Use the code WELCOME")
     assert fake.texts()[-1] == "Use the code [1]"
