@@ -148,7 +148,8 @@ import Wire
         var shop = asked(.email, next: next)
         shop.write("ann@example.com")
         let id = shop.session.id
-        shop.world.done(.erasure(.eraseCustomer(shop.chat.user, of: shop.project, by: nil)))
+        let chief = shop.world.agent("chief", isAdmin: true)
+        shop.world.done(.erasure(.eraseCustomer(shop.chat.user, of: shop.project, by: chief)))
         #expect(try #require(shop.world.state.session(id)).lastMenuAnswer == nil)
         try shop.world.checkRestart()
     }
