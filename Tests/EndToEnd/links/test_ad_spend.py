@@ -5,8 +5,8 @@ import json
 from urllib.parse import urlencode
 
 import pytest
-from admin_cli import admin_json
 from clicks import BROWSER
+from command import admin_json
 from desk import Desk, new_user
 from driver.api import request
 

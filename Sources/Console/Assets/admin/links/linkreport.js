@@ -82,7 +82,7 @@ function report(pathOf, groupsOf, { footer, home }) {
             csvAddress(path, Object.entries({ ...current, ...asked, ...more }));
         return () => [
             note,
-            data.outcomes && rateNotes(data.outcomes, data.project ?? home),
+            ...rateNotes(data.outcomes, data.project ?? home),
             data.outcomes && returnsSection(data.outcomes, address({ what: 'revenue' }), !home),
             data.outcomes && revenueSection(data.outcomes, {
                 before: before.outcomes, gap, isProject: Boolean(data.project), touch,

@@ -34,8 +34,9 @@ export function returnText({ returns, spend }, name) {
 }
 
 /** Says which rates are missing, and what the mark of converted figures means. */
-export function rateNotes({ total, links, groups, agents, days }, project) {
-    if (!total.returns) return null;
+export function rateNotes(outcomes, project) {
+    if (!outcomes?.total.returns) return [];
+    const { total, links, groups, agents, days } = outcomes;
     // A currency can net to zero in the total, and not in one row.
     const all = [...links, ...groups, ...agents, ...days].map(({ figures }) => figures.returns);
     const missing = [...new Set(all.flatMap((each) => each.missingRates))].sort();
