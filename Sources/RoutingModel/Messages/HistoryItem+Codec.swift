@@ -25,6 +25,20 @@ extension HistoryItem {
         what = try reader.take()
         try reader.expectEnd()
     }
+
+    /// Whether the history row in a range of bytes is a bot's message, without decoding the rest.
+    public static func isBotMessage(_ bytes: [UInt8], in range: Range<Int>) -> Bool {
+        var reader = ByteReader(bytes, range: range)
+        do {
+            try reader.skipNumbers(2)  // The index and the time.
+            // A bot's message has no decision.
+            guard try reader.u8() == 0 else { return false }
+            return try reader.u8() == HistoryTag.bot.rawValue
+        } catch {
+            // The scrub reports a row that cannot be decoded.
+            return false
+        }
+    }
 }
 
 /// Kinds of history items in rows. A number is never used for another meaning.

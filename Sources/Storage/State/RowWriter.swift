@@ -14,6 +14,7 @@ struct RowWriter: Sendable {
 
     private let database: Database
     private let replaced: ReplacedRow
+    private let moveHistoryRow: Statement
     /// By `RowTable.rawValue`; nil where there is no such table.
     private var puts = [Statement?](repeating: nil, count: 256)
     private var deletes = [Statement?](repeating: nil, count: 256)
@@ -26,6 +27,7 @@ struct RowWriter: Sendable {
     init(_ database: Database) throws(StorageError) {
         self.database = database
         replaced = try ReplacedRow(in: database)
+        moveHistoryRow = try database.prepare(StateTable(table: .history).moveToEnd)
         for table in RowTable.allCases {
             let sql = StateTable(table: table)
             puts[Int(table.rawValue)] = try database.prepare(sql.put(rows: 1))
@@ -49,9 +51,29 @@ struct RowWriter: Sendable {
             try delete(first)
         } else {
             try put(group, of: first.table, in: packs, report)
+            if first.table == .history, !replaced.rows.isEmpty {
+                try moveEditedBotMessages(among: group, in: packs)
+            }
         }
         for old in replaced.rows { report(first.table, old.major, old.minor, old.crc, nil) }
         return group.count
+    }
+
+    /// A bot's edit replaces its item. The search indexer reads only rows that have newly arrived,
+    /// so the row must arrive again.
+    private func moveEditedBotMessages(
+        among rows: ArraySlice<Row>, in packs: [PackedRows]
+    ) throws(StorageError) {
+        for (pack, change) in rows
+        where HistoryItem.isBotMessage(packs[pack].bytes, in: change.value!)
+            && replaced.rows.contains(where: {
+                ($0.major, $0.minor) == (change.major, change.minor)
+            })
+        {
+            moveHistoryRow.bind(1, change.major)
+            moveHistoryRow.bind(2, change.minor)
+            try moveHistoryRow.run()
+        }
     }
 
     private func delete(_ change: PackedRows.Change) throws(StorageError) {

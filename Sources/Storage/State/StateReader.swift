@@ -106,7 +106,8 @@ public final class StateReader: Sendable {
     }
 
     /// The rows that came after one into a table with a minor key, in order of arrival: each with
-    /// its place in that order, which a row keeps when it is replaced, and what `keep` makes of it.
+    /// its place in that order, and what `keep` makes of it. A row keeps its place when it is
+    /// replaced, unless it is a bot's message.
     func arrivals<Kept: Sendable>(
         _ table: RowTable, after place: Int64, limit: Int, keep: (StateRow) -> Kept?
     ) throws(StorageError) -> [(place: Int64, kept: Kept?)] {

@@ -40,6 +40,11 @@ struct StateTable {
     /// Parameters: major, and minor where there is one. Tells the `ReplacedRow`.
     var delete: String { "DELETE FROM \(name) WHERE \(key) AND replaced(\(oldRow), 1)" }
 
+    /// Parameters: major and minor. Moves a row to the end of the order of arrival.
+    var moveToEnd: String {
+        "UPDATE \(name) SET rowid = (SELECT max(rowid) FROM \(name)) + 1 WHERE \(key)"
+    }
+
     /// The arguments that tell the `ReplacedRow` of a row.
     private var oldRow: String { table.hasMinorKey ? "major, minor, crc" : "major, 0, crc" }
 

@@ -52,6 +52,13 @@ import Wire
         try chat.shop.check()
     }
 
+    @Test func `Storage recognises the rows that an edit can replace`() {
+        var chat = Dialogue()
+        chat.bot(.sent, "…")
+        let rows = chat.shop.world.history(chat.id).map { [9] + $0.encoded() }
+        #expect(rows.map { HistoryItem.isBotMessage($0, in: 1..<$0.count) } == [false, true])
+    }
+
     @Test func `Level 4 keeps every edit`() {
         var chat = Dialogue(level: .fourth)
         chat.bot(.sent, "…")

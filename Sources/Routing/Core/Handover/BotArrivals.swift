@@ -5,12 +5,12 @@ extension RoutingState {
     /// A customer whom a person has asks for one. As with a message, neither a Complete that is on
     /// its way nor auto-complete or a snooze may bury that.
     mutating func noteRequestForPerson(
-        in chat: Chat, recordsPress: Bool = false, byProgram: Bool = false
+        in chat: Chat, recordsPress: Bool = false, byBot: Bool = false
     ) {
         var session = sessions[latest[chat]!]!
         let slot = roomSlots[chat.project]!
         // A program that repeats its call can still take the chat back.
-        let staysSilent = byProgram && session.isSilentSinceHandover && !session.isAnswered
+        let staysSilent = byBot && session.isSilentSinceHandover && !session.isAnswered
         noteWriting(in: &session)
         session.isSilentSinceHandover = staysSilent
         if recordsPress, !isFloodingAside(&session, writtenAt: nil, in: slot) {

@@ -37,7 +37,7 @@ extension RoutingState {
         let known = latest[chat].flatMap { sessions[$0] }
         if let known, isWithPerson(chat) {
             if level >= .fifth, request.cause == .program {
-                noteRequestForPerson(in: chat, byProgram: true)
+                noteRequestForPerson(in: chat, byBot: true)
             }
             return .done(id: known.id.rawValue)
         }
