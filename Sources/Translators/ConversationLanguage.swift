@@ -8,7 +8,7 @@ package enum ConversationLanguage {
     package struct Vote: Sendable {
         fileprivate let language: String
         fileprivate let script: Script
-        /// The length of its words, in characters of an alphabet.
+        /// The length of its words in characters of an alphabet, or less if they are few.
         fileprivate let weight: Double
 
         package init(_ text: Text, detected: Text) {
@@ -19,7 +19,8 @@ package enum ConversationLanguage {
             let foreign = scripts.filter { $0 != .latin }
             // Latin brand names occur in every language.
             script = 3 * foreign.count > scripts.count ? foreign[0] : .latin
-            weight = min(Double(points.count * (script == .han ? 3 : 1)), maxWeight)
+            let length = Double(points.count * (script == .han ? 3 : 1))
+            weight = min(length * min(1, length / reliableLength), maxWeight)
         }
     }
 
@@ -42,8 +43,8 @@ package enum ConversationLanguage {
 
     private static let sampleBytes = 400
     private static let maxWeight = 40.0
-    /// The app's language loses to a message of more characters than this.
-    private static let appWeight = 20.0
+    /// Shorter messages are often misjudged. Only a longer one outweighs the app's language.
+    private static let reliableLength = 20.0
     /// A vote for a language that is easily mistaken for the app's counts this much.
     private static let lookalikeShare = 0.25
     /// Each later character takes this share from the earlier votes, so a customer can switch.
@@ -67,7 +68,7 @@ package enum ConversationLanguage {
         let isInAppScript = { (vote: Vote) in
             app.map { languagesByScript[vote.script]?.contains($0) == true } == true
         }
-        var scores: [String: Double] = [:]
+        var (scores, headStart) = ([String: Double](), reliableLength + 0.5)
         for vote in votes {
             var (language, weight) = (vote.language, vote.weight)
             // English is what a detector answers when it has no model for a text.
@@ -80,13 +81,15 @@ package enum ConversationLanguage {
             {
                 weight *= lookalikeShare
             }
+            if !scores.isEmpty { headStart *= 1 - weight * fading }
             scores = scores.mapValues { $0 * (1 - weight * fading) }
             scores[language, default: 0] += weight
         }
         guard !scores.isEmpty else { return nil }
         // Even one word in another script shows that the customer does not use the app's language.
-        if let app, votes.contains(where: { $0.script == .latin || isInAppScript($0) }) {
-            scores[app] = (scores[app] ?? 0) + appWeight + 0.5
+        if let app, votes.allSatisfy({ $0.script == .latin || isInAppScript($0) }) {
+            // A sum would let one misjudged message bring the app's language back.
+            scores[app] = max(scores[app] ?? 0, headStart)
         }
         guard let winner = scores.max(by: { ($0.value, $0.key) < ($1.value, $1.key) })?.key
         else { return nil }

@@ -36,7 +36,11 @@ import Wire
     @Test func whatTheCustomerWritesOutweighsTheApp() {
         #expect(language(app: "en", [Self.spanish]) == "es")
         #expect(language(app: "en", [Self.spanish, Self.spanish, "en no", "it si"]) == "es")
-        #expect(language(app: "en", ["ru Привет"]) == "ru")
+        let misjudged = ["en Es un error fatal", "en No me sale", "en no"]
+        for count in 1...3 {
+            #expect(language(app: "en", [Self.spanish] + misjudged.prefix(count)) == "es")
+        }
+        #expect(language(app: "en", ["en hi", "ru Привет"]) == "ru")
         #expect(language(app: "", ["de Hallo"]) == "de")
         #expect(language(app: "ru", Array(repeating: Self.mistaken, count: 3)) == "uk")
     }

@@ -179,7 +179,7 @@ def test_a_message_is_translated_once_per_language_and_found_in_both(shop):
     assert states(first) == ["translated", "readable", "readable"]
     assert shop.used() == len(GERMAN + "Thank you very much")
     assert [each.get("text") for each in shop.stored()] == [ENGLISH, None]
-    language = {"replyLanguage": {"detected": "en", "chosen": None}}
+    language = {"replyLanguage": {"detected": "de", "chosen": None}}
     assert shop.ana.get(shop.path) == before | language
 
     calls = len(shop.service.requests())

@@ -1,7 +1,7 @@
 // The language into which a session's replies are translated, which all its agents share.
 
 import { get, put } from '../../lib/api.js';
-import { t } from '../../lib/i18n.js';
+import { loadTexts, t } from '../../lib/i18n.js';
 import { isAmong, languageCode, readLanguages } from '../../lib/languages.js';
 import { choice, store } from '../../lib/theme.js';
 import { alertsAbout } from '../../state/alerts.js';
@@ -9,6 +9,8 @@ import {
     absorbSession, changed, itemsOf, session, state, translates,
 } from '../../state/store.js';
 import { isTranslating } from './incoming.js';
+
+await loadTexts('translation');
 
 /** The choice that turns translation off in a session. An empty choice follows the customer. */
 export const OFF = 'off';
