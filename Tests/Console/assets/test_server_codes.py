@@ -44,7 +44,7 @@ GROUPS = {
     "checkup.finding.": FINDINGS,
     "checkup.fix.": FINDINGS - WITHOUT_FIX,
     "checkup.cause.": codes("Text/CheckupCodes.swift", WORD) | UNREACHABLE
-    | codes("Text/DeliveryWords.swift", WORD, "var code: String"),
+    | codes("Text/DeliveryWords.swift", r'"(\w+)"', "var code: String"),
     "deliveries.reason.":
         codes("Conversions/ConversionFacts.swift", WORD, "var word: String")
         | codes("../Routing/Core/Links/ReportableClick.swift", WORD, "var word: String"),
