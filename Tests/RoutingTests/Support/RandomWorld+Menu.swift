@@ -41,6 +41,14 @@ extension RandomWorld {
         guard world.state.hasMenu(project), !dice.once(in: 14) else { return editMenu(of: project) }
         let inMenu = world.sessionsOfBot(in: project).compactMap(world.state.session)
             .filter { $0.menuPlace != nil }
+        // Some customers keep giving answers that a question does not accept.
+        if let asked = inMenu.first(where: { $0.menuPlace?.receipt?.messageID == 4 }),
+            dice.once(in: asked.menuPlace?.hadInvalidAnswer == true ? 2 : 3)
+        {
+            let message = world.message(
+                asked.user.rawValue, dice.pick(["help", "1.000"] as [Text]))
+            return readByMenu(.message(message), in: project)
+        }
         let session = inMenu.isEmpty || dice.once(in: 5) ? nil : dice.pick(inMenu)
         let user = session?.user ?? TelegramID(Int64(dice.roll(1...25)))
         // Most questions arrive before the customer writes again.
@@ -65,10 +73,15 @@ extension RandomWorld {
             let text = dice.pick(["help", "42", "a@b.example", "/hours", "/start"] as [Text])
             var message = world.message(user.rawValue, text, start: text == "/start" ? .plain : nil)
             let isVaried = world.state.level >= .fifth && session != nil && message.start == nil
-            if isVaried, dice.once(in: 5) { message.text = "1.000" }
             if isVaried, dice.once(in: 6) { message.kind = "photo" }
             content = isVaried && dice.once(in: 4) ? .edit(message) : .message(message)
         }
+        return readByMenu(content, in: project)
+    }
+
+    private mutating func readByMenu(_ content: InboundUpdate.Content, in project: ProjectID)
+        -> Command
+    {
         world.updateID += 1
         var update = InboundUpdate(project: project, updateID: world.updateID, content: content)
         update.reading = world.state.menuReading(of: update)
