@@ -119,8 +119,8 @@ function outcomeForm(types, stored, { isNew = false } = {}) {
         return { ...values, amount: value, currency: code };
     }
 
-    function refused({ code, field: name, rule }, said) {
-        const special = FIELD_ERRORS[`${name} ${rule}`];
+    function refused({ code, field: name, body }, said) {
+        const special = FIELD_ERRORS[`${name} ${body?.rule}`];
         if (code === 'transaction_conflict') {
             if (isRefund()) reject(said, 'refundId', t('sales.error.refundTaken'));
             else if (isNew) reject(said, name, t('sales.error.taken'));
@@ -210,8 +210,8 @@ export function toggleVoided(outcome) {
         [h('p.title', h('bdi', outcomeText(outcome))), h('p', t(`sales.${verb}.text`))], {
             verb: t(`sales.${verb}.verb`), done: t(`sales.${verb}.done`), isDanger: !outcome.voided,
             request: () => correction(outcome, { voided: !outcome.voided }),
-            refused: ({ field: name, rule }, said) => {
-                said.textContent = FIELD_ERRORS[`${name} ${rule}`]?.() ?? '';
+            refused: ({ field: name, body }, said) => {
+                said.textContent = FIELD_ERRORS[`${name} ${body?.rule}`]?.() ?? '';
                 return Boolean(said.textContent);
             },
         });
