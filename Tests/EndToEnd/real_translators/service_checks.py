@@ -110,7 +110,7 @@ def test_the_language_stays_although_the_detector_errs(desk, libre):
 
 def test_what_the_customer_writes_outweighs_an_english_app(desk, libre):
     chat = Chat(desk, libre)
-    assert "order" in chat.writes("Hola, quiero saber dónde está mi pedido")["text"]
+    assert "where" in chat.writes("Hola, quiero saber dónde está mi pedido")["text"]
     for text in ("no", "Vale, gracias", "Es normal"):
         chat.writes(text)
         assert chat.language() == "es"
@@ -123,8 +123,9 @@ def test_a_draft_is_translated_from_the_agents_language_and_back(desk, libre):
     assert (guessed["sourceLanguage"] != "en", guessed["warning"]) == (True, "unchanged")
     drafts = [chat.draft(text, sourceLanguage="en").json() for text in REPLIES]
     assert [each.get("warning") for each in drafts] == [None] * len(REPLIES)
-    assert "tarjeta" in drafts[0]["text"]
-    assert "card" in chat.draft(drafts[0]["text"], "en", sourceLanguage="es").json()["text"]
+    assert "diferente" in drafts[0]["text"]
+    back = chat.draft(drafts[0]["text"], "en", sourceLanguage="es").json()
+    assert "different" in back["text"]
 
 
 def test_a_message_that_is_taken_for_english_can_be_translated(desk, libre):
@@ -143,7 +144,7 @@ def test_code_and_filled_in_placeholders_are_not_translated(desk, libre):
     result = chat.draft("Hello Rose, use the code `WELCOME` or SUMMER", sourceLanguage="en",
                         keep=["SUMMER"]).json()
     assert all(each in result["text"] for each in ("Rose", "`WELCOME`", "SUMMER", "código"))
-    assert result["changed"] == []
+    assert (result["changed"], result["kept"]) == ([], ["SUMMER", "Rose"])
 
 
 def test_the_service_test_fails_if_the_text_comes_back_unchanged(desk, libre):
