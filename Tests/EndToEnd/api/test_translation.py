@@ -246,7 +246,8 @@ def test_a_misjudged_message_and_a_colleagues_reply_are_translated_on_request(sh
 
 def test_code_and_the_values_of_canned_replies_are_kept(shop):
     shop.writes(GERMAN)
-    shop.admin.put(f"{shop.project}/desk", {"canned": [{"name": "hi", "text": "This is {agent}."}]})
+    shop.admin.put(f"{shop.project}/desk",
+                   {"cannedReplies": [{"name": "hi", "text": "This is {agent}."}]})
     draft = "This is Ana. Use `WELCOME` or SUMMER"
     result = shop.draft(draft, keep=["SUMMER"]).json()
     assert (result["text"], result["kept"]) == (f"(de) {draft}", ["SUMMER", "Ana"])

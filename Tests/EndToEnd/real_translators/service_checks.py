@@ -140,7 +140,7 @@ def test_code_and_filled_in_placeholders_are_not_translated(desk, libre):
     chat = Chat(desk, libre)
     chat.writes("Hola")
     desk.admin.put(f"/api/v1/projects/{desk.id}/desk",
-                   {"canned": [{"name": "code", "text": "Hello {customer}, use the code"}]})
+                   {"cannedReplies": [{"name": "code", "text": "Hello {customer}, use the code"}]})
     result = chat.draft("Hello Rose, use the code `WELCOME` or SUMMER", sourceLanguage="en",
                         keep=["SUMMER"]).json()
     assert all(each in result["text"] for each in ("Rose", "`WELCOME`", "SUMMER", "código"))
