@@ -23,12 +23,14 @@ extension HistoryItem {
 
     /// What an agent, the project or its bot sent to the customer; nil for other items.
     var sentText: SourceText? {
-        switch what {
-        case .outbound(let message), .revised(let message, _, _):
-            SourceText(message.text, entities: message.entities)
-        case .bot(let message): SourceText(message.text, entities: message.extras.entities)
-        default: nil
+        if case .outbound(let message) = what {
+            return SourceText(message.text, entities: message.entities)
         }
+        if case .revised(let message, _, _) = what {
+            return SourceText(message.text, entities: message.entities)
+        }
+        guard case .bot(let message) = what else { return nil }
+        return SourceText(message.text, entities: message.extras.entities)
     }
 }
 
