@@ -82,7 +82,7 @@ extension Currency {
 
     /// The currencies that a code or symbol can mean.
     static func all(writtenAs text: String) -> Set<Currency> {
-        let name = text.uppercased()
+        let name = text.plain.uppercased()
         let codes = symbols[name]?.split(separator: " ").map(String.init) ?? [name]
         return Set(codes.compactMap { Currency(Text($0)) })
     }

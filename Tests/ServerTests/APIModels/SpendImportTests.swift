@@ -41,10 +41,10 @@ import Wire
     @Test(arguments: [
         "1234.5", "1234,50", "1,234.50", "1.234,50", "1\u{202f}234,50 €", "1'234.50",
         "EUR 1234.500",
-        "1234.5000000000002", "١٢٣٤٫٥",
+        "1234.5000000000002", "١٢٣٤٫٥", "１２３４．５ ＥＵＲ",
     ])
     func `Amounts are read as people write them`(amount: String) throws {
-        #expect(try read(Self.head + "2026-03-14;ad;\(amount);EUR") == ["1 2026-03-14 1234.50 EUR"])
+        #expect(try read(Self.head + "2026-03-14;ad;\(amount);ＥＵＲ") == ["1 2026-03-14 1234.50 EUR"])
     }
 
     @Test(arguments: ["1", "AD", "spring  sale", "https://go.example.com/ad?utm_source=x", "'ad"])
