@@ -1,5 +1,6 @@
 """Runs the commands of each page in docs/guides, starting from the end of the tutorial."""
 
+import ast
 import contextlib
 import hashlib
 import hmac
@@ -193,6 +194,11 @@ def test_bot_program(reader):
         page.run_through("requestAgent")
         [session] = reader.ana.sessions("mine", project=shop["id"], fresh=1)
         assert (session["customer"]["id"], session["spokenLanguage"]) == (str(DANIEL), "de")
+
+        # These are fragments. The programs of test_client_libraries.py make the same calls.
+        for name in ("aiogram_handover.py", "ptb_handover.py"):
+            page.save_program(name)
+            ast.parse((reader.directory / name).read_text())
 
         # The project is archived with updates in its backlog.
         program.close()
