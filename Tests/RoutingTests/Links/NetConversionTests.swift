@@ -129,6 +129,29 @@ import Wire
         #expect(shop.net == "rejected 0 USD")
     }
 
+    @Test func `An order stays with the click for which its early refund was reported`() {
+        var shop = Shop(.postback)
+        shop.world.pass(milliseconds: 1000)
+        shop.record("refund", 30, order: "A")
+        let reported = shop.journey.touches(for: shop.journey.orders[0]).first?.key
+        shop.click()
+        shop.record("sale", 100, order: "A")
+        #expect(reported != nil && reported != shop.journey.touches[0].key)
+        #expect(shop.journey.touches(for: shop.journey.orders[0]).first?.key == reported)
+    }
+
+    @Test(arguments: [false, true])
+    func `A refund does not tie its order to a click after the sale`(wasLead: Bool) {
+        var shop = Shop(.postback)
+        shop.world.pass(milliseconds: 31 * 86_400_000)
+        let sale = shop.record(wasLead ? "lead" : "sale", 100, order: "A")
+        shop.correct(sale, .init(type: "sale"))
+        shop.click()
+        shop.world.pass(milliseconds: 1000)
+        shop.record("refund", 30, order: "A")
+        #expect(shop.journey.touches(for: shop.journey.orders[0]).isEmpty)
+    }
+
     @Test func `Currencies are added or converted only with a rate`() throws {
         var shop = Shop(.postback)
         let stars = try #require(Money(units: 500, Currency("XTR")!))

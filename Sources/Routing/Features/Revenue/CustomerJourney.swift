@@ -67,18 +67,32 @@ public struct CustomerJourney: Sendable {
         ownTouches(for: outcome.kind == .refund ? order(of: outcome).sale ?? outcome : outcome)
     }
 
-    /// The touches for which a whole order can be reported. Its first sale decides, so that a
-    /// tracker gets every later change for the click under which it stores the amount.
+    /// The touches for which a whole order can be reported. Its first amount decides, so that a
+    /// tracker gets every later change for the click under which it stores the order.
     func touches(for order: Order) -> [Touch] {
-        let priced = order.outcomes.filter { $0.asRecorded.kind != .lead }
-        return (priced.isEmpty ? order.outcomes : priced).flatMap(ownTouches)
+        func isSale(_ outcome: CustomerOutcome) -> Bool {
+            outcome.kind == .sale || outcome.asRecorded.kind == .sale
+        }
+        let priced = order.outcomes.filter { isSale($0) || $0.asRecorded.kind != .lead }
+        guard let sale = priced.firstIndex(where: isSale) else {
+            return (priced.isEmpty ? order.outcomes : priced).flatMap(ownTouches)
+        }
+        // A refund that came first was reported before it took its sale's credit. A later one must
+        // not tie the order to a click after the sale.
+        return priced[..<sale].flatMap(touchesBefore) + priced.filter(isSale).flatMap(ownTouches)
     }
 
     private func ownTouches(for outcome: CustomerOutcome) -> [Touch] {
-        let since = outcome.at.adding(milliseconds: -types.attributionMilliseconds)
-        guard let last = outcome.credit.lastTouch else {
-            return touches.filter { $0.startedAt < outcome.at && $0.clickedAt >= since }
-        }
-        return touches(from: last, since: since)
+        guard let last = outcome.credit.lastTouch else { return touchesBefore(outcome) }
+        return touches(from: last, since: windowStart(of: outcome))
+    }
+
+    private func touchesBefore(_ outcome: CustomerOutcome) -> [Touch] {
+        let since = windowStart(of: outcome)
+        return touches.filter { $0.startedAt < outcome.at && $0.clickedAt >= since }
+    }
+
+    private func windowStart(of outcome: CustomerOutcome) -> LogTime {
+        outcome.at.adding(milliseconds: -types.attributionMilliseconds)
     }
 }
