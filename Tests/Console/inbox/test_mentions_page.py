@@ -97,3 +97,18 @@ def test_a_longer_name_or_a_handle_notifies_nobody_else(inbox):
     expect(page.locator(".log")).to_contain_text("Team note by you, mentioning Liam O’Neil")
     for name in ("Liam", "Jo", "Marta"):
         assert inbox.api_of(name).get("/api/v1/me/mentions")["items"] == []
+
+
+def test_a_picked_colleague_is_notified_whatever_word_follows(inbox):
+    inbox.add_agent("Liam", permissions=("view", "reply"))
+    page = inbox.open_chat().page
+    note = page.get_by_role("textbox", name="About this session")
+    note.press_sequentially("@Li")
+    page.get_by_role("option", name="Liam").click()
+    note.press_sequentially("MacBook is broken")
+    note.press("Control+Enter")
+    expect(page.locator(".log")).to_contain_text("mentioning Liam")
+    note.press_sequentially("@Liam O'Neil called")
+    note.press("Control+Enter")
+    expect(page.locator(".log")).to_contain_text("O'Neil called")
+    assert len(inbox.api_of("Liam").get("/api/v1/me/mentions")["items"]) == 1

@@ -1,6 +1,7 @@
 """Pasting from word processors, mail and web pages. The samples imitate each program's markup."""
 
 import json
+import re
 
 from playwright.sync_api import expect
 
@@ -73,6 +74,10 @@ UNSEEN = [
                    + web_run("2") + '</span><span class="TrackChangeTextInsertion TrackedChange" '
                    f'style="text-decoration: underline">{web_run("5")}</span>' + web_run(" days"))
      + web_paragraph(web_run("Bye")), "in 5 days\nBye"),
+    (word("<p>a <span class=msoMoveFrom>b</span><w:del>c</w:del> <span class=msoMoveTo>b</span>"),
+     "a b"),
+    (word("<table><tr><td>a<td>b<tr style='mso-table-deleted:Bo 20260302T0900'><td>c<td>d</table>"),
+     "a\tb"),
     # Outlook on the web
     (('<p class="x_MsoNormal">a<span class="x_msoDel">b</span></p><p class="x_MsoNormal">c</p>'
       '<p class="x_MsoCommentText">d</p>'), "a\nc"),
@@ -88,12 +93,16 @@ UNSEEN = [
     ('<p style="visibility:hidden">a<span style="visibility:visible">b</span></p>', "b"),
     (("<style>@media print { p { display: none } } !? { opacity: 0 } .x { display: none }</style>"
       "<p>a<i class=x>b"), "a"),
-    ("<details><summary>a</summary><p>b</p></details>", "a"),
+    ("<details><summary>a</summary><p>b</p>c</details>", "a"),
+    ('<div style="font-size:0">a<p style="font:700 14px/1 Arial">b<font size=3>c</font>', "bc"),
+    ('<div style="font-size:0">a<font size=3>b</font></div>', "b"),
+    ("""a<span title='5" disk' style='display:none'>b</span>""", "a"),
+    ("a<span title=Bo's style=display:none>b</span>", "a"),
     (f'<p>a<img src="data:image/png;base64,{"A" * 3_000_000}"><span hidden>b</span>', "a"),
     *((f'a<span style="{style}">b</span>', "a") for style in (
         "DISPLAY: none !important", "opacity:0", "color:transparent", "font-size:1px",
         "max-height:0;overflow:hidden", "position:absolute;left:-9999px", "mso-hide:all",
-        "position: absolute; clip: rect(0px, 0px, 0px, 0px)")),
+        "position: absolute; clip: rect(0px, 0px, 0px, 0px)", "clip-path:inset(100%)")),
     ('<p style="height:0;opacity:0.5;font-size:0.9em">nothing is hidden</p>', PLAIN),
 ]
 LISTS = [
@@ -105,6 +114,13 @@ LISTS = [
     ("Steps<ol><li>a</ol>", "Steps\n1. a"),
     ("<ul><li>one copied line</ul>", PLAIN),
     ('<ul style="list-style: none"><li>Home<li>Shop</ul>', PLAIN),
+    ('<ol style="list-style: none"><li>Home<li>Shop</ol>', PLAIN),
+    ('<ol class="log"><li>Hello<li>Hi</ol>', PLAIN),
+    ('<ol style="list-style: none; counter-reset: step 0"><li>a<li>2 days</ol>', "1. a\n2. 2 days"),
+    # Slack
+    (('<ul data-stringify-type="unordered-list" style="list-style-type: none">'
+      '<li data-stringify-indent="0">a</ul><ol data-stringify-type="ordered-list" '
+      'style="list-style-type: none"><li data-stringify-indent="1">b</ol>'), "• a\n   1. b"),
     # Google Docs and LibreOffice put a nested list beside its item.
     (('<ol start="3"><li aria-level="1" style="list-style-type:decimal"><p>a</p></li><ol>'
       '<li aria-level="2" style="list-style-type:lower-alpha"><p>b</p></li></ol>'
@@ -169,3 +185,25 @@ def test_plain_pastes_and_plain_fields_are_cleaned_too(chat):
     note = chat.page.get_by_role("textbox", name="About this session")
     assert paste(note, REVIEWED) == "We refund half."
     assert paste(note, "<ol start=2><li>a<li>b</ol>") == "2. a\n3. b"
+
+
+def test_messages_copied_from_the_conversation_get_no_numbers(chat):
+    chat.send(text="Order 4411")
+    expect(chat.page.locator(".message.theirs")).to_have_count(2)
+    chat.page.locator(".log").evaluate("""(log) => {
+        document.activeElement.blur();
+        getSelection().selectAllChildren(log);
+    }""")
+    chat.page.keyboard.press("Control+c")
+    note = chat.page.get_by_role("textbox", name="About this session")
+    note.press("Control+v")
+    expect(note).to_have_value(re.compile(r"^Order 4411$", re.MULTILINE))
+
+
+def test_a_paste_that_does_not_fit_a_note_says_so(chat):
+    note = chat.page.get_by_role("textbox", name="About this session")
+    warning = chat.page.locator(".notice", has_text="up to 1,000 characters")
+    paste(note, f"<ol start=2><li>{'a' * 997}</ol>")
+    expect(warning).to_have_count(0)
+    paste(note, f"<ol start=2><li>{'a' * 998}</ol>")
+    expect(warning).to_be_visible()

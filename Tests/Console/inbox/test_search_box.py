@@ -89,3 +89,7 @@ def test_the_shortcut_of_a_list_ends_the_search(office):
         expect(page.locator(".rows")).to_have_js_property("hidden", False)
         expect(box).to_have_value("")
         assert page.url.endswith(f"#/{area}")
+    box.fill("marta")
+    expect(result).to_be_visible()
+    box.press("Alt+1")
+    expect(page.locator(".session")).to_be_focused()

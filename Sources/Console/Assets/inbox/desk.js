@@ -122,7 +122,11 @@ export function openDesk(main) {
 
     const commands = {
         list, togglePanel, writeNote,
-        write: () => writeAt(location.hash),
+        write() {
+            // The panel would cover the reply.
+            root.dataset.drawer = 'no';
+            writeAt(location.hash);
+        },
         isAwaitingNote: () => writing?.isNote && writing.address === location.hash,
         act: (open, verb) => rest?.act(open, verb),
     };

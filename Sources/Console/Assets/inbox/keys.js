@@ -2,7 +2,7 @@
 
 import { offeredLists } from './list.js';
 import { queued } from '../lib/modules.js';
-import { LISTS, session, state } from '../state/store.js';
+import { LISTS, session, state, talk } from '../state/store.js';
 import { choice } from '../lib/theme.js';
 
 /** On Apple keyboards Option alone types letters and accents, so shortcuts also need Control. */
@@ -33,6 +33,7 @@ export function pressed(event, desk) {
     let run = null;
     if (key) run = altCommand(key, desk, event.repeat);
     else if (isTyping) run = fieldCommand(event, desk);
+    else if (desk.isAwaitingNote()) run = earlyNoteCommand(event);
     else if (isPrintable(event)) run = bareCommand(event, desk);
     if (!run) return;
     event.preventDefault();
@@ -68,6 +69,15 @@ function fieldCommand({ key, target }, { list }) {
     });
 }
 
+/** Keeps what is typed while the note field is still loading. */
+function earlyNoteCommand(event) {
+    const one = talk(state.route.id);
+    if (event.key === 'Backspace') return () => { one.about = one.about.replace(/.$/su, ''); };
+    const typed = { Enter: '\n', ' ': ' ', Dead: '' }[event.key]
+        ?? (isPrintable(event) && event.key);
+    return typed && (() => { one.about += typed; });
+}
+
 function bareCommand({ key, target }, desk) {
     const isEnabled = choice('shortcuts') === 'yes';
     const distance = isEnabled && { j: 1, k: -1 }[key];
@@ -76,7 +86,7 @@ function bareCommand({ key, target }, desk) {
     }
     if (state.route.id) {
         // The browser types the character into the field that has the focus after this handler.
-        if (!desk.isAwaitingNote()) desk.write();
+        desk.write();
         return null;
     }
     return isEnabled
@@ -88,6 +98,11 @@ function tabCommand(key, { list }) {
     return offeredLists().includes(name) && (() => {
         list.clearSearch();
         go(`#/${name}`);
+        // In the search box, the next key would start another search.
+        const focused = document.activeElement;
+        if (!focused.matches('.finding input')) return;
+        focused.blur();
+        list.moveFocus(0);
     });
 }
 

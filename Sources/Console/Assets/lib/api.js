@@ -24,7 +24,8 @@ function describe(status, { code, title, detail, hint, moderation }) {
     return {
         title: t(`${key}.title`),
         detail: rule || (isEnglish || SPECIFIC.includes(code) ? detail : ''),
-        hint: (isEnglish && hint) || ownHint,
+        // The API's hint for a confirmation names a field of the request.
+        hint: (isEnglish && code !== 'confirm_text' && hint) || ownHint,
     };
 }
 

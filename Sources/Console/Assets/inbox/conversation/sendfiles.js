@@ -106,6 +106,7 @@ async function sendBatch(id, batch, { text, entities, original, replyTo }, confi
         return null;
     } catch (problem) {
         if (!problem.isUncertain) update({ request: null });
+        if (/^wallet:/.test(problem.body?.moderation?.rule)) problem.hint = t('file.walletHint');
         batch[0].problem = problem;
         return problem;
     } finally {

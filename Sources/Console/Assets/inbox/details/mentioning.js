@@ -10,9 +10,12 @@ import { AT, namedAt, nameKey } from './mentionnames.js';
 /** The longest query, in UTF-16 units. */
 const MAX_QUERY = 64;
 const MAX_OPTIONS = 30;
+const MAX_PICKS = 100;
 
 /** The ID last chosen for each name, which tells colleagues with the same name apart. */
 const chosen = new Map();
+/** Those picked for the note that is being written: [{ session, id, name }]. */
+let picks = [];
 
 /** Those who may see a session, then the project's other members: [{ id, name, canSee }]. */
 async function colleaguesOf(session) {
@@ -27,7 +30,9 @@ async function colleaguesOf(session) {
 export async function mentionsIn(text, session) {
     const starts = [...text.matchAll(AT)].map(({ index }) => index + 1);
     if (!starts.length) return [];
-    const colleagues = await colleaguesOf(session);
+    const picked = picks.filter((each) => each.session === session.id).map(({ id }) => id);
+    const colleagues = (await colleaguesOf(session))
+        .map((each) => ({ ...each, isPicked: picked.includes(each.id) }));
     const others = [state.me.agent, session.customer, ...state.agents.values()]
         .map((each) => each?.name ?? '');
     return [...new Set(starts.flatMap(
@@ -55,6 +60,10 @@ export function mentionPicker(field, session) {
     const node = h('div.mention-picker',
         { hidden: true, onmousedown: (event) => event.preventDefault() }, list, status);
     field.setAttribute('aria-autocomplete', 'list');
+    field.addEventListener('beforeinput', () => {
+        picks = picks.filter(
+            (each) => each.session !== session.id || field.value.includes(`@${each.name}`));
+    });
     field.addEventListener('input', typed);
     field.addEventListener('keydown', keyed);
     field.addEventListener('blur', close);
@@ -114,6 +123,7 @@ export function mentionPicker(field, session) {
         close();
         // Unlike a change of the value, this can be undone.
         document.execCommand('insertText', false, `@${name} `);
+        picks = [...picks.slice(-MAX_PICKS), { session: session.id, id, name }];
     }
 
     function keyed(event) {

@@ -33,7 +33,8 @@ function endsBefore(name, rest) {
 
 /**
  * The colleagues with the longest name that starts the text. There are none if the text goes on
- * to a longer name, such as one of the `others`, who cannot be mentioned.
+ * to a longer name, such as one of the `others`, who cannot be mentioned. A colleague with
+ * `isPicked` was chosen from the list, so the next word is no part of the name.
  */
 export function namedAt(text, colleagues, others) {
     const [cased, key] = [unified(text), nameKey(text)];
@@ -47,8 +48,8 @@ export function namedAt(text, colleagues, others) {
     const isPartOfLonger = nextWord && known.some((each) => (
         each.startsWith(name + nameKey(nextWord))
         && !/^\p{L}/u.test(each.slice(name.length + nextWord.length))));
-    if (isPartOfLonger || SURNAME.test(rest)) return [];
     const named = colleagues.filter((each) => nameKey(each.name) === name);
+    if (isPartOfLonger || SURNAME.test(rest)) return named.filter((each) => each.isPicked);
     // Accents tell Hà from Hạ.
     const spelled = (words) => words.normalize().toLowerCase();
     const exact = named.filter((each) => spelled(text).startsWith(spelled(each.name)));

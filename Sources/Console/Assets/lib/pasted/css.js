@@ -6,7 +6,7 @@ const declarations = new WeakMap();
 /** Renames style sheets, style attributes and whatever else the policy would report. */
 export const defused = (html) => html
     .replace(/<(\/?)style\b/gi, '<$1noframes').replace(/<(base|link)\b/gi, '<wbr')
-    .replace(/<[a-z](?:[^<>"]|"[^"]*")*>/gi, (tag) => tag
+    .replace(/<[a-z](?:[^<>=]|=\s*(?:"[^"]*"|'[^']*'|(?![\s"'])))*>/gi, (tag) => tag
         .replace(/\sstyle\s*=/gi, ' data-css=').replace(/\son[a-z]+\s*=/gi, ' data-on='));
 
 /** The values by property, in lower case. Word marks formatting that was changed with `!msorm`. */

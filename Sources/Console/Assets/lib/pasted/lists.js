@@ -43,10 +43,19 @@ function styleOf(element) {
         ?? TYPE_ATTRIBUTES[element.getAttribute('type')];
 }
 
-/** The level that Word or Google Docs gives a paragraph or an item, whatever its nesting. */
+/** The level that an editor gives a paragraph or an item, whatever its nesting. */
 function declaredLevel(element) {
     const level = /level(\d)/.exec(cssOf(element)['mso-list'])?.[1];
-    return Number(level) || integer(element, 'data-aria-level') || integer(element, 'aria-level');
+    return Number(level) || integer(element, 'data-aria-level') || integer(element, 'aria-level')
+        || integer(element, 'data-stringify-indent') + 1;
+}
+
+/** Whether a page draws the markers that it hides, as Slack does, with something not copied. */
+function drawsMarker(item, list) {
+    const counts = (each) => Object.keys(cssOf(each)).some((name) => name.startsWith('counter-'));
+    const isDrawn = list.matches('[data-stringify-type]')
+        || (list.localName === 'ol' && [item, list].some(counts));
+    return isDrawn && !/^\s*\d+[.)](?!\d)/.test(item.textContent);
 }
 
 function depthOf(item) {
@@ -73,7 +82,10 @@ function openNumbering() {
         const list = item.closest('ol, ul') ?? item.parentElement;
         const level = Math.max(1, Math.min(declaredLevel(item) || depthOf(item), MAX_LEVEL));
         const isOrdered = list.localName === 'ol';
-        const style = styleOf(item) ?? styleOf(list) ?? (isOrdered ? 'decimal' : 'disc');
+        // The console's own conversation is a list, and Firefox copies it without its styles.
+        const declared = list.matches('.log') ? 'none' : styleOf(item) ?? styleOf(list);
+        const usual = isOrdered ? 'decimal' : 'disc';
+        const style = declared === 'none' && drawsMarker(item, list) ? usual : declared ?? usual;
         path[level] = numeral(count(item, list), style);
         // Outlook on the web spells out a label such as "a)".
         const spelled = /list-style-type:\s*["']([^"']+)/i.exec(item.getAttribute('data-css'));
@@ -81,8 +93,7 @@ function openNumbering() {
         if (/disc|circle|square/.test(style) || item.matches('[role="checkbox"]')) {
             return { label: BULLET, level };
         }
-        // A page that hides an ordered list's numbers usually draws its own.
-        if (style === 'none' && (!isOrdered || /^\s*\d/.test(item.textContent))) return null;
+        if (style === 'none') return null;
         // Word on the web gives a pattern such as "%1.%2)".
         const pattern = item.getAttribute('data-leveltext') ?? '';
         const label = pattern.includes('%')

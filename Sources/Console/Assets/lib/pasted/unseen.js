@@ -6,7 +6,7 @@ import { cssOf, rulesOf } from './css.js';
 /** The most style sheet rules that are applied. Each one searches the whole document. */
 const MAX_RULES = 200;
 const NOT_TEXT = 'script, noframes, noscript, template, title, svg, iframe, object, select, xml, '
-    + 'br.Apple-interchange-newline';
+    + 'annotation, br.Apple-interchange-newline';
 const HIDDEN = '[hidden], dialog:not([open]), details:not([open]) > :not(summary), .sr-only, '
     + '.visually-hidden, .screen-reader-text';
 /** LibreOffice Calc's comments, and the references to those of Word and Google Docs. */
@@ -14,8 +14,8 @@ const COMMENTS = 'comment, a.comment-indicator + .comment, a[href*="#_msocom_"],
     + 'a[id^="cmnt_ref"]';
 // Outlook on the web puts `x_` before the classes of a message.
 const COMMENT_CLASS = /(\b|_)mso(comanchor|comoff|comtxt|CommentText|CommentSubject)\b/i;
-const DELETION_CLASS = /(\b|_)(msoDel|TrackChangeTextDeletion\w*|ice-del)\b/i;
-const INSERTION_CLASS = /(\b|_)(msoIns|TrackChangeTextInsertion\w*|ice-ins)\b/i;
+const DELETION_CLASS = /(\b|_)(msoDel|msoMoveFrom|TrackChangeTextDeletion\w*|ice-del)\b/i;
+const INSERTION_CLASS = /(\b|_)(msoIns|msoMoveTo|TrackChangeTextInsertion\w*|ice-ins)\b/i;
 const OFFICE = '[class^="Mso"], [class^="x_Mso"], html[xmlns\\:w], meta[content^="Word."], '
     + 'meta[content^="Microsoft Word"], meta[content*="Office"]';
 
@@ -30,13 +30,14 @@ function hidesAll(css) {
         && [css.left, css.top].some((length) => /^-\d{4}/.test(length));
     return css.display === 'none' || css['mso-hide'] === 'all' || isZero(css.opacity)
         || isCropped || isMovedAway || /^rect\(([01](px)?[, ]*){4}\)/.test(css.clip)
-        || css['clip-path'] === 'inset(50%)';
+        || /^inset\((50|100)%\)$/.test(css['clip-path']);
 }
 
 /** The ways in which an element's own text is invisible. A child can undo each of them. */
 function veilsOf(css, outer) {
     const veils = { ...outer };
-    const { visibility, color, 'font-size': size } = css;
+    const { visibility, color } = css;
+    const size = css['font-size'] ?? /[\d.]+(p[xt]|r?em|%)/.exec(css.font)?.[0];
     if (visibility && visibility !== 'inherit') veils.visibility = visibility !== 'visible';
     if (size && (isZero(size) || !/(\dem|%|inherit)$/.test(size))) veils.size = isTiny(size);
     if (color && color !== 'inherit') {
@@ -90,7 +91,8 @@ export function unseenIn(page) {
     function visit(element, outerVeils, isInserted) {
         const css = cssOf(element);
         if (hidesAll(css) || element.matches(HIDDEN) || isComment(element, css)
-            || isTracked(element, 'del') || DELETION_CLASS.test(element.className)) {
+            || isTracked(element, 'del') || DELETION_CLASS.test(element.className)
+            || element.localName === 'w:del' || css['mso-table-deleted']) {
             found.push(element);
             return;
         }
@@ -99,11 +101,11 @@ export function unseenIn(page) {
         // An insertion is underlined only to show the change.
         if (isNew) Object.assign(css, { 'text-decoration': 'none', 'text-decoration-line': '' });
         const veils = veilsOf(css, outerVeils);
+        if (element.matches('font[size]') && !css['font-size']) veils.size = false;
+        const hidesText = veilsText(veils) || element.matches('details:not([open])');
         for (const child of element.childNodes) {
             if (child instanceof Element) visit(child, veils, isNew);
-            else if (child instanceof Text && veilsText(veils) && child.data.trim()) {
-                found.push(child);
-            }
+            else if (child instanceof Text && hidesText && child.data.trim()) found.push(child);
         }
     }
 
