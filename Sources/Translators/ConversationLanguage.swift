@@ -19,7 +19,8 @@ package enum ConversationLanguage {
             let foreign = scripts.filter { $0 != .latin }
             // Latin brand names occur in every language.
             script = 3 * foreign.count > scripts.count ? foreign[0] : .latin
-            let length = Double(points.count * (script == .han ? 3 : 1))
+            // A row of emoji or exclamation marks makes a detection no more reliable.
+            let length = Double(min(points.count, 2 * scripts.count) * (script == .han ? 3 : 1))
             weight = min(length * min(1, length / reliableLength), maxWeight)
         }
     }
@@ -45,8 +46,8 @@ package enum ConversationLanguage {
     private static let maxWeight = 40.0
     /// Shorter messages are often misjudged. Only a longer one outweighs the app's language.
     private static let reliableLength = 20.0
-    /// A vote for a language that is easily mistaken for the app's counts this much.
-    private static let lookalikeShare = 0.25
+    /// A vote counts this much if it is probably mistaken, or for a text that was pasted.
+    private static let doubtfulShare = 0.25
     /// Each later character takes this share from the earlier votes, so a customer can switch.
     private static let fading = 1.0 / 256
 
@@ -65,9 +66,13 @@ package enum ConversationLanguage {
     /// It has the app's script and region if it is the app's language.
     package static func decide(_ votes: [Vote], app tag: Text) -> Text? {
         let app = LanguageTag.detected(tag.string)
-        let isInAppScript = { (vote: Vote) in
-            app.map { languagesByScript[vote.script]?.contains($0) == true } == true
+        let isInAppScript = { (vote: Vote) -> Bool in
+            guard let app, app != "en" else { return false }
+            // Few of the other scripts are shared, so detectors get their languages right.
+            if vote.script == .other { return vote.language == app }
+            return languagesByScript[vote.script]?.contains(app) == true
         }
+        let usesAppScript = votes.contains(where: isInAppScript)
         var (scores, headStart) = ([String: Double](), reliableLength + 0.5)
         for vote in votes {
             var (language, weight) = (vote.language, vote.weight)
@@ -76,10 +81,12 @@ package enum ConversationLanguage {
                 guard let app, isInAppScript(vote) else { continue }
                 language = app
             }
-            if let app, app != language,
-                lookalikes.contains(where: { $0.contains(app) && $0.contains(language) })
-            {
-                weight *= lookalikeShare
+            if let app, app != language {
+                let isLookalike = lookalikes.contains { $0.contains(app) && $0.contains(language) }
+                // Error messages and product names are in Latin letters in every language.
+                if isLookalike || (usesAppScript && vote.script == .latin) {
+                    weight *= doubtfulShare
+                }
             }
             if !scores.isEmpty { headStart *= 1 - weight * fading }
             scores = scores.mapValues { $0 * (1 - weight * fading) }

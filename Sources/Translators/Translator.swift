@@ -49,6 +49,9 @@ package final class Translator {
         /// The form to try after the lane's own was not accepted.
         var alternative: (any ServiceProtocol)?
 
+        /// A long text can be refused only because its output limit exceeds the model's context.
+        var showsAcceptedForm: Bool { alternative == nil || texts[0].plain.utf8.count <= 256 }
+
         init(
             _ texts: [MaskedText], to target: LanguageTag, purpose: Purpose,
             isWanted: @escaping () -> Bool, completion: @escaping ([Outcome]) -> Void
@@ -64,7 +67,7 @@ package final class Translator {
 
     /// The connections and the queue of one `TranslationAccess`.
     private final class Lane {
-        /// Once `isProven`, the form of the first request that succeeded.
+        /// Once `isProven`, the form that the service is known to accept.
         var dialect: any ServiceProtocol
         var isProven = false
         let client: ServiceClient
@@ -227,7 +230,9 @@ package final class Translator {
                 }
                 return
             }
-            if failure == nil, !lane.isProven { (lane.dialect, lane.isProven) = (dialect, true) }
+            if failure == nil, !lane.isProven, request.showsAcceptedForm {
+                (lane.dialect, lane.isProven) = (dialect, true)
+            }
             observe(.ended(milliseconds: (loop.now - started) / 1_000_000, failure: failure))
             if let failure, failure.affectsService {
                 // Without a response there is no Retry-After.

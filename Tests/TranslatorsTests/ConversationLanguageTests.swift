@@ -33,6 +33,24 @@ import Wire
         #expect(language(app: "de", ["en see https://shop.example/a/very/long/address"]) == "de")
     }
 
+    @Test func punctuationAndEmojiAddLittleWeight() {
+        for filler in ["!", "👍"] {
+            let greeting = "it hello" + String(repeating: filler, count: 30)
+            #expect(language(app: "de", [greeting]) == "de")
+        }
+    }
+
+    @Test(arguments: ["ru Здравствуйте", "he שלום", "th สวัสดี", "zh 你好"])
+    func aPastedTextDoesNotOutweighTheAppsScript(greeting: String) {
+        let app = Text(String(greeting.prefix(2)))
+        let pasted = "en Error: payment declined by the issuer, try again"
+        #expect(language(app: app, [greeting, "en iPhone Pro"]) == app)
+        #expect(language(app: app, [greeting, pasted]) == app)
+        #expect(language(app: app, [pasted, greeting]) == app)
+        #expect(language(app: app, [greeting] + Array(repeating: Self.english, count: 3)) == "en")
+        #expect(language(app: app, [Self.english]) == "en")
+    }
+
     @Test func whatTheCustomerWritesOutweighsTheApp() {
         #expect(language(app: "en", [Self.spanish]) == "es")
         #expect(language(app: "en", [Self.spanish, Self.spanish, "en no", "it si"]) == "es")

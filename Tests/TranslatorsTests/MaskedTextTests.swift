@@ -46,6 +46,10 @@ import Wire
         ])
     func leavesProse(_ text: String) { #expect(MaskedText(Text(text)).plain == text) }
 
+    @Test func keepsCodeThatHasAnEnding() {
+        #expect(MaskedText("Two `FREE`s, `cause it`s late").plain == "Two [1]s, `cause it`s late")
+    }
+
     @Test func keepsPhrasesAsWholeWords() throws {
         let masked = MaskedText(
             "Rose Green, Roses and ann@a.example: WELCOME, 李明好",

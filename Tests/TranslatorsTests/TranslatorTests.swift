@@ -127,6 +127,17 @@ import Wire
         #expect(bench.received == Array(forms) + Array(forms.suffix(1)))
     }
 
+    @Test func aRefusedLongTextDoesNotRemoveTheOutputLimitOfOthers() throws {
+        let bench = try Bench()
+        bench.refusedParameters = ["max_tokens", "max_completion_tokens"]
+        bench.translate([String(repeating: "word ", count: 100)]) {
+            bench.refusedParameters = []
+            bench.translate(["b"])
+        }
+        bench.run(untilResults: 2)
+        #expect(Array(bench.received.suffix(2)) == ["", "response_format max_tokens"])
+    }
+
     @Test func aTextThatIsRefusedInEveryFormFails() throws {
         let bench = try Bench()
         bench.refusedParameters = ["messages"]

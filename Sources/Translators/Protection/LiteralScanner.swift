@@ -97,7 +97,9 @@ struct LiteralScanner {
         let isFence = first - start >= 3
         let last = end(from: first) { $0 != "`" && (isFence || $0 != "\n") }
         let stop = end(from: last) { $0 == "`" }
-        return stop > last && !self[stop].isWordPart ? stop : nil
+        guard stop > last else { return nil }
+        // A code of one word can have an ending, such as a plural's.
+        return self[stop].isWordPart && text[first..<last].contains { $0 == " " } ? nil : stop
     }
 
     private func url(at start: Int) -> Int? {

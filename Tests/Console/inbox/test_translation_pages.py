@@ -403,6 +403,16 @@ def test_a_chinese_agent_replies_on_a_phone(office, fake):
     wait_until("the reply", lambda: office.chat(user)[-1]["text"] == "¡Encantado de ayudar!")
     page.set_viewport_size({"width": 390, "height": 740})
 
+    # A short draft in Latin letters is English, but is translated back into the agent's language.
+    fake.fault(detect="it")
+    page.locator(".composer rich-text").fill(THANKS)
+    button(page.locator(".composer"), "翻译").click()
+    expect(page.get_by_label("原文语言")).to_have_value("en")
+    button(page, "回译").click()
+    expect(page.locator(".back-translation .text")).to_have_text("很高兴为您服务！")
+    page.locator(".composer rich-text").fill("")
+    fake.fault()
+
     # A colleague who does not read Chinese sees the sent text first.
     colleague = office.desk_of_admin(at=f"#/all/{office.session_of(user)['id']}")
     ours = colleague.locator(".message.ours").last

@@ -4,7 +4,7 @@ import { call } from '../../lib/api.js';
 import { h } from '../../lib/dom.js';
 import { languageName } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
-import { languageCode, readLanguages } from '../../lib/languages.js';
+import { isAmong, languageCode, readLanguages } from '../../lib/languages.js';
 import { explain } from '../../lib/notice.js';
 import { TIMEOUT } from './incoming.js';
 import { warning } from './words.js';
@@ -13,7 +13,8 @@ await loadTexts('translation');
 
 /** Builds the part for a ready preview in the session `id`: { button, node, clear }. */
 export function backTranslation(preview, id) {
-    const language = languageCode(preview.sourceLanguage) ?? readLanguages()[0];
+    const language = isAmong(preview.sourceLanguage, readLanguages())
+        ? languageCode(preview.sourceLanguage) : readLanguages()[0];
     const node = h('div.back-translation');
     const button = h('button.quiet', { type: 'button', onclick: run },
         t('translation.back.button'));
