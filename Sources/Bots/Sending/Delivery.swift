@@ -90,8 +90,29 @@ package final class Delivery: Job {
         guard !node.isStopping, !isPaused, let epoch = node.officeEpoch else { return }
         let plan = scheduler.plan(epoch: epoch)
         for message in plan.resume { call(message, epoch: epoch) }
-        for first in stride(from: 0, to: plan.start.count, by: Limits.batch) {
-            begin(Array(plan.start[first...].prefix(Limits.batch)), epoch: epoch)
+        var ready: [OutboxMessage] = []
+        for message in plan.start {
+            if wallets.needsHandover(message) {
+                beginAfterHandover(message, epoch: epoch)
+            } else {
+                ready.append(message)
+            }
+        }
+        for first in stride(from: 0, to: ready.count, by: Limits.batch) {
+            begin(Array(ready[first...].prefix(Limits.batch)), epoch: epoch)
+        }
+    }
+
+    /// A blocked menu step stays `queued` until its customer is handed over. The next leader would
+    /// take a `sending` one for `uncertain`, and never check it.
+    private func beginAfterHandover(_ message: OutboxMessage, epoch: UInt64) {
+        node.submit(.bot(.handOver(message.address, HandoverRequest(.undelivered)))) {
+            [weak self] answer in
+            guard let self else { return }
+            guard case .applied = answer, node.officeEpoch == epoch else {
+                return scheduler.cancel(message, pause: Limits.refusalPause)
+            }
+            begin([message], epoch: epoch)
         }
     }
 
@@ -178,7 +199,8 @@ package final class Delivery: Job {
         }
         let failure = DeliveryResult.failed(reason: WalletRule.failure, unreachable: nil)
         guard wallets.leavesCustomerAlone(message) else { return finish(message, epoch, failure) }
-        // The handover comes first, so that no change of leader leaves the failure without it.
+        // The rule has changed since the message was chosen. The handover still comes first, so
+        // that no change of leader leaves the failure without it.
         node.submit(.bot(.handOver(message.address, HandoverRequest(.undelivered)))) {
             [weak self] answer in
             guard let self else { return }

@@ -38,6 +38,12 @@ final class WalletGate {
         return isBlocked
     }
 
+    /// Whether a message is blocked, and its customer must be handed over to a person.
+    func needsHandover(_ message: OutboxMessage) -> Bool {
+        message.agent == .automatic && message.origin == nil && blocks(message)
+            && leavesCustomerAlone(message)
+    }
+
     /// Whether a blocked message is part of a menu that still has the customer, or that ended with
     /// it. Below level 5, only the message's own failure hands over to the right pool.
     func leavesCustomerAlone(_ message: OutboxMessage) -> Bool {

@@ -21,6 +21,10 @@ enum TypedEmail {
 
     private static func isName(_ name: ArraySlice<Unicode.Scalar>) -> Bool {
         guard let first = name.first, isWordCharacter(first) || first == "_" else { return false }
+        // In "邮箱是li@qq.com", the words before the address have run into its name.
+        if name.contains(where: isWrittenWithoutSpaces), name.contains(where: \.isASCII) {
+            return false
+        }
         return name.split(separator: ".", omittingEmptySubsequences: false).allSatisfy { part in
             !part.isEmpty && part.allSatisfy { isWordCharacter($0) || $0.isAny(of: "_%+-'=&#") }
         }
@@ -35,9 +39,19 @@ enum TypedEmail {
         guard areValid, labels.count >= 2, let top = labels.last, top.count >= 2 else {
             return false
         }
+        // In "li@qq.com。谢谢", the next sentence looks like a top-level domain.
+        if labels[0].allSatisfy(\.isASCII), top.last?.isASCII == false { return false }
         // Languages without spaces run the next word into the address, so scripts must not mix.
         return top.allSatisfy(isLatinLetter) || top.allSatisfy { !$0.isASCII }
             || top.starts(with: "xn--".unicodeScalars)
+    }
+
+    /// Thai, Lao, Burmese, Khmer, Japanese and Chinese.
+    private static func isWrittenWithoutSpaces(_ scalar: Unicode.Scalar) -> Bool {
+        switch scalar.value {
+        case 0xe00...0xeff, 0x1000...0x109f, 0x1780...0x17ff, 0x3040...0x9fff: true
+        default: false
+        }
     }
 
     private static func isLatinLetter(_ scalar: Unicode.Scalar) -> Bool {

@@ -34,4 +34,21 @@ import Wire
         #expect(shop.causes == [.undelivered])
         try shop.world.checkRestart()
     }
+
+    @Test(arguments: [false, true])
+    func `A last step that is handed over while queued survives a new leader`(isBegun: Bool) throws
+    {
+        var shop = MenuShop()
+        shop.write()
+        shop.deliver()
+        shop.tap("Hours")
+        let step = try #require(shop.world.due().first)
+        block(&shop)
+        if isBegun { shop.world.done(.startSending([step], epoch: 1)) }
+        shop.world.done(.beginEpoch(2))
+        #expect(shop.session.state == .assigned && shop.causes == [.undelivered])
+        let state = try #require(shop.world.state.outbox(step)).state
+        #expect(isBegun ? state.isStuck : state == .queued)
+        try shop.world.checkRestart()
+    }
 }

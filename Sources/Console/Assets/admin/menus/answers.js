@@ -10,6 +10,9 @@ const NAME_PART = `[${WORD}_%+'=&#-]+`;
 const LABEL = `(?!-)[${WORD}-]+(?<!-)`;
 const ADDRESS = new RegExp(`^(?=[${WORD}_])${NAME_PART}(?:\\.${NAME_PART})*@(?:${LABEL}\\.)+`
     + `(?=(?:[A-Za-z]{2,}|[^!-~]{2,}|xn--.+)$)${LABEL}$`, 'u');
+// Words that have run into the name, or a next sentence that looks like a top-level domain.
+const UNSPACED = '\\u0e00-\\u0eff\\u1000-\\u109f\\u1780-\\u17ff\\u3040-\\u9fff';
+const RUN_IN = new RegExp(`^(?=[^@]*[${UNSPACED}])[^@]*[!-?A-~]|@[\\w-]+\\..*[^!-~]$`, 'u');
 const ADDRESS_BYTES = 254;
 const MAX_DIGITS = 15;
 
@@ -53,7 +56,7 @@ function number(text, fieldType) {
 function email(text) {
     const address = plain(text).replace(AROUND_ADDRESS, '').replace(/^mailto:/, '');
     return new TextEncoder().encode(address).length <= ADDRESS_BYTES && ADDRESS.test(address)
-        ? address : null;
+        && !RUN_IN.test(address) ? address : null;
 }
 
 function anyPhone(text) {
