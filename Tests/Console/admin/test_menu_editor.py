@@ -183,6 +183,19 @@ def test_the_preview_says_why_it_asks_again(office, path):
     expect(page.locator(".mn-error")).to_contain_text("Telegram would refuse this URL")
 
 
+def test_publishing_opens_the_text_with_an_unapproved_wallet_address(office, path):
+    address = "TGvpyEEaJHQAoEc22FfE6fFFF4AWDGyi5x"
+    office.admin.put(f"/api/v1/projects/{office.project}/moderation",
+                     {"rules": [], "wallets": {"action": "block"}})
+    office.admin.put(f"{path}/draft", {**MENU, "steps": [
+        *MENU["steps"][:-1], menus.end("bye", {"default": "Goodbye", "zh": address})]})
+    page = office.desk_of_admin(at="#/admin/menus")
+    button(page, "Publish").click()
+    button(page.get_by_role("dialog"), "Publish").click()
+    expect(page.locator(".mn-toolbar")).to_contain_text("Not published: Unapproved TRON address.")
+    expect(page.locator(".mn-form :focus")).to_have_value(address)
+
+
 def test_the_agent_sees_the_path_and_answers_and_the_report_counts_them(office, path):
     office.add_agent("Ana")
     agent = office.desk_of("Ana")

@@ -7,12 +7,16 @@ import { h, icon, set } from '../../lib/dom.js';
 import { loadTexts, parts, t } from '../../lib/i18n.js';
 import { tell } from '../../lib/notice.js';
 import { mayLeave } from '../../lib/unsaved.js';
+import { ruleName } from '../../lib/words.js';
 import { readMe } from '../../state/load.js';
 import { pill } from '../page.js';
 import { updateChildren } from '../refresh.js';
-import { fromDocument, toDocument } from './model.js';
+import { DEFAULT, fromDocument, toDocument } from './model.js';
 
 await loadTexts('menu');
+
+/** The step, the control and the language in the path of a text. */
+const TEXT_PATH = /^(?:steps\[(\d+)\]\.)?((?:\w+\[\d+\]\.)?\w+)(?:\.(.+))?$/;
 
 const canonical = (document) => JSON.stringify(document && toDocument(fromDocument(document)));
 
@@ -78,6 +82,11 @@ export function toolbar(editor, stored) {
             const settings = h('a', { href: `#/admin/projects/${editor.project}/bot` },
                 t('menu.programLink'));
             said.append(...parts('menu.programIsOn', { settings }));
+        } else if (problem.code === 'text_blocked') {
+            const [, place, control, language = DEFAULT] = TEXT_PATH.exec(problem.field) ?? [];
+            editor.speak(language);
+            editor.open(editor.menu.steps[place] ?? null, control);
+            said.append(t('menu.blocked', { rule: ruleName(problem.body.moderation?.rule) }));
         } else if (['invalid', 'menu_incomplete'].includes(problem.code) && await isBlocked()) {
             said.append(problem.code === 'invalid' ? t('menu.notSaved') : t('menu.notPublished'));
         } else {
