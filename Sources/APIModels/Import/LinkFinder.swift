@@ -34,6 +34,13 @@ struct LinkFinder {
         return []
     }
 
+    /// The cell that names the link of an exported row. In another cluster, its ID may belong to
+    /// a different link.
+    func cell(id: String, code: String) -> String {
+        let isSameLink = byCode[Self.key(code)]?.contains { $0.id == byID[id] } ?? false
+        return isSameLink || code.isEmpty ? id : code
+    }
+
     private static func key(_ text: String) -> String {
         text.plain.lowercased().split(whereSeparator: \.isWhitespace).joined(separator: " ")
     }

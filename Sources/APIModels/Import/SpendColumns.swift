@@ -5,11 +5,19 @@ import Wire
 /// The columns of a file of ad spend, under the names that people and ad platforms give them.
 struct SpendColumns {
     /// Each list has keys of `CSVReader.key(ofColumn:)`. An earlier one is preferred.
+    /// Next to a date, a column "Day" has the day of the week.
     private static let dayNames = [
-        "day", "date", "byday", "timeperiod", "reportingstarts", "datestart", "tag", "datum",
-        "fecha", "día", "dia", "data", "jour", "день", "дата", "日期", "天", "单日",
+        "date", "day", "byday", "timeperiod", "datum", "tag", "fecha", "día", "dia", "data", "jour",
+        "дата", "день", "日期", "天", "单日",
     ]
-    private static let endNames = ["reportingends", "datestop"]
+    private static let startNames = [
+        "reportingstarts", "datestart", "berichtsstart", "iniciodelinforme",
+        "датаначалаотчетности", "报告开始日期",
+    ]
+    private static let endNames = [
+        "reportingends", "datestop", "berichtsende", "findelinforme", "датаокончанияотчетности",
+        "окончаниеотчетности", "报告结束日期",
+    ]
     private static let amountNames = [
         "amountspent", "spend", "adspend", "spent", "cost", "costs", "totalcost", "totalspent",
         "amount", "ausgegebenerbetrag", "kosten", "betrag", "importegastado", "coste", "costo",
@@ -18,20 +26,29 @@ struct SpendColumns {
     ]
     private static let currencyNames = [
         "currency", "currencycode", "währung", "währungscode", "moneda", "moeda", "devise",
-        "валюта", "кодвалюты", "币种", "货币", "货币代码",
+        "валюта", "кодвалюты", "币种", "货币", "货币代码", "códigodemoneda", "divisa",
     ]
     private static let linkNames = [
         "link", "linkid", "linkcode", "code", "linkname", "campaign", "campaignname", "name",
         "kampagne", "kampagnenname", "campaña", "campanha", "campagne", "ссылка", "кампания",
-        "названиекампании", "链接", "广告系列", "广告系列名称",
+        "названиекампании", "链接", "广告系列", "广告系列名称", "nombredelacampaña", "namederkampagne",
+    ]
+    private static let adNames = [
+        "adsetname", "adname", "namederanzeigengruppe", "namederanzeige",
+        "nombredelconjuntodeanuncios", "nombredelanuncio", "названиегруппыобъявлений",
+        "названиеобъявления", "广告组名称", "广告名称",
     ]
 
     let day: Int
     let amount: Int
     /// The last day that a row covers, in Meta's reports.
     let end: Int?
+    /// In Meta's reports, a column that is empty in the row with the sum of all others.
+    let summary: Int?
     let currency: Int?
     let link: Int?
+    /// In a file that Roundhouse exported, the code of the link whose ID is in `link`.
+    let code: Int?
     /// The currency in the name of the amount's column, as in `Amount spent (USD)`.
     let amountUnit: String
     /// The name of a column that the header has twice.
@@ -49,13 +66,19 @@ struct SpendColumns {
             }
             return nil
         }
-        guard let day = find(Self.dayNames), let amount = find(Self.amountNames) else { return nil }
+        guard let day = find(Self.dayNames + Self.startNames), let amount = find(Self.amountNames)
+        else { return nil }
         (self.day, self.amount, amountUnit) = (day, amount, parts[amount].unit)
         // With a column for the day, the reporting period may be that of the whole report.
-        let isStart = ["reportingstarts", "datestart"].contains(parts[day].key)
-        end = isStart ? find(Self.endNames) : nil
+        end = Self.startNames.contains(parts[day].key) ? find(Self.endNames) : nil
         currency = find(Self.currencyNames)
-        link = find(Self.linkNames)
+        let link = find(Self.linkNames)
+        let ad = parts.firstIndex { Self.adNames.contains($0.key) }
+        let isMeta = parts.contains { Self.endNames.contains($0.key) }
+        self.link = link
+        let isExport = parts.map(\.key).starts(with: ["day", "link", "name", "code"])
+        code = isExport ? find(["code"]) : nil
+        summary = isMeta ? link ?? ad ?? day : nil
         self.repeated = repeated
     }
 

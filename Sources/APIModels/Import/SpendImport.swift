@@ -100,13 +100,13 @@ package struct SpendImport: Sendable {
     ) throws(Problem) -> Row? {
         let (dayText, amountText) = (record[columns.day], record[columns.amount])
         let day = WrittenDay(dayText, order: options.dateOrder)
-        let name = record[columns.link]
+        let name = finder.cell(id: record[columns.link], code: record[columns.code])
         let named = finder.links(named: name)
         // Meta puts the sum of all campaigns first, without a name.
-        let isSummary = isFirst && columns.end != nil && columns.link != nil && name.isEmpty
+        let isSummary = isFirst && columns.summary != nil && record[columns.summary].isEmpty
         let isTotal =
-            (day == nil || named.isEmpty) && Self.isTotal(record, name: name, hasDay: day != nil)
-        guard !Self.blanks.contains(amountText), !isSummary, !isTotal else { return nil }
+            (day == nil || named.isEmpty) && Self.isTotal(record, columns, hasLink: !named.isEmpty)
+        guard !Self.isBlank(amount: amountText), !isSummary, !isTotal else { return nil }
         func problem(
             _ text: String, _ detail: String, _ rule: Problem.Rule, _ field: String, _ hint: String
         )
@@ -177,13 +177,32 @@ package struct SpendImport: Sendable {
         return options.currency.flatMap { units.isEmpty || possible.contains($0) ? $0 : nil }
     }
 
-    /// With a day, only a label such as `Total` or `Total: Account` marks a total, because a
-    /// campaign may be named "Total Fitness". The bare word may also be a kind of budget.
-    private static func isTotal(_ record: CSVReader.Record, name: String, hasDay: Bool) -> Bool {
-        record.cells.contains { cell in
+    /// Accounting formats show zero as a dash with the currency, as in `$ -`.
+    private static func isBlank(amount: String) -> Bool {
+        if blanks.contains(amount) { return true }
+        let unit = amount.filter { !blanks.contains(String($0)) }
+        return unit != amount && !Currency.all(writtenAs: unit.filter { !$0.isWhitespace }).isEmpty
+    }
+
+    /// In a row with a campaign and a date or link, only a label such as `Total` or
+    /// `Total: Account` marks a total, because a campaign or ad may be named "Total Fitness". The
+    /// bare word may also be a kind of budget.
+    private static func isTotal(_ record: CSVReader.Record, _ columns: SpendColumns, hasLink: Bool)
+        -> Bool
+    {
+        func mentionsTotal(_ cell: String) -> Bool {
+            let words = cell.lowercased().split { !$0.isLetter }
+            return [words.first, words.last].contains { totalWords.contains(String($0 ?? "")) }
+        }
+        let (day, name) = (record[columns.day], record[columns.link])
+        if mentionsTotal(day) { return true }
+        let lacksName = columns.link != nil && blanks.contains(name)
+        if lacksName || (!hasLink && !day.contains(where: \.isNumber)) {
+            return record.cells.contains(where: mentionsTotal)
+        }
+        return record.cells.contains { cell in
             let word = cell.prefix(while: \.isLetter)
             guard totalWords.contains(word.lowercased()) else { return false }
-            guard hasDay else { return true }
             return cell.dropFirst(word.count).unpadded.first.map { ":：".contains($0) }
                 ?? [name, record[0]].contains(cell)
         }

@@ -86,3 +86,13 @@ def test_an_import_asks_about_an_ambiguous_date_and_shows_a_preview(office):
     page.get_by_role("button", name="Delete the spend of").click()
     dialog.get_by_role("button", name="Delete").click()
     expect(page.get_by_text("No ad spend yet")).to_be_visible()
+
+
+def test_rates_are_not_carried_over_to_another_reporting_currency(office):
+    office.admin.put(f"/api/v1/projects/{office.project}/outcome-types",
+                     {"reportingCurrency": "USD", "rates": {"XTR": "0.013"}})
+    page = open_page(office)
+    page.get_by_role("button", name="Edit exchange rates").click()
+    for currency, rate in (("RUB", ""), ("usd", "0.013")):
+        page.get_by_label("Reporting currency").fill(currency)
+        expect(page.get_by_label("Value of one unit")).to_have_value(rate)

@@ -75,6 +75,54 @@ import Wire
         }
     }
 
+    @Test(arguments: [
+        "Campaign name,Day,Amount spent (USD),Reporting ends\n,,5,\nad,2026-03-01,5,2026-03-01",
+        "Reporting starts,Reporting ends,Ad set name,Amount spent (USD)\n"
+            + "2026-03-01,2026-03-01,,5\n2026-03-01,2026-03-01,A,5",
+        "День,Статус,Кампания,Расходы (USD)\n2026-03-01,Включено,ad,5\n"
+            + "2026-03-01,Итого (Аккаунт), --,5",
+        "Date,Link,Cost (USD)\n2026-03-01,ad,5\n2026-03-01 Total,,5\n,ad Total,5\nTotal,ad,5",
+        "Date,Link,Cost (USD)\n2026-03-01,ad,5\n2026-03-02,ad, $-  \n2026-03-03,ad,- USD",
+    ])
+    func `Totals and dashes are skipped when all rows have one link`(file: String) throws {
+        var options = SpendImport.Options()
+        options.link = LinkID(1)
+        #expect(try read(file, options) == ["1 2026-03-01 5.00 USD"])
+    }
+
+    @Test(arguments: ["2026-02-30,ad,Grand opening,5", ",ad,Total Fitness,5", "46082,fit,Sum up,5"])
+    func `An ad's name does not hide a bad date`(row: String) {
+        let problem = #expect(throws: Problem.self) { try read("Day,Link,Ad,Cost (USD)\n" + row) }
+        #expect(problem?.field == "day")
+    }
+
+    @Test(arguments: [
+        "Berichtsstart,Berichtsende,Name der Kampagne,Ausgegebener Betrag (EUR)",
+        "Inicio del informe,Fin del informe,Nombre de la campaña,Importe gastado (EUR)",
+        "Дата начала отчетности,Дата окончания отчетности,Название кампании,Сумма затрат (EUR)",
+        "报告开始日期,报告结束日期,广告系列名称,已花费金额 (EUR)",
+    ])
+    func `Meta's reports are read in other languages`(header: String) throws {
+        #expect(try read(header + "\n2026-03-01,2026-03-01,ad,5") == ["1 2026-03-01 5.00 EUR"])
+        let problem = #expect(throws: Problem.self) {
+            try read(header + "\n2026-03-01,2026-03-07,ad,5")
+        }
+        #expect(problem?.field == "day")
+    }
+
+    @Test func `An export from another cluster finds its links by their codes`() throws {
+        let head = "day,link,name,code,amount,currency\n2026-03-01,"
+        #expect(try read(head + "1,Old,fit,5,USD") == ["2 2026-03-01 5.00 USD"])
+        #expect(try read(head + "1,Old,ad,5,USD") == ["1 2026-03-01 5.00 USD"])
+        let problem = #expect(throws: Problem.self) { try read(head + "1,Old,gone,5,USD") }
+        #expect(problem?.field == "link")
+    }
+
+    @Test func `A date is preferred to the day of the week`() throws {
+        let file = "Day,Date,Link,Cost (USD)\nSun,2026-03-01,ad,5"
+        #expect(try read(file) == ["1 2026-03-01 5.00 USD"])
+    }
+
     @Test func `Other rows or options settle an ambiguous value`() throws {
         let row = Self.head + "01/02/2026;ad;1.234;EUR\n"
         #expect(try read(row + "13/02/2026;ad;0,50;EUR").first == "1 2026-02-01 1234.00 EUR")

@@ -97,6 +97,13 @@ function edit(path, { reportingCurrency, rates = {}, etag }, changed) {
         return true;
     }
 
+    // The stored rates are wrong for another reporting currency.
+    target.input.addEventListener('input', () => {
+        const isSame = target.code() === reportingCurrency;
+        for (const { rate, stored } of rows) {
+            if (['', stored].includes(rate.value)) rate.value = isSame ? stored : '';
+        }
+    });
     for (const code of Object.keys(rates).sort()) add(code, rates[code]);
     formDialog(t('spend.rates.title'),
         [target.node, h('p.hint', t('spend.rates.hint')), list, h('div', addButton)],
