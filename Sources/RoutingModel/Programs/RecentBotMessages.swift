@@ -45,6 +45,13 @@ package struct RecentBotMessages: Hashable, Sendable {
         entries.first { $0.messageID == message.messageID }
     }
 
+    /// Whether a new version of a message replaces the bot's preview. It does so too if the
+    /// previewed message was deleted, as a status line under a streamed answer is.
+    package func isPreviewed(_ message: BotMessage) -> Bool {
+        previewedID == message.messageID
+            || entries.contains { $0.messageID == previewedID && $0.action == .deleted }
+    }
+
     /// Whether an edit is older than what the history has. Calls that pass through different nodes
     /// can be committed in any order.
     package func isOutdated(_ edit: BotMessage) -> Bool {

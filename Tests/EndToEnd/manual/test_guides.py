@@ -195,8 +195,8 @@ def test_bot_program(reader):
         [session] = reader.ana.sessions("mine", project=shop["id"], fresh=1)
         assert (session["customer"]["id"], session["spokenLanguage"]) == (str(DANIEL), "de")
 
-        # These are fragments. The programs of test_client_libraries.py make the same calls.
-        for name in ("aiogram_handover.py", "ptb_handover.py"):
+        # These are fragments. The programs of test_client_libraries.py run the first two.
+        for name in ("aiogram_handover.py", "ptb_handover.py", "telebot_handover.py"):
             page.save_program(name)
             ast.parse((reader.directory / name).read_text())
 

@@ -179,6 +179,20 @@ def test_the_program_misses_what_is_written_to_a_person(shop):
     assert shop.received(user) == ["Before", "After"]
 
 
+def test_a_handover_ends_a_conversation_handlers_question(shops):
+    shop, user = shops["ptb", "polling"], new_user()
+    shop.act(user, "send", text="Order")
+    shop.reply(user, text="Your address?")
+    shop.act(user, "send", text="/agent")
+    session = shop.wait("the chat waits for a person", lambda: (
+        (found := shop.desk.session_of(user)) and found["state"] == "unassigned" and found))
+    for verb in ("claim", "return-to-bot"):
+        session = shop.desk.browser("Ana").post(
+            f"/api/v1/sessions/{session['id']}/{verb}", {"version": session["version"]})
+    shop.act(user, "send", text="Thanks, bye")
+    shop.reply(user, text="Echo: Thanks, bye")
+
+
 def test_the_programs_continue_after_the_setting_was_off(shops):
     pollers = [shop for shop in shops.values() if shop.mode == "polling"]
     for shop in pollers:

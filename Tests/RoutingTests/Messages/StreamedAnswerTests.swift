@@ -52,6 +52,18 @@ import Wire
         try chat.shop.check()
     }
 
+    @Test func `An answer takes the preview from a deleted status line`() throws {
+        var chat = Dialogue()
+        chat.bot(.sent, "…")
+        chat.bot(.sent, "Searching", id: 901)
+        chat.bot(.edited, "It")
+        #expect(chat.session.last?.text == "Searching")
+        chat.bot(.deleted, "", id: 901)
+        for text: Text in ["It is", "It is here"] { chat.bot(.edited, text) }
+        #expect(chat.session.last?.text == "It is here")
+        try chat.shop.check()
+    }
+
     @Test func `Storage recognises the rows that an edit can replace`() {
         var chat = Dialogue()
         chat.bot(.sent, "…")

@@ -46,8 +46,9 @@ extension RoutingState {
         if message.action == .sent, old == nil {
             if session.previewsBot { session.recentBotMessages.previewedID = message.messageID }
         } else if message.action != .deleted, let last = session.last, last.from == .bot,
-            session.recentBotMessages.previewedID == message.messageID
+            session.recentBotMessages.isPreviewed(message)
         {
+            session.recentBotMessages.previewedID = message.messageID
             session.last = Session.Preview(
                 of: message.text, kind: message.kind, at: last.at, from: .bot, level: level)
         }

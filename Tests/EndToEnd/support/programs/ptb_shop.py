@@ -16,8 +16,20 @@ async def show(update, _):
 async def handover(update, context):
     news = update.api_kwargs.get("roundhouse_handover")
     if news and news["status"] == "ended":
-        context.application.drop_user_data(news["chat"]["id"])
-        await context.bot.send_message(news["chat"]["id"], f"Back: {news['cause']}")
+        chat = news["chat"]["id"]
+        context.application.drop_user_data(chat)
+        conversation._conversations.pop((chat, chat), None)
+        await context.bot.send_message(chat, f"Back: {news['cause']}")
+
+
+async def ask(update, _):
+    await update.message.reply_text("Your address?")
+    return "address"
+
+
+async def ship(update, _):
+    await update.message.reply_text(f"Shipping to {update.message.text}")
+    return ext.ConversationHandler.END
 
 
 async def start(update, _):
@@ -60,12 +72,16 @@ async def set_commands(application):
     await application.bot.set_my_commands([("start", "Show the menu")])
 
 
+conversation = ext.ConversationHandler(
+    [ext.MessageHandler(ext.filters.Text(["Order"]), ask)],
+    {"address": [ext.MessageHandler(ext.filters.TEXT, ship)]}, [])
 application = (
     ext.Application.builder().token(os.environ["BOT_TOKEN"]).post_init(set_commands)
     .base_url(f"{BASE_URL}/bot").base_file_url(f"{BASE_URL}/file/bot").build())
 application.add_handler(ext.TypeHandler(telegram.Update, show), group=-1)
 application.add_handler(ext.TypeHandler(telegram.Update, handover), group=-2)
 application.add_handlers([
+    conversation,
     ext.CommandHandler("start", start),
     ext.CallbackQueryHandler(buy, "buy"),
     ext.PreCheckoutQueryHandler(checkout),
