@@ -3644,6 +3644,7 @@ paths:
           in: query
           description: With `false`, buttons that Telegram would refuse do not prevent publishing. An import uses this.
           schema: {type: boolean, default: true}
+        - {$ref: '#/components/parameters/CheckWallets'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
         - {$ref: '#/components/parameters/Key'}
@@ -3824,6 +3825,7 @@ paths:
       summary: Update tags and message templates
       description: Omitted fields keep their values. Requires the `manage` permission.
       parameters:
+        - {$ref: '#/components/parameters/CheckWallets'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
         - {$ref: '#/components/parameters/Key'}
@@ -6771,6 +6773,12 @@ components:
       required: true
       description: The `ordinal` of an item in the session's history.
       schema: {type: string, pattern: '^(0|[1-9][0-9]{0,17})$'}
+    CheckWallets:
+      name: checkWallets
+      in: query
+      description: >-
+        With `true`, a new text that the project's wallet rule would keep from being sent fails with `text_blocked`.
+      schema: {type: boolean, default: false}
     Key:
       name: Idempotency-Key
       in: header
@@ -9086,9 +9094,8 @@ components:
         It also reads file names and the language of code blocks. With `block`, a member without the Manage
         permission cannot put an unapproved address into a customer field (422). Each message is checked again when it
         is sent, and fails with the `failureCode` `walletBlocked`. That applies to all messages with `block`, to
-        automatic messages and menus also with `confirm`, and to broadcasts with any action. With `block` or `confirm`,
-        publishing a menu or changing an automatic message that has an unapproved address gives `text_blocked`. A bot
-        program's calls are not checked.
+        automatic messages and menus also with `confirm`, and to broadcasts with any action. A bot program's calls are not
+        checked.
       type: object
       required: [action]
       properties:

@@ -198,8 +198,7 @@ final class ConfigurationImport {
             }
         }
         for (name, what) in [
-            // The automatic messages may need an address that the wallet rule approves.
-            ("moderation", "moderation rules of"), ("desk", "tags and message templates of"),
+            ("desk", "tags and message templates of"), ("moderation", "moderation rules of"),
         ] {
             guard let written = wanted[name] else { continue }
             var part = written

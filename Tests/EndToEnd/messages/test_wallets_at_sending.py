@@ -76,15 +76,15 @@ def test_queued_replies_edits_and_captions_obey_a_newer_rule(desk):
     hurry_until(desk, "the approved address arrives", lambda: copies(desk, user) == 1)
 
 
-def test_an_author_is_told_and_an_older_welcome_is_blocked(desk):
-    texts = f"{desk.project}/desk"
-    desk.admin.put(texts, {"welcome": f"Pay to {TRON}"})
+def test_an_author_who_asks_is_told_and_an_unchecked_welcome_is_blocked(desk):
+    texts = f"{desk.project}/desk?checkWallets=true"
     block(desk)
+    desk.admin.put(f"{desk.project}/desk", {"welcome": f"Pay to {TRON}"})
     desk.admin.put(texts, {"tags": ["other"]})
     desk.admin.put(f"{desk.project}/menu/draft", {"start": "pay", "steps": [end("pay", TRON)]})
     refusals = [
         desk.admin.attempt("PUT", texts, {"translations": {"welcome": {"zh": TRON}}}).json(),
-        desk.admin.attempt("POST", f"{desk.project}/menu/publish", {}).json()]
+        desk.admin.attempt("POST", f"{desk.project}/menu/publish?checkWallets=true", {}).json()]
     assert [(each["code"], each["field"]) for each in refusals] == [
         ("text_blocked", "translations.welcome.zh"), ("text_blocked", "steps[0].text")]
     user, session = begin(desk)

@@ -2,7 +2,7 @@ import Wire
 
 /// Broadcasts: one message to each customer of a segment, and the customers who unsubscribed.
 ///
-/// Uses: Profiles, Programs.
+/// Uses: Moderation, Profiles, Programs.
 struct BroadcastFeature: Feature {
     var all: [BroadcastID: Broadcast] = [:]
     /// Pairs of an unsubscribed customer and a broadcast, for the projects that have some.

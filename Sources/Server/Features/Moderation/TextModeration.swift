@@ -97,9 +97,9 @@ final class TextModeration {
         _ call: APICall, accepted: @escaping () -> Void
     ) {
         let moderator = moderator(of: project)
-        // In the dry run of an import, the addresses that it approves are not known yet.
+        // Only on request: clients and exports of earlier releases may store such texts.
         guard moderator.walletAction == .block || moderator.walletAction == .confirm,
-            call.dryRun == nil
+            call.parameter("checkWallets") == "true"
         else { return accepted() }
         refuse(texts(), in: project, call, by: { moderator.walletRefusal(of: $0) }, then: accepted)
     }

@@ -138,7 +138,7 @@ export function toolbar(editor, stored) {
         if (!await confirmPublishing(stored.enabled, editor.problems.all.length)) return;
         // Loading drops targets that do not exist, so a stored draft can have further problems.
         if (isEdited() || stored.problems.some(({ blocking }) => blocking)) await store();
-        await turn('publish');
+        await turn('publish?checkWallets=true');
         tell(t('menu.publish.done'));
     }
 

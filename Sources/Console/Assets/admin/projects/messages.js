@@ -81,7 +81,8 @@ export async function messagesTab({ project, reload }) {
     return settingsForm({
         build: (fields) => build(fields, data, project.id, schema.data), reload,
         save: async (changes, fields) => {
-            ({ data } = await put(path, request(changes, fields), data.etag));
+            const body = request(changes, fields);
+            ({ data } = await put(`${path}?checkWallets=true`, body, data.etag));
         },
     });
 }
