@@ -96,3 +96,25 @@ def test_rates_are_not_carried_over_to_another_reporting_currency(office):
     for currency, rate in (("RUB", ""), ("usd", "0.013")):
         page.get_by_label("Reporting currency").fill(currency)
         expect(page.get_by_label("Value of one unit")).to_have_value(rate)
+
+
+def test_large_amounts_and_long_names_stay_readable_on_a_phone(office):
+    page, project = open_page(office), f"/api/v1/projects/{office.project}"
+    link = office.admin.post("/api/v1/links", {"name": "Spring sale " * 5 + "DE",
+                                               "project": office.project})
+    office.admin.put(f"{project}/outcome-types",
+                     {"reportingCurrency": "USD", "rates": {"EUR": "2"}})
+    day = page.evaluate("new Date(Date.now() - 864e5).toISOString().slice(0, 10)")
+    office.admin.post(f"{project}/spend", {"items": [
+        {"link": link["id"], "day": day, "amount": "123456", "currency": "EUR"}]})
+    page.get_by_role("link", name="Report", exact=True).click()
+    page.set_viewport_size({"width": 360, "height": 740})
+    spend = tile(page, "Ad spend").first
+    expect(spend).to_have_text("≈ 246,912.00 USD")
+    assert spend.evaluate("""(node) => {
+        const digits = new Range();
+        digits.setStart(node.firstChild, 0);
+        digits.setEnd(node.firstChild, node.textContent.indexOf(' USD'));
+        return digits.getClientRects().length;
+    }""") == 1
+    assert page.locator(".returns td").first.bounding_box()["width"] < 180

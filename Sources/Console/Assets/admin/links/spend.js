@@ -44,7 +44,7 @@ async function content(project, changed) {
     const links = allLinks.filter((each) => each.project === project && each.status !== 'deleted');
     const { items } = first.data;
     let { next } = first.data;
-    const list = h('div.report-section');
+    const list = h('div.report-section.spend-list');
     const more = loadMoreButton('button', async () => {
         const { data } = await get(`${path}?cursor=${next}`);
         items.push(...data.items);
