@@ -146,7 +146,6 @@ import Testing
         ("admin/menus/model", "links", Menu.Limits.links),
         ("admin/menus/model", "steps", Menu.Limits.steps),
         ("admin/menus/newfield", "LABEL_BYTES", ProfileLimits.nameBytes),
-        ("admin/menus/picture", "MAX_BYTES", Int(StoredFile.Limits.fileBytes)),
         ("admin/menus/startsform", "max", Menu.Limits.timeoutSeconds.upperBound),
         ("admin/projects/customerfields", "MAX_CHOICES", ProfileLimits.choices),
         ("admin/projects/customerfields", "MAX_FIELDS", ProfileLimits.fields),
@@ -160,7 +159,6 @@ import Testing
         ("admin/projects/program", "MAX_COMMANDS", BotProgramSettings.Limits.commands),
         ("admin/projects/ratings", "MAX_DELAY", RatingSettings.Limits.delaySeconds.upperBound),
         ("admin/projects/ratings", "TEXT_BYTES", RatingSettings.Limits.textBytes),
-        ("admin/projects/replyfiles", "MAX_BYTES", Int(StoredFile.Limits.fileBytes)),
         ("admin/projects/roster", "MAX_TAGS", API.maxTags),
         ("admin/projects/translation", "KEY_BYTES", TranslationSettings.Limits.secret),
         ("admin/projects/translation", "MODEL_BYTES", TranslationSettings.Limits.model),
@@ -175,6 +173,7 @@ import Testing
         ("inbox/conversation/snooze", "MAX_DAYS", Int(Snooze.maxDays)),
         ("inbox/details/waiting", "MAX_AHEAD", API.Waiting.maxAhead),
         ("inbox/translation/incoming", "BATCH", TranslationLimits.messages),
+        ("lib/attachable", "STORED_BYTES", Int(StoredFile.Limits.fileBytes)),
         ("lib/profiles", "MAX_DIGITS", ProfileLimits.digits),
         ("lib/profiles", "VALUE_BYTES", ProfileLimits.valueBytes),
     ]
