@@ -34,7 +34,7 @@ def test_only_the_calls_that_were_sent_arrive_and_are_recorded(new_cluster, stan
         def sent():
             return [message["text"] for message in standin.chat(desk.bot, user)][1:]
 
-        def connect(_):
+        def connect():
             host = urllib.parse.urlsplit(url).netloc
             connection = (http.client.HTTPSConnection(host, context=tls) if tls
                           else http.client.HTTPConnection(host))
@@ -46,7 +46,7 @@ def test_only_the_calls_that_were_sent_arrive_and_are_recorded(new_cluster, stan
             return request(url, "POST", path, HEADERS, body, tls=tls, timeout=30).status
 
         with concurrent.futures.ThreadPoolExecutor(8) as pool:
-            connections = list(pool.map(connect, range(CALLS)))
+            connections = [connect() for _ in range(CALLS)]
             for number, connection in enumerate(connections):
                 body = json.dumps({"chat_id": user, "text": f"Mail {number}"})
                 connection.request("POST", path, body, HEADERS)
