@@ -83,6 +83,16 @@ def test_the_permission_alone_suffices_and_manage_does_not(shop):
     assert shop.admin.attempt("DELETE", file).status == 204
 
 
+def test_a_button_that_telegram_would_refuse_is_saved_but_not_sent(shop):
+    for field, button in [
+            ("buttons[0].url", {"label": "a", "url": "https://localhost"}),
+            ("buttons[0].label", {"label": "\u200b"})]:
+        path = shop.draft(buttons=[button])
+        assert shop.refusal("POST", f"{path}/start")[::2] == (422, field)
+        assert shop.refusal("POST", f"{path}/trial", {"telegramId": "12345"})[::2] == (422, field)
+        assert shop.admin.get(path)["state"] == "draft"
+
+
 def test_bad_input_names_its_field(shop):
     for field, change in [
             ("name", {"name": " "}), ("segmentId", {"segmentId": "1"}),
@@ -91,8 +101,6 @@ def test_bad_input_names_its_field(shop):
             ("fileId", {"fileId": "1"}), ("fileAs", {"fileAs": "video"}),
             ("buttons", {"buttons": [{"label": "a"}] * 9}), ("buttons[0].label", {"buttons": [{}]}),
             ("buttons[0].url", {"buttons": [{"label": "a", "url": "javascript:1"}]}),
-            ("buttons[0].url", {"buttons": [{"label": "a", "url": "https://localhost"}]}),
-            ("buttons[0].label", {"buttons": [{"label": "\u200b"}]}),
             ("buttons[0].step", {"buttons": [{"label": "a", "step": "none"}]}),
             ("startAt", {"startAt": "tomorrow"})]:
         status, _, found = shop.refusal("POST", shop.list, shop.body(**change))

@@ -76,7 +76,7 @@ struct BroadcastHandlers: Handlers {
             try body.content(replacing: before)
         } completion: { content throws(Problem) in
             guard state.segment(content.segment, of: project) != nil else { throw .unknownSegment }
-            try checkFileAndButtons(of: content, in: project)
+            try checkFileAndSteps(of: content, in: project)
             moderate(content, in: project, call) {
                 call.submit(
                     .broadcast(.save(old?.id, in: project, by: call.caller.agent, content)),
@@ -108,7 +108,8 @@ struct BroadcastHandlers: Handlers {
         // The cluster refuses this, unless the request repeats the one that started it.
         guard broadcast.state == .draft else { return start() }
         _ = try audience(of: broadcast)
-        try checkFileAndButtons(of: broadcast.content, in: broadcast.project)
+        try checkFileAndSteps(of: broadcast.content, in: broadcast.project)
+        try TelegramButtons.check(broadcast.content)
         if let time = broadcast.content.startAt,
             time.adding(milliseconds: Self.lateStartMilliseconds) < logTime
         {
@@ -147,7 +148,7 @@ struct BroadcastHandlers: Handlers {
         return resolved
     }
 
-    private func checkFileAndButtons(of content: BroadcastContent, in project: ProjectID)
+    private func checkFileAndSteps(of content: BroadcastContent, in project: ProjectID)
         throws(Problem)
     {
         if let file = content.file {
@@ -160,7 +161,6 @@ struct BroadcastHandlers: Handlers {
                     field: "fileId", hint: "Send it as a document.")
             }
         }
-        try TelegramButtons.check(content)
         let menu = state.activeMenu(of: project)
         for (place, button) in content.buttons.enumerated()
         where !button.step.isEmpty && menu?.index(of: button.step) == nil {
