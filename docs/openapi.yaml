@@ -9093,9 +9093,8 @@ components:
         `wallet:TRON`, `wallet:Ethereum`, `wallet:Bitcoin` or `wallet:TON`. It needs feature level 4.
         It also reads file names and the language of code blocks. With `block`, a member without the Manage
         permission cannot put an unapproved address into a customer field (422). Each message is checked again when it
-        is sent, and fails with the `failureCode` `walletBlocked`. That applies to all messages with `block`, to
-        automatic messages and menus also with `confirm`, and to broadcasts with any action. A bot program's calls are not
-        checked.
+        is sent, and fails with the `failureCode` `walletBlocked`. That applies to all messages with `block`, and to
+        broadcasts with any action. A bot program's calls are not checked.
       type: object
       required: [action]
       properties:

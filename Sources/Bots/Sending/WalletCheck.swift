@@ -30,13 +30,12 @@ package struct WalletCheck: Sendable {
         return texts.contains { unapproved(in: $0) != nil }
     }
 
-    /// An agent's text was marked or confirmed when it was submitted. Nobody can confirm an
-    /// automatic message, and nobody would read the marks of a broadcast.
+    /// An agent's text was marked or confirmed when it was submitted, and a manager has written
+    /// the automatic messages. Nobody would read the marks of a broadcast.
     private func applies(to message: OutboxMessage) -> Bool {
         switch rule.action {
         case nil: false
-        case .flag: message.origin != nil
-        case .confirm: message.agent == .automatic
+        case .flag, .confirm: message.origin != nil
         case .block: true
         }
     }

@@ -36,7 +36,7 @@ import Wire
         }
         #expect(blocked(nil) == [false, false, false])
         #expect(blocked(.flag) == [false, false, true])
-        #expect(blocked(.confirm) == [false, true, true])
+        #expect(blocked(.confirm) == [false, false, true])
         #expect(blocked(.block) == [true, true, true])
     }
 }

@@ -98,9 +98,9 @@ final class TextModeration {
     ) {
         let moderator = moderator(of: project)
         // Only on request: clients and exports of earlier releases may store such texts.
-        guard moderator.walletAction == .block || moderator.walletAction == .confirm,
-            call.parameter("checkWallets") == "true"
-        else { return accepted() }
+        guard moderator.walletAction == .block, call.parameter("checkWallets") == "true" else {
+            return accepted()
+        }
         refuse(texts(), in: project, call, by: { moderator.walletRefusal(of: $0) }, then: accepted)
     }
 
