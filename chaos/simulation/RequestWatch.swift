@@ -50,6 +50,8 @@ struct RequestWatch {
     private var questions: [SessionID: [OutboxID]] = [:]
     /// The questions and comment prompts that have had their answer.
     private var answered: Set<OutboxID> = []
+    /// The questions that an edit or a caption may have answered. Neither settles a request.
+    private var perhapsAnswered: Set<OutboxID> = []
     private var scoredAt: [TelegramID: LogTime] = [:]
     /// The data of the menu's buttons that ask for a person.
     private var personButtons: Set<Text> = []
@@ -102,6 +104,7 @@ struct RequestWatch {
             }
         }
         if outcome == .refused(.customerWrote) { counts.races += 1 }
+        if let update { noteOtherAnswer(in: update) }
         var request: Int64?
         if let update, case .message(let message) = update.content, isRequest(message, in: update) {
             let isQueued = applied.rows.contains { $0.table == .programUpdate && $0.value != nil }
@@ -119,21 +122,38 @@ struct RequestWatch {
         guard message.start == nil, message.text.utf8.first != UInt8(ascii: "/"),
             !isDiscarded(update, of: message.user)
         else { return false }
-        let received = telegram[message.user].filter { $0.id < message.messageID }
-        // A deposed leader's call can arrive late, so the newest question is the one queued last.
-        let question = received.filter { Workload.questions[$0.text] != nil }
-            .max { $0.outbox < $1.outbox }
-        if let question, let kind = Workload.questions[question.text], Self.fits(message, kind),
-            answered.insert(question.outbox).inserted
+        if message.kind == "text", let question = question(fitting: message),
+            answered.insert(question).inserted
         {
             return false
         }
         return update.payment == nil
     }
 
+    private mutating func noteOtherAnswer(in update: InboundUpdate) {
+        let message: InboundMessage
+        switch update.content {
+        case .edit(let edited): message = edited
+        case .message(let file) where file.kind != "text": message = file
+        default: return
+        }
+        if let question = question(fitting: message) { perhapsAnswered.insert(question) }
+    }
+
+    /// The newest question that the customer had before a message, if its text can answer that.
+    private func question(fitting message: InboundMessage) -> OutboxID? {
+        let received = telegram[message.user].filter { $0.id < message.messageID }
+        // A deposed leader's call can arrive late, so the newest question is the one queued last.
+        let question = received.filter { Workload.questions[$0.text] != nil }
+            .max { $0.outbox < $1.outbox }
+        guard let question, let kind = Workload.questions[question.text], Self.fits(message, kind)
+        else { return nil }
+        return question.outbox
+    }
+
     private static func fits(_ message: InboundMessage, _ kind: Menu.Answer) -> Bool {
         let text = message.text.utf8
-        guard message.kind == "text", !text.isEmpty else { return false }
+        guard !text.isEmpty else { return false }
         return switch kind {
         case .text: true
         case .number: text.allSatisfy { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }
@@ -227,7 +247,8 @@ struct RequestWatch {
             guard isChecked else { return }
             if visit.kind == .handover { debts[id, default: Debt()].hasAskedForPerson = true }
             guard visit.via == .answer else { return }
-            guard asked.contains(where: answered.contains) else {
+            guard asked.contains(where: { answered.contains($0) || perhapsAnswered.contains($0) })
+            else {
                 throw Violation("session \(id) has an answer to a question that had not arrived")
             }
             counts.answers += 1

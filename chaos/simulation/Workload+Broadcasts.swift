@@ -21,6 +21,7 @@ extension Workload {
         case 170..<184: try pressButton(of: cluster.chance.pick(all))
         case 184..<188: try submit(.broadcast(.trial(id, by: by, to: user)))
         case 188..<193: try submit(.broadcast(.pause(id, by: by)))
+        case 193 where state.level >= .fifth: try submit(.broadcast(.halt(id, .walletBlocked)))
         case 193..<195: try submit(.broadcast(.halt(id, .botUnavailable)))
         case 195..<197: if open.count < 2 { try draftBroadcast(in: project) }
         case 197..<199: try submit(.broadcast(.remove(cluster.chance.pick(all).id, by: by)))
@@ -94,10 +95,11 @@ extension Workload {
     /// What Telegram answers to a broadcast's message, if it does not accept it.
     func mishap(ofBroadcast message: OutboxMessage) -> DeliveryResult? {
         guard message.origin != nil, cluster.chance.happens(permille: 300) else { return nil }
+        let refusal: Text = nextMessageID.isMultiple(of: 2) ? "400" : WalletRule.failure
         return cluster.chance.pick([
             .retry(notBefore: message.at, reason: "429"),
             .retry(notBefore: message.at, reason: "-"),
-            .uncertain(reason: "timeout"), .failed(reason: "400", unreachable: nil),
+            .uncertain(reason: "timeout"), .failed(reason: refusal, unreachable: nil),
             .failed(reason: "403", unreachable: .blockedBot),
         ])
     }

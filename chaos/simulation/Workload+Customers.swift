@@ -37,8 +37,16 @@ extension Workload {
             try write(answer, in: chat, replyingTo: selected)
         case 11, 12:
             for text in [answer, "please hurry"] { try write(text, in: chat) }
-        case 13: try write("my parcel is lost", in: chat)
-        case 14: try write("", kind: "photo", in: chat)
+        case 13:
+            let id = nextMessageID
+            // The edit corrects a valid number, or turns an invalid answer into a valid one.
+            try write(id.isMultiple(of: 4) ? "7" : "my parcel is lost", in: chat)
+            guard senderLevel >= .fifth, id.isMultiple(of: 2) else { return }
+            let edited = InboundMessage(user: chat.user, name: "", messageID: id, text: answer)
+            try receive(newUpdate(chat.project, .edit(edited)))
+        case 14:
+            let hasCaption = senderLevel >= .fifth && nextMessageID.isMultiple(of: 2)
+            try write(hasCaption ? answer : "", kind: "photo", in: chat)
         case 15, 16:
             if !keyboards.isEmpty { try press(cluster.chance.pick(keyboards), in: chat) }
         case 17:

@@ -26,6 +26,10 @@ extension Workload {
         case 90..<96: try actForRatings(project)
         case 96..<110: try solve(project, state)
         case 110..<114: try beginNight(project, state)
+        case 114 where state.level >= .fifth:
+            // What the leader commits when the wallet rule blocks a step.
+            let chat = Chat(project: project, user: user)
+            try submit(.bot(.handOver(chat, HandoverRequest(.undelivered))))
         case 114..<118: try takeFromBot(Chat(project: project, user: user), state)
         case 118..<190: try giveChatBack(project, state)
         case 190..<194: try recordCommands(project)
@@ -48,7 +52,9 @@ extension Workload {
             Menu.Button(Localized($0), step: $0)
         }
         func question(_ id: Text, _ text: Text, next: Text) -> Menu.Step {
-            let question = Menu.Question(Self.questions[text]!, field: id, next: next)
+            // Only an answer that a field has stored can be corrected.
+            let field: Text = id == "order" ? "seats" : id
+            let question = Menu.Question(Self.questions[text]!, field: field, next: next)
             return Menu.Step(id: id, text: Localized(text), action: .question(question))
         }
         let person = Menu.Destination(language: "de", whenClosed: "email")

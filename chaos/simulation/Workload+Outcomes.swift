@@ -13,6 +13,9 @@ extension Workload {
                     OutcomeType(key: Text($0.word), name: Text($0.word), kind: $0)
                 })
             (types.payment, types.refund) = ("sale", "refund")
+            if state.level >= .fifth, let dollar = Currency("USD"), let euro = Currency("EUR") {
+                types.exchange = ExchangeRates(to: dollar, [try ExchangeRate(euro, decimal: "1.1")])
+            }
             return try submit(.outcomes(.setTypes(project, by: agents[0], types)))
         }
         let customer =
@@ -23,6 +26,14 @@ extension Workload {
             isRefund ? "refund" : "sale", amount: Currency("EUR").flatMap { Money(units: 990, $0) },
             transactionID: Text("\(customer)-\(cluster.chance.number(1...3))"))
         if isRefund, state.level >= .fifth { entry.refundID = Text("\(nextMessageID % 3)") }
+        // Another amount, or another customer's order, is accepted only after a void.
+        if state.level >= .fifth {
+            switch nextMessageID % 7 {
+            case 0: entry.amount = Currency("EUR").flatMap { Money(units: 490, $0) }
+            case 1: entry.transactionID = "1-1"
+            default: break
+            }
+        }
         let session = state.latestSession(project: project, user: customer)
         switch (cluster.chance.number(0...3), session) {
         case (0, let id?): try submit(.outcomes(.record(id, by: agents[0], entry)))
@@ -50,8 +61,8 @@ extension Workload {
 }
 
 extension FinalCheck {
-    /// No transaction is recorded twice, in memory or evicted, and the index leads to each. Every
-    /// acknowledged outcome is in a session, unless retention has deleted some.
+    /// No transaction counts twice or is recorded twice alike, in memory or evicted, and the index
+    /// leads to each. Every acknowledged outcome is in a session, unless retention deleted some.
     func checkOutcomes(_ disk: SimulatedDisk, _ state: RoutingState, acknowledged: Set<OutcomeID>)
         throws
     {
@@ -65,7 +76,10 @@ extension FinalCheck {
                 let name =
                     "\(outcome.kind) \(outcome.transactionID)/\(outcome.refundID) "
                     + "of project \(session.project)"
-                guard seen.insert(name).inserted else { throw Violation("\(name) is there twice") }
+                let details = "\(session.user) \(outcome.type) \(outcome.amount?.units ?? 0)"
+                guard seen.insert("\(name) \(details)").inserted,
+                    outcome.isVoided || seen.insert(name).inserted
+                else { throw Violation("\(name) is there twice") }
                 let indexed = state.sessions(
                     withTransaction: outcome.transactionID, in: session.project)
                 guard indexed.contains(session.id), !session.isErased else {

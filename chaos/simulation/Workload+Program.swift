@@ -169,7 +169,9 @@ extension Workload {
         default:
             let action = cluster.chance.pick(
                 BotMessage.Action.allCases.filter { $0 != .refused || state.level >= .fifth })
-            let message = BotMessage(action, messageID: 1, kind: "text", text: "menu")
+            var message = BotMessage(action, messageID: 1, kind: "text", text: "menu")
+            // A stale view's time makes an edit arrive behind a newer one.
+            if action == .edited, state.level >= .fifth { message.editedAt = state.entryTime }
             try submit(.botCall(.record(chat, message)))
         }
     }

@@ -9,6 +9,7 @@ from clicks import BROWSER
 from command import admin_json
 from desk import Desk, new_user
 from driver.api import request
+from node_control import lose_leader
 
 TYPES = [{"key": key, "name": key.title(), "kind": key} for key in ("lead", "sale", "refund")]
 RATES = {"reportingCurrency": "USD", "rates": {"XTR": "0.013", "USDT": "1"}}
@@ -91,6 +92,33 @@ def test_costs_and_return_name_missing_rates_and_mark_converted_figures(shop):
     local_day = {"from": "2026-01-05T00:00:00-05:00", "to": "2026-01-06T00:00:00-05:00"}
     assert list(shop.returns(zone="America/New_York", **local_day)) == ["poster"]
     assert shop.returns(zone="America/New_York", to=local_day["from"]) == {}
+
+
+def test_spend_rates_refunds_and_click_ids_survive_the_leader(new_cluster):
+    cluster, user = new_cluster(nodes=3), new_user()
+    shop = Shop(cluster)
+    shop.admin.put(shop.path, {"clickIdParameter": "subid"})
+    shop.admin.put(f"{shop.path}/outcome-types", RATES)
+    shop.desk.wait_known()
+    start, path = f"/start {shop.desk.links['ad']}__N1", f"{shop.path}/customers/{user}/outcomes"
+    shop.desk.write(user, start)
+    sale = {"type": "sale", "amount": "10000", "currency": "XTR", "transactionId": "A-1"}
+    refund = {**sale, "type": "refund", "amount": "3000", "refundId": "R-1"}
+    today = shop.admin.post(path, sale)["at"][:10]
+    first = shop.admin.post(path, refund)
+    assert shop.spend("ad", today, "26").status == 200
+
+    leader = lose_leader(cluster)
+    shop.admin = shop.admin.at(leader.url)
+    for sender in (user, new_user()):
+        shop.desk.write(sender, start, leader.number)
+    assert shop.admin.post(path, refund) == first
+    shop.admin.post(path, {**refund, "amount": "2000", "refundId": "R-2"})
+    link = f"/api/v1/links/{shop.ids['ad']}"
+    assert shop.admin.get(link, fresh=1)["starts"] == 1
+    assert len(shop.admin.get(f"{link}/clicks")["items"]) == 1
+    found = shop.returns()["ad"]
+    assert [found[name] for name in ("spend", "net", "roas")] == ["26.00", "65.00", "2.5000"]
 
 
 def test_the_funnel_counts_customers_of_the_clicks_in_the_range(shop):

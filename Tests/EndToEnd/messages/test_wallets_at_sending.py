@@ -2,6 +2,7 @@
 
 import pytest
 from desk import Desk
+from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.menus import end
 from hurrying import hurry_until
 from test_agent_files import sends
@@ -89,6 +90,16 @@ def test_an_author_who_asks_is_told_and_an_unchecked_welcome_is_blocked(desk):
         ("text_blocked", "translations.welcome.zh"), ("text_blocked", "steps[0].text")]
     user, session = begin(desk)
     assert blocked(desk, session) and copies(desk, user) == 0
+
+
+def test_a_programs_calls_are_not_checked(desk):
+    user, _ = begin(desk)
+    block(desk)
+    desk.admin.put(desk.project, {"botProgram": {"enabled": True}})
+    desk.wait_known()
+    program = BotApi(desk.cluster[1].url + PROGRAM_PATH, desk.token)
+    program.call("sendMessage", chat_id=user, text=TRON)
+    assert copies(desk, user) == 1
 
 
 def test_a_broadcast_skips_an_address_that_a_field_completes(desk):

@@ -118,6 +118,20 @@ def refused_bot_message(customer, marker):
     desk.wait_known()
 
 
+def streamed_answer(customer, marker):
+    """The edit replaces the message's history item."""
+    desk = customer.desk
+    desk.admin.put(customer.project, {"botProgram": {"enabled": True}})
+    program = BotApi(desk.cluster[1].url + PROGRAM_PATH, desk.token)
+    sent = program.call("sendMessage", chat_id=customer.user, text="…")
+    program.call(
+        "editMessageText", chat_id=customer.user, message_id=sent["message_id"], text=marker)
+    session = customer.session()["id"]
+    customer.wait_sent("the edit is recorded", lambda: marker in str(desk.admin.history(session)))
+    desk.admin.put(customer.project, {"botProgram": {"enabled": False}})
+    desk.wait_known()
+
+
 def bot_message(customer, marker):
     desk = customer.desk
     desk.admin.put(customer.project, {"botProgram": {"enabled": True}})
@@ -243,6 +257,7 @@ STORED = {
         "reply", text="Hallo", original={"text": m, "language": "en"}),
     "original of an edit": translated_edit,
     "bot program's message": bot_message,
+    "bot program's streamed answer": streamed_answer,
     "bot program's refused message": refused_bot_message,
     "profile field": profile_field,
     "transaction ID": transaction_id,
