@@ -179,7 +179,8 @@ def test_bad_input_and_agents_are_refused(shop):
                           (shop.spend("ad", "2026-02-01", "1", "ABC"), "items[0].currency")]:
         assert (answer.status, answer.json()["field"]) == (422, field)
     shop.admin.put(f"{shop.path}/outcome-types", RATES)
-    for body, field in [({"rates": {"XTR": "0"}}, "rates.XTR"), ({"rates": {"usd": 1}}, "rates.usd"),
+    for body, field in [({"rates": {"XTR": "0"}}, "rates.XTR"),
+                        ({"rates": {"usd": 1}}, "rates.usd"),
                         ({"rates": {"XTR": 0.5}}, "rates.XTR"),
                         ({"reportingCurrency": "EUR"}, "rates")]:
         answer = shop.admin.attempt("PUT", f"{shop.path}/outcome-types", body)

@@ -124,7 +124,8 @@ def test_a_bot_program_gets_its_own_bots_files(new_cluster, tmp_path, option):
         standin.customer_acts(
             desk.bot, new_user(), "send", kind="document", bytes=base64.b64encode(content).decode())
         [update] = program.poll(timeout=20)
-        path = program.call("getFile", file_id=update["message"]["document"]["file_id"])["file_path"]
+        file_id = update["message"]["document"]["file_id"]
+        path = program.call("getFile", file_id=file_id)["file_path"]
 
         def download(path, **headers):
             return request(url, "GET", f"{PROGRAM_PATH}/file/bot{desk.token}/{path}", headers)

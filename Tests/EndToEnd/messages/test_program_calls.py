@@ -295,12 +295,14 @@ def test_a_streamed_answer_is_one_item_whichever_nodes_it_passes(three_nodes, st
     program.bot_items(user, 1)
     for step in range(60):
         text = f"Draft {step} of a long answer" if step < 59 else "Madagascar"
-        program.api(step % 3 + 1).call("editMessageText", chat_id=user, message_id=answer, text=text)
+        program.api(step % 3 + 1).call(
+            "editMessageText", chat_id=user, message_id=answer, text=text)
     wait_until("the preview has the final text",
                lambda: program.session(user)["lastMessage"]["text"] == "Madagascar")
 
     def found(text):
-        return admin.get("/api/v1/search", text=text, status="bot", project=program.desk.id)["items"]
+        return admin.get(
+            "/api/v1/search", text=text, status="bot", project=program.desk.id)["items"]
 
     assert len(wait_until("it is indexed", lambda: found("madagascar"))) == 1
     assert found("draft") == []
