@@ -293,6 +293,9 @@ def test_a_refused_event_holds_nothing_back_and_can_be_resent(shop, platform):
         return caller.attempt("POST", f"{path}/deliveries/{attempt['delivery']}/resend", {}).status
 
     assert resend(refused, shop.desk.browser("Ana")) == 403
+    shop.admin.put(path, {"enabled": False})
+    assert resend(refused) == 409 and not shop.history(path, 3)[0]["canResend"]
+    shop.admin.put(path, {"enabled": True})
     assert [resend(each) for each in (refused, refused, anonymous, later, {"delivery": "1-1"})] == [
         202, 409, 409, 409, 404]
     first, _, _, again = platform.wait(shop.meta_prefix, 4)

@@ -60,6 +60,9 @@ extension ProgramCommand: CommandFamily {
     }
 
     func evictedSessions(in state: RoutingState) -> [SessionID] {
+        if case .takeBack(let chat, _) = self {
+            return state.sessions.evicted.latest(of: chat).map { [$0] } ?? []
+        }
         guard case .update(let update, _, _) = self else { return [] }
         return state.evictedSessions(neededBy: .update(update))
     }

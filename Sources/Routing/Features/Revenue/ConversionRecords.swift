@@ -102,7 +102,7 @@ extension RoutingState {
         guard conversionSubject(sequence, of: id) != nil else { return .refused(.notFound) }
         guard var record = conversionRecord(sequence, of: id), record.isResendable,
             let subject = record.conversion.subject, let session = sessions[subject.session],
-            !isForgotten(session)
+            !isForgotten(session), destination.settings.isEnabled
         else { return .refused(.wrongState) }
         let old = record.conversion
         let queued = queueConversion(subject, for: id) {

@@ -33,7 +33,8 @@ extension ConversionHandlers {
             .flatMap { $0.attempt == attempt ? $0 : nil }
         (view.canResend, view.isResent) = (false, record?.isResent ?? false)
         guard let session, !state.isForgotten(session) else { return view }
-        view.canResend = record?.isResendable ?? false
+        let isEnabled = state.conversionDestination(id)?.settings.isEnabled == true
+        view.canResend = isEnabled && record?.isResendable == true
         view.sessionId = "\(session.id)"
         view.customer = .init(
             id: "\(session.user)", name: session.name.string, username: session.username.string)
@@ -57,7 +58,8 @@ extension ConversionHandlers {
 extension Problem {
     fileprivate static let notResendable = Problem(
         409, "wrong_state", "Conversion cannot be resent",
-        detail: "The conversion still waits, was delivered or resent, or must not be sent.",
+        detail: "The conversion still waits, was delivered or resent, or must not be sent, or its "
+            + "destination is disabled.",
         hint: "Read the history again, and choose an attempt with canResend.")
 
     fileprivate static let conversionQueueFull = Problem.invalid(
