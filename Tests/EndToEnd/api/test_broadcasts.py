@@ -84,13 +84,11 @@ def test_the_permission_alone_suffices_and_manage_does_not(shop):
 
 
 def test_a_button_that_telegram_would_refuse_is_saved_but_not_sent(shop):
-    for field, button in [
-            ("buttons[0].url", {"label": "a", "url": "https://localhost"}),
-            ("buttons[0].label", {"label": "\u200b"})]:
-        path = shop.draft(buttons=[button])
-        assert shop.refusal("POST", f"{path}/start")[::2] == (422, field)
-        assert shop.refusal("POST", f"{path}/trial", {"telegramId": "12345"})[::2] == (422, field)
-        assert shop.admin.get(path)["state"] == "draft"
+    path = shop.draft(buttons=[{"label": "a", "url": "https://localhost"}])
+    refusal = (422, "buttons[0].url")
+    assert shop.refusal("POST", f"{path}/start")[::2] == refusal
+    assert shop.refusal("POST", f"{path}/trial", {"telegramId": "12345"})[::2] == refusal
+    assert shop.admin.get(path)["state"] == "draft"
 
 
 def test_bad_input_names_its_field(shop):
@@ -100,6 +98,7 @@ def test_bad_input_names_its_field(shop):
             ("text", {"text": "x" * 4097}), ("text", {"text": {"default": "a", "??": "b"}}),
             ("fileId", {"fileId": "1"}), ("fileAs", {"fileAs": "video"}),
             ("buttons", {"buttons": [{"label": "a"}] * 9}), ("buttons[0].label", {"buttons": [{}]}),
+            ("buttons[0].label", {"buttons": [{"label": "\u200b"}]}),
             ("buttons[0].url", {"buttons": [{"label": "a", "url": "javascript:1"}]}),
             ("buttons[0].step", {"buttons": [{"label": "a", "step": "none"}]}),
             ("startAt", {"startAt": "tomorrow"})]:

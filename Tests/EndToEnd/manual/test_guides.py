@@ -32,6 +32,25 @@ def test_every_guide_with_code_blocks_has_a_test():
             assert f"test_{guide.stem.replace('-', '_')}" in globals()
 
 
+def test_ad_spend(new_desk):
+    desk = new_desk(links=["spring"])
+    project, link = f"/api/v1/projects/{desk.id}", desk.seeded.links[0]
+    entries, file, rates = (block.text for block in code_blocks(DOCS / "guides" / "ad-spend.md"))
+
+    def amounts():
+        items = desk.admin.get(f"{project}/spend", fresh=1)["items"]
+        return sorted((each["day"], each["amount"]) for each in items)
+
+    desk.admin.post(f"{project}/spend", json.loads(entries.replace('"42"', f'"{link["id"]}"')))
+    assert amounts() == [("2026-03-01", "120.00")]
+    headers = {"Cookie": desk.admin.cookie, "Origin": desk.admin.url, "Content-Type": "text/csv"}
+    answer = request(desk.admin.url, "POST", f"{project}/spend/import", headers, file.encode())
+    assert answer.status == 200
+    assert amounts() == [("2026-03-01", "120.00"), ("2026-03-02", "95.50")]
+    stored = desk.admin.put(f"{project}/outcome-types", json.loads(rates))
+    assert stored["rates"] == json.loads(rates)["rates"]
+
+
 def test_revenue(new_desk):
     desk = new_desk()
     lines = (DOCS / "guides" / "revenue.md").read_text().splitlines()

@@ -133,7 +133,8 @@ def documented_metrics():
 
 
 def test_the_documented_metrics_are_those_in_the_source():
-    name = r"\b(?:roundhouse|process)_[a-z_]+"
+    # `roundhouse_handover` is a kind of Bot API update.
+    name = r"\b(?!roundhouse_handover\b)(?:roundhouse|process)_[a-z_]+"
     in_source = set(re.findall(name, source("**/*.swift")))
     assert set(documented_metrics()) == in_source
     assert set(re.findall(name, operator_pages())) == in_source

@@ -1,7 +1,5 @@
 """A queued call whose client has gone is not sent, also behind the shipped load balancers."""
 
-import concurrent.futures
-import contextlib
 import http.client
 import json
 import urllib.parse
@@ -14,51 +12,76 @@ from driver.waiting import wait_until
 from load_balancers import KINDS
 from node_control import follower
 
-CALLS = 120
 HEADERS = {"Content-Type": "application/json"}
+# The fewest connections to Telegram that a node gives a bot's program.
+CONNECTIONS = 16
 
 
-@pytest.mark.parametrize("way", ["follower", *KINDS])
-def test_only_the_calls_that_were_sent_arrive_and_are_recorded(new_cluster, standin, way):
-    cluster = new_cluster(3, start=False, telegram=standin.url)
-    balancer = KINDS[way](cluster) if way in KINDS else None
-    cluster.start()
-    with balancer.running() if balancer else contextlib.nullcontext():
-        url, tls = (balancer.url, balancer.tls) if balancer else (follower(cluster).url, None)
-        desk = Desk(cluster, standin, ["Ana"], {"botProgram": {"enabled": True}},
-                    permissions=("view", "reply"), tls=tls)
-        standin.configure(desk.bot, rate_limited=False)
-        user, path = new_user(), f"{PROGRAM_PATH}/bot{desk.token}/sendMessage"
-        standin.customer_writes(desk.bot, user, "Hello")
+class Mailing:
+    """A program that writes to one customer and does not wait for the responses."""
 
-        def sent():
-            return [message["text"] for message in standin.chat(desk.bot, user)][1:]
+    def __init__(self, cluster, standin, url, tls=None):
+        self.standin, self.url, self.tls = standin, url, tls
+        self.desk = Desk(cluster, standin, ["Ana"], {"botProgram": {"enabled": True}},
+                         permissions=("view", "reply"), tls=tls)
+        self.user, self.path = new_user(), f"{PROGRAM_PATH}/bot{self.desk.token}/sendMessage"
+        standin.configure(self.desk.bot, rate_limited=False)
+        standin.customer_writes(self.desk.bot, self.user, "Hello")
 
-        def connect():
-            host = urllib.parse.urlsplit(url).netloc
-            connection = (http.client.HTTPSConnection(host, context=tls) if tls
-                          else http.client.HTTPConnection(host))
+    def body(self, text):
+        return json.dumps({"chat_id": self.user, "text": text}).encode()
+
+    def sent(self):
+        return [message["text"] for message in self.standin.chat(self.desk.bot, self.user)][1:]
+
+    def abandon(self, calls, after):
+        """Makes the calls, and closes their connections once Telegram has `after` of them."""
+        host = urllib.parse.urlsplit(self.url).netloc
+        connections = [http.client.HTTPSConnection(host, context=self.tls) if self.tls
+                       else http.client.HTTPConnection(host) for _ in range(calls)]
+        for connection in connections:
             connection.connect()
-            return connection
+        for number, connection in enumerate(connections):
+            connection.request("POST", self.path, self.body(f"Mail {number}"), HEADERS)
+        wait_until("the first calls are sent", lambda: len(self.sent()) >= after)
+        for connection in connections:
+            connection.close()
 
-        def send(text):
-            body = json.dumps({"chat_id": user, "text": text}).encode()
-            return request(url, "POST", path, HEADERS, body, tls=tls, timeout=30).status
-
-        with concurrent.futures.ThreadPoolExecutor(8) as pool:
-            connections = [connect() for _ in range(CALLS)]
-            for number, connection in enumerate(connections):
-                body = json.dumps({"chat_id": user, "text": f"Mail {number}"})
-                connection.request("POST", path, body, HEADERS)
-            wait_until("the first calls are sent", lambda: len(sent()) >= 30)
-            for connection in connections:
-                connection.close()
-            # Each node sends its calls in order, so these come after all that remain.
-            assert set(pool.map(send, ["Last"] * 6)) == {200}
-        assert len(sent()) < CALLS
+    def finish(self):
+        """Returns how many abandoned calls were sent, and checks that the history has them."""
+        # A node sends its calls in order, so this one comes after all that remain.
+        last = request(self.url, "POST", self.path, HEADERS, self.body("Last"), tls=self.tls)
+        assert last.status == 200
+        admin, customer = self.desk.admin, f"/api/v1/projects/{self.desk.id}/customers/{self.user}"
 
         def recorded():
-            summary = desk.admin.get(f"/api/v1/projects/{desk.id}/customers/{user}/summary")
-            return [item["text"] for item in desk.admin.history(summary["session"]["id"])]
+            session = admin.get(f"{customer}/summary")["session"]["id"]
+            return [item["text"] for item in admin.history(session)]
 
-        wait_until("the history has what was sent", lambda: sorted(recorded()) == sorted(sent()))
+        wait_until("the history has what was sent",
+                   lambda: sorted(recorded()) == sorted(self.sent()))
+        return len(self.sent()) - 1
+
+
+def test_calls_that_wait_for_the_rate_limit_are_dropped(new_cluster, standin):
+    cluster = new_cluster(3, telegram=standin.url)
+    mailing = Mailing(cluster, standin, follower(cluster).url)
+    mailing.abandon(200, after=30)
+    assert mailing.finish() < 200
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_calls_that_wait_for_a_connection_are_dropped(new_cluster, standin, kind):
+    cluster = new_cluster(3, start=False, telegram=standin.url,
+                          changes={"limits": {"botConnections": CONNECTIONS}})
+    balancer = KINDS[kind](cluster)
+    cluster.start()
+    with balancer.running():
+        # Each node has its own connections.
+        for node in cluster.nodes[1:]:
+            balancer.set_in_service(node, False)
+        mailing = Mailing(cluster, standin, balancer.url, balancer.tls)
+        standin.configure(mailing.desk.bot, delay_milliseconds=6000)
+        mailing.abandon(CONNECTIONS + 8, after=CONNECTIONS)
+        standin.configure(mailing.desk.bot, delay_milliseconds=0)
+        assert mailing.finish() == CONNECTIONS
