@@ -41,7 +41,8 @@ import Testing
     @Test func `a timer moved later acts once, at the later time`() throws {
         let loop = try EventLoop()
         var firedAt: [Int64] = []
-        let start = EventLoop.clock()
+        // Delays count from the start of the turn, which is earlier than the clock shows now.
+        let start = loop.now
         let timer = loop.schedule(after: .milliseconds(1)) { firedAt.append(EventLoop.clock()) }
         timer.reschedule(after: .milliseconds(10))
         loop.schedule(after: .milliseconds(20)) { loop.stop() }

@@ -79,7 +79,7 @@ extension RoutingState {
         write(ConversionRecord(conversion: conversion, attempt: attempt), for: id)
     }
 
-    /// Deletes the records that the history no longer needs. Skips give way to failures.
+    /// Deletes the records that the history no longer needs, skipped ones before failed ones.
     mutating func trimRecords(of id: ConversionDestinationID) {
         let records = conversionRecords(of: id)
         let resendable = records.filter(\.isResendable).map(\.attempt)

@@ -116,7 +116,7 @@ export function withTranslations(history, items) {
     });
 }
 
-/** Translates one message anew, from `sourceLanguage` if that is given. Returns the result. */
+/** Translates one message again, from `sourceLanguage` if that is given. Returns the result. */
 async function force(history, ordinal, text, sourceLanguage) {
     const { forced } = recordOf(history);
     const entry = { text, isLoading: true };
