@@ -50,7 +50,7 @@ struct RequestWatch {
     private var questions: [SessionID: [OutboxID]] = [:]
     /// The questions and comment prompts that have had their answer.
     private var answered: Set<OutboxID> = []
-    /// The questions that an edit or a caption may have answered. Neither settles a request.
+    /// The questions that an edit, a caption or an ambiguous number may have answered.
     private var perhapsAnswered: Set<OutboxID> = []
     private var scoredAt: [TelegramID: LogTime] = [:]
     /// The data of the menu's buttons that ask for a person.
@@ -122,10 +122,12 @@ struct RequestWatch {
         guard message.start == nil, message.text.utf8.first != UInt8(ascii: "/"),
             !isDiscarded(update, of: message.user)
         else { return false }
-        if message.kind == "text", let question = question(fitting: message),
-            answered.insert(question).inserted
-        {
-            return false
+        if message.kind == "text", let question = question(fitting: message) {
+            guard message.text != Workload.ambiguousNumber else {
+                perhapsAnswered.insert(question)
+                return false
+            }
+            if answered.insert(question).inserted { return false }
         }
         return update.payment == nil
     }
@@ -156,9 +158,12 @@ struct RequestWatch {
         guard !text.isEmpty else { return false }
         return switch kind {
         case .text: true
-        case .number: text.allSatisfy { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }
+        case .number:
+            message.text == Workload.ambiguousNumber
+                || text.allSatisfy { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }
         case .email: text.contains(UInt8(ascii: "@"))
-        case .phone, .anyPhone: false
+        case .anyPhone: text.first == UInt8(ascii: "+")
+        case .phone: false
         }
     }
 

@@ -5,6 +5,9 @@ import Wire
 /// Customers who react to what Telegram shows them, often not as they were told, and agents who end
 /// conversations while their customers write.
 extension Workload {
+    /// A valid answer for a text field. For a number field, the menu asks again.
+    static let ambiguousNumber: Text = "1.500"
+
     /// Telegram accepts one of the bot's messages, or a further part of its album. Returns its ID.
     @discardableResult func show(_ message: OutboxMessage, part: OutboxID? = nil) -> Int64 {
         let shown = TelegramChats.Message(
@@ -21,9 +24,11 @@ extension Workload {
         let selected = shown.last { $0.keyboard == .forceReply }?.id
         let answer: Text =
             switch shown.last.flatMap({ Self.questions[$0.text] }) {
-            case .number?: "4512"
+            case .number?:
+                senderLevel >= .fifth && nextMessageID % 6 == 1 ? Self.ambiguousNumber : "4512"
             case .email?: "ada@example.com"
-            case .text?, .phone?, .anyPhone?, nil: "hello"
+            case .anyPhone?: "+49 171 2345678"
+            case .text?, .phone?, nil: "hello"
             }
         // Some customers cannot answer a question, however often it is asked.
         if answer != "hello", chat.user.rawValue.isMultiple(of: 5) {

@@ -8,6 +8,7 @@ extension Workload {
     /// What each of the menu's questions asks for, by its text.
     static let questions: [Text: Menu.Answer] = [
         "Your order?": .number, "Your name?": .text, "Your address?": .email,
+        "Your phone?": .anyPhone,
     ]
     /// The step that hands over. Every button has the ID of its step as its label.
     static let personStep: Text = "person"
@@ -58,15 +59,17 @@ extension Workload {
             return Menu.Step(id: id, text: Localized(text), action: .question(question))
         }
         let person = Menu.Destination(language: "de", whenClosed: "email")
+        let asksForPhone = view?.state.level ?? .first >= .fifth && nextMessageID.isMultiple(of: 2)
         var steps = [
             Menu.Step(id: "main", text: "Hello", action: .buttons(buttons)),
             Menu.Step(id: "more", text: "Which?", action: .buttons(Array(buttons.dropFirst()))),
             question("order", "Your order?", next: "name"),
-            question("name", "Your name?", next: "faq"),
+            question("name", "Your name?", next: asksForPhone ? "phone" : "faq"),
             Menu.Step(id: Self.personStep, text: "Wait", action: .handover(person)),
             question("email", "Your address?", next: "faq"),
             Menu.Step(id: "faq", text: "Nine to five", action: .end),
         ]
+        if asksForPhone { steps.append(question("phone", "Your phone?", next: "faq")) }
         // The same position is then another step than in the previous version.
         if cluster.chance.happens(permille: 500) { steps.reverse() }
         let menu = Menu(

@@ -31,6 +31,9 @@ extension Workload {
             switch nextMessageID % 7 {
             case 0: entry.amount = Currency("EUR").flatMap { Money(units: 490, $0) }
             case 1: entry.transactionID = "1-1"
+            // A refund must be in its sale's currency, and a lead must not block its order's sale.
+            case 2: entry.amount = Currency("USD").flatMap { Money(units: 990, $0) }
+            case 3 where !isRefund: entry.type = "lead"
             default: break
             }
         }
