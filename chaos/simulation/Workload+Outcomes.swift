@@ -79,7 +79,8 @@ extension FinalCheck {
                 let name =
                     "\(outcome.kind) \(outcome.transactionID)/\(outcome.refundID) "
                     + "of project \(session.project)"
-                let details = "\(session.user) \(outcome.type) \(outcome.amount?.units ?? 0)"
+                let amount = outcome.amount.map { "\($0.units) \($0.currency)" } ?? ""
+                let details = "\(session.user) \(outcome.type) \(amount)"
                 guard seen.insert("\(name) \(details)").inserted,
                     outcome.isVoided || seen.insert(name).inserted
                 else { throw Violation("\(name) is there twice") }
