@@ -22,7 +22,8 @@ public struct PhoneCounts: Equatable, Sendable {
 ///
 /// It applies the log to a state of its own.
 struct PhoneWatch {
-    /// The time to open a session in every simulated project.
+    /// The time to open a session that the workload sets. Settings saved from a stale view can
+    /// bring the longer default back.
     static let openMilliseconds: Int64 = 200
     /// The most unconfirmed sessions of one agent that are promised a deadline.
     private static let maxUnconfirmed = 100
@@ -47,6 +48,8 @@ struct PhoneWatch {
     /// The index of each assignment to a visible page of an agent with a period, until the page
     /// may have confirmed it.
     private var unconfirmed: [SessionID: LogIndex] = [:]
+    /// The deadline of each unopened session that has been checked against its project's setting.
+    private var checkedDeadlines: [SessionID: LogTime] = [:]
     private(set) var counts = PhoneCounts()
 
     /// Takes the next committed command.
@@ -82,7 +85,7 @@ struct PhoneWatch {
             tenures[id]!.isOpened = true
             counts.opened += 1
         }
-        if command == .resetTime { (restartedAt, tenures) = (time, [:]) }
+        if command == .resetTime { (restartedAt, tenures, checkedDeadlines) = (time, [:], [:]) }
         for agent in chosenEnds.keys.sorted() {
             try checkUnopened(of: agent, at: entry.index)
             try checkEnd(of: agent, before, at: entry.index)
@@ -186,7 +189,7 @@ struct PhoneWatch {
         }
     }
 
-    private func checkUnopened(of agent: AgentID, at index: LogIndex) throws(Violation) {
+    private mutating func checkUnopened(of agent: AgentID, at index: LogIndex) throws(Violation) {
         let routing = state.routing
         let ids = routing.openSessions(of: agent).filter {
             routing.opening(of: routing.session($0)!).isAwaited
@@ -196,10 +199,12 @@ struct PhoneWatch {
         guard count <= 2 else {
             throw Violation("at \(index) \(agent) has \(count) unopened sessions")
         }
-        let unopened = ids.map { routing.opening(of: routing.session($0)!) }
-        let latest = time.adding(milliseconds: Self.openMilliseconds)
-        guard unopened.allSatisfy({ $0.due.map { $0 <= latest } ?? false }) else {
-            throw Violation("at \(index) \(agent) has too long to open a session")
+        for session in ids.compactMap(routing.session) {
+            let allowed = routing.project(session.project)?.settings.phoneOpenMilliseconds ?? 0
+            guard let due = routing.opening(of: session).due,
+                due == checkedDeadlines[session.id] || due <= time.adding(milliseconds: allowed)
+            else { throw Violation("at \(index) \(agent) has too long to open a session") }
+            checkedDeadlines[session.id] = due
         }
     }
 }
