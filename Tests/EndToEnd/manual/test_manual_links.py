@@ -47,8 +47,10 @@ def test_every_page_named_in_a_source_file_exists():
     assert not broken, "\n".join(broken)
 
 
-def test_the_readme_lists_every_page():
-    rows = table_rows(ROOT / "README.md", "Section")
-    listed = {ROOT / target for row in rows for target in relative_links(row["Pages"])}
+def test_the_index_lists_every_page():
+    index = DOCS / "README.md"
+    assert str(index.relative_to(ROOT)) in relative_links(prose(ROOT / "README.md"))
+    rows = table_rows(index, "Page")
+    listed = {index} | {DOCS / target for row in rows for target in relative_links(row["Page"])}
     missing = sorted(str(page.relative_to(ROOT)) for page in set(DOCS.rglob("*.md")) - listed)
     assert not missing, "\n".join(missing)
