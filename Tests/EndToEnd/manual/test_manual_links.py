@@ -4,7 +4,7 @@ import functools
 import re
 from pathlib import Path
 
-from manual_pages import DOCS, ROOT, anchors, prose, relative_links, table_rows
+from manual_pages import DOCS, ROOT, anchors, prose, relative_links
 
 FOLDERS = [".ci", "Sources", "Tests", "chaos", "cluster", "docs"]
 SOURCE_SUFFIXES = {
@@ -50,7 +50,6 @@ def test_every_page_named_in_a_source_file_exists():
 def test_the_index_lists_every_page():
     index = DOCS / "README.md"
     assert str(index.relative_to(ROOT)) in relative_links(prose(ROOT / "README.md"))
-    rows = table_rows(index, "Page")
-    listed = {index} | {DOCS / target for row in rows for target in relative_links(row["Page"])}
+    listed = {index} | {DOCS / target for target in relative_links(prose(index))}
     missing = sorted(str(page.relative_to(ROOT)) for page in set(DOCS.rglob("*.md")) - listed)
     assert not missing, "\n".join(missing)
