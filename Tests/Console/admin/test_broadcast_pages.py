@@ -100,8 +100,8 @@ def test_a_member_with_only_the_permission_sends_and_an_agent_sees_the_answer(of
         page.keyboard.type(text)
         label(page, f"Button {number}: target").select_option(label=target)
     button(page, "Add language").click()
-    label(page, "Language code").fill("zh")
-    page.keyboard.press("Enter")
+    label(page, "Language").select_option(label="Chinese")
+    button(page.get_by_role("dialog"), "Add language").click()
     expect(button(page, "Chinese")).to_be_focused()
     label(page, "Message").fill("好" * 1025)
     expect(page.locator(".mn-keys button")).to_have_text(

@@ -76,17 +76,18 @@ def test_settings_and_rules_are_saved(office, link):
     pools = f"/api/v1/projects/{office.project}/pools"
     pool = office.admin.post(pools, {"name": "Night shift", "only": {"tags": ["night"]}})["id"]
     page = open_link(office, link, "/settings")
-    values = {"Source": "print", "Campaign": "may", "Language": "pt-br",
+    values = {"Source": "print", "Campaign": "may",
               "Expires": "2090-01-01T10:30", "Preferred agent tags": "billing, lang:de"}
     for label, value in values.items():
         page.get_by_label(label, exact=True).fill(value)
+    page.get_by_label("Language", exact=True).select_option(label="Brazilian Portuguese")
     page.get_by_label("Visitors' IP addresses").select_option("truncated")
     page.get_by_role("checkbox", name="Ana").check()
     page.get_by_role("button", name="Add rule").press("Enter")
     rule = page.locator(".link-rules li")
     expect(rule.get_by_label("Parameter")).to_be_focused()
     rule.get_by_label("Value").fill("zh")
-    rule.get_by_label("Language").fill("zh")
+    rule.get_by_label("Language").select_option(label="Chinese")
     rule.get_by_label("Pool").select_option("Night shift")
     assert accessibility.violations(page) == []
     save(page)
@@ -94,7 +95,7 @@ def test_settings_and_rules_are_saved(office, link):
         expect(page.get_by_label(label, exact=True).first).to_have_value(value)
     expect(page.get_by_role("checkbox", name="Ana")).to_be_checked()
     stored = office.admin.get(link)
-    assert stored["addresses"] == "truncated"
+    assert (stored["addresses"], stored["language"]) == ("truncated", "pt-br")
     assert stored["rules"] == [
         {"name": "lang", "value": "zh", "project": office.project, "pool": pool, "language": "zh"}]
 

@@ -164,9 +164,11 @@ def test_a_manager_orders_and_tags_the_team_and_makes_a_pool(office):
     field(page, "Wei: In scope").uncheck()
     field(page, "Ana: Manage").check()
     field(page, "Ana: Skills").fill("Billing")
-    field(page, "Ana: Languages").fill("German")
-    refused(page, field(page, "Ana: Languages"), "not a language code")
-    field(page, "Ana: Languages").fill("de, pt-BR")
+    for language in ("German", "French", "Brazilian Portuguese"):
+        button(page, "Ana: Add language").click()
+        field(page, "Language").select_option(label=language)
+        button(page.get_by_role("dialog"), "Add language").click()
+    button(page, "Remove French").click()
     save(page)
     project = stored(office)
     members = {each["agent"]["name"]: each for each in project["members"]}
@@ -264,10 +266,16 @@ def test_messages_their_languages_and_tags_are_edited(office):
     assert desk["cannedReplies"] == [{"name": "Thanks", "text": "Thank you"}]
 
     button(page, "Add language").first.click()
-    page.keyboard.type("Chinese")
+    expect(field(page, "Language").first).to_be_focused()
     field(page, "Text in this language").first.fill("你好")
-    refused(page, field(page, "Language code").first, "such as zh")
-    field(page, "Language code").first.fill("zh-Hans")
+    refused(page, field(page, "Language").first, "Choose a language")
+    field(page, "Language").first.select_option(label="Other…")
+    field(page, "Language code").fill("Chinese")
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("dialog")).to_contain_text("Enter a language code")
+    field(page, "Language code").fill("zh-Hans")
+    page.keyboard.press("Enter")
+    expect(field(page, "Language").first.locator(":checked")).to_have_text("Simplified Chinese")
     assert violations(page) == []
     save(page)
     assert stored(office, "/desk")["translations"] == {

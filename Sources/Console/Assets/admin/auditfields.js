@@ -90,7 +90,8 @@ function label(name, item, names) {
     }
     if (!has(`audit.field.${name}`)) return `${name} ${item}`.trim();
     if (item && TRANSLATED.includes(name)) {
-        return t('audit.inLanguage', { field: t(`audit.field.${name}`), language: item });
+        return t('audit.inLanguage',
+            { field: t(`audit.field.${name}`), language: languageName(item) });
     }
     // The link's ID at the end only tells apart links that had the same code.
     if (name === 'spend') return t('audit.field.spend', { item: item.replace(/ #\d+$/, '') });

@@ -3,17 +3,15 @@
 
 import { select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
-import { labelled, languageName } from '../../lib/format.js';
+import { labelled } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { controlText, readValue, valueControl } from '../../lib/profiles.js';
-import { isLanguage } from '../../lib/rules.js';
 import { digits } from '../../lib/typed.js';
+import { languagePicker } from '../languagepicker.js';
 
 await loadTexts('customers');
 
 const MAX_DAYS = 3660;
-const SUGGESTED_LANGUAGES = ['ar', 'de', 'en', 'es', 'fa', 'fr', 'hi', 'id', 'it', 'ja', 'ko', 'pl',
-    'pt', 'ru', 'th', 'tr', 'uk', 'uz', 'vi', 'zh'];
 const COMPARISONS = {
     text: ['contains', 'is', 'isNot'], link: ['contains', 'is', 'isNot'],
     number: ['is', 'isNot', 'atLeast', 'atMost'], date: ['atLeast', 'atMost', 'is', 'isNot'],
@@ -100,19 +98,10 @@ export function fieldCondition({ fields }, { key, op: chosen, value }) {
 
 export function languageCondition(code = '') {
     const title = t('panel.language');
-    const input = h('input', {
-        value: code, list: 'customer-languages', placeholder: t('customers.languageExample'),
-        autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false',
-    });
-    const suggestions = h('datalist', { id: 'customer-languages' },
-        SUGGESTED_LANGUAGES.map((value) => h('option', { value }, languageName(value))));
+    const control = languagePicker(code);
     return {
-        title, controls: [named(input, 'value', title), suggestions], part: () => 'language',
-        read: () => {
-            const value = input.value.trim().toLowerCase();
-            return value && (isLanguage(value)
-                ? { value } : { error: t('customers.error.language') });
-        },
+        title, controls: [named(control, 'value', title)], part: () => 'language',
+        read: () => control.value && { value: control.value },
     };
 }
 

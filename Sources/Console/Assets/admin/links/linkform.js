@@ -9,6 +9,7 @@ import { t } from '../../lib/i18n.js';
 import { tell } from '../../lib/notice.js';
 import { guardEdits } from '../../lib/unsaved.js';
 import { state } from '../../state/store.js';
+import { languagePicker } from '../languagepicker.js';
 import { codeInput, explainTakenCode } from './linkparts.js';
 import { keeping, rulesField } from './linkrules.js';
 
@@ -36,7 +37,7 @@ export async function linkForm(link, reload) {
         enabled: inputs.enabled.checked, open: inputs.open.value,
         expires: momentOf(inputs.expires.value, link.expires),
         pool: inputs.pool.value, prefer: inputs.pool.value ? NOBODY : preferred.value(),
-        language: inputs.language.value.trim(), addresses: inputs.addresses.value,
+        language: inputs.language.value, addresses: inputs.addresses.value,
         utm: Object.fromEntries(UTM.map((key, at) => [key, utm[at].value.trim()])),
         rules: rules.value(), programStart: start?.value.trim(),
     });
@@ -54,7 +55,7 @@ export async function linkForm(link, reload) {
     h('h2', t('link.form.routing')),
     h('p.hint.link-wide', t('link.form.routingHint', { project: project.name })),
     field(t('link.pool'), inputs.pool, t('link.form.poolHint')),
-    field(t('link.by.language'), inputs.language, t('link.form.languageHint')),
+    field(t('link.by.language'), inputs.language),
     preferred.node,
     h('h2', t('link.form.utm')), h('p.hint.link-wide', t('link.form.utmHint')),
     UTM.map((key, at) => field(t(`link.by.${key}`), utm[at])),
@@ -81,10 +82,7 @@ function basics(link, pools) {
         open: select(OPENS.map((key) => [key, t(`link.open.${key}`)]), link.open ?? 'web'),
         enabled: h('input', { type: 'checkbox', checked: link.enabled }),
         pool: select(keeping(pools, link.pool), link.pool ?? ''),
-        language: h('input', {
-            maxlength: 35, value: link.language ?? '', autocapitalize: 'none',
-            spellcheck: 'false',
-        }),
+        language: languagePicker(link.language, { none: t('link.form.ownLanguage') }),
         addresses: select(ADDRESSES.map((key) => [key, t(`link.addresses.${key}`)]),
             link.addresses ?? 'whole'),
     };

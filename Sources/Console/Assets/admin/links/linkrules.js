@@ -4,6 +4,7 @@ import { field, select } from '../../lib/dialog.js';
 import { h, icon } from '../../lib/dom.js';
 import { labelled } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
+import { languagePicker } from '../languagepicker.js';
 
 await loadTexts('link');
 
@@ -54,9 +55,8 @@ function row(rule, names, poolsOf) {
             name: 'value', value: rule.value, maxlength: 100, spellcheck: 'false',
         })),
         field(t('common.project'), project), field(t('link.pool'), pool),
-        field(t('link.by.language'), h('input', {
-            name: 'language', value: rule.language ?? '', maxlength: 35, spellcheck: 'false',
-        })),
+        field(t('link.by.language'),
+            languagePicker(rule.language, { name: 'language', none: t('link.rule.sameLanguage') })),
         h('button.bare', {
             type: 'button', 'aria-label': t('link.rule.remove'), onclick: () => node.remove(),
         }, icon('close')));

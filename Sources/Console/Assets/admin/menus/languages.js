@@ -1,17 +1,11 @@
 // The choice of the language version that is edited and previewed.
 
-import { ask, field, formDialog } from '../../lib/dialog.js';
+import { ask } from '../../lib/dialog.js';
 import { h, icon, iconButton } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { isLanguage } from '../../lib/rules.js';
-import { plain } from '../../lib/typed.js';
-import { line } from '../projects/controls.js';
-import { validate } from '../projects/validation.js';
+import { addLanguage } from '../languagepicker.js';
 import { DEFAULT, LIMITS, languagesOf } from './model.js';
 import { languageName } from './words.js';
-
-const SUGGESTED = ['ar', 'de', 'en', 'es', 'fa', 'fr', 'hi', 'id', 'it', 'ja', 'ko', 'pt', 'ru',
-    'tr', 'uk', 'vi', 'zh'];
 
 /** Offers the languages of `editor.texts()`, and calls `editor.speak(language)` with a choice. */
 export function languageBar(editor) {
@@ -25,24 +19,10 @@ export function languageBar(editor) {
     }
 
     function add() {
-        const codeIn = (text) => plain(text).toLowerCase().replace('_', '-');
-        const code = line('', (text) => !isLanguage(codeIn(text)) && t('menu.language.bad'),
-            { list: 'menu-languages', autocapitalize: 'none' });
-        const dialog = formDialog(t('menu.language.add'), [
-            field(t('menu.language.code'), code.node, t('menu.language.hint')),
-            h('datalist', { id: 'menu-languages' }, SUGGESTED.filter((each) => !languages.has(each))
-                .map((value) => h('option', { value }, languageName(value)))),
-        ], {
-            verb: t('menu.language.add'),
-            submit: ({ form }) => {
-                if (!validate(form)) return false;
-                languages.add(codeIn(code.value()));
-                dialog.addEventListener('close', () => choose(codeIn(code.value())));
-                return true;
-            },
-        });
-        dialog.classList.add('ps-dialog');
-        code.input.focus();
+        addLanguage([...languages], (code) => {
+            languages.add(code);
+            choose(code);
+        }, t('menu.language.hint'));
     }
 
     async function remove() {

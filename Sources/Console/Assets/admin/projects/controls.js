@@ -99,7 +99,7 @@ export function rowList(entries, { kind, make, fresh, add, remove, move, max }) 
     const button = h('button', {
         type: 'button',
         onclick: () => {
-            append(fresh()).querySelector('input').focus();
+            append(fresh()).querySelector('input, .ps-versions select').focus();
             announceEdit(list);
         },
     }, icon('plus'), add);

@@ -2,8 +2,9 @@
 
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { isLanguage } from '../../lib/rules.js';
-import { line, paragraph, rowList } from './controls.js';
+import { languagePicker } from '../languagepicker.js';
+import { paragraph, rowList } from './controls.js';
+import { checked } from './validation.js';
 
 const MAX_VERSIONS = 20;
 
@@ -29,25 +30,20 @@ export function localizedText(text, limit, isRequired = false, attributes = {}) 
         kind: 'versions', max: MAX_VERSIONS, fresh: () => ['', ''],
         add: t('projects.localized.add'), remove: t('projects.localized.remove'),
         make: ([code, words]) => {
-            const language = line(code, languageError, {
-                'aria-label': t('projects.localized.language'), placeholder: 'zh',
-                title: t('projects.localized.language'), autocapitalize: 'none',
-            });
+            const language = checked(languagePicker(code,
+                { 'aria-label': t('projects.localized.language') }), languageError);
             const version = paragraph(words, limit, true,
                 { rows: 2, 'aria-label': t('projects.localized.text') });
             return {
-                node: [language.node, version.node],
-                value: () => [language.value().toLowerCase(), version.value()],
+                node: [language, version.node],
+                value: () => [language.value, version.value()],
             };
         },
     });
     versions.button.classList.add('quiet');
 
-    function languageError(typed) {
-        const code = typed.toLowerCase();
-        if (!isLanguage(code) && !Object.hasOwn(known, code)) {
-            return t('projects.localized.badLanguage');
-        }
+    function languageError(code) {
+        if (!code) return t('projects.localized.badLanguage');
         return versions.value().filter(([each]) => each === code).length > 1
             && t('projects.localized.duplicate');
     }

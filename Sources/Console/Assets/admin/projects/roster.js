@@ -2,8 +2,9 @@
 
 import { empty, pill } from '../page.js';
 import { face, h, icon, iconButton, set, setText } from '../../lib/dom.js';
+import { languageName } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
-import { isLanguage } from '../../lib/rules.js';
+import { addLanguage } from '../languagepicker.js';
 import { announceEdit, line, tagsError, tagsIn } from './controls.js';
 import { facts } from './form.js';
 import { reorderable, step } from './reorder.js';
@@ -12,27 +13,44 @@ const PERMISSIONS = ['reply', 'transfer', 'view', 'manage', 'broadcast'];
 const LANGUAGE = 'lang:';
 const MAX_TAGS = 64;
 
+/** The languages that a member speaks. `named` adds the member's name to a label. */
+function languageList(codes, named) {
+    const chosen = new Set(codes);
+    const label = t('projects.team.languages');
+    const node = h('div.ps-languages', { role: 'group', 'aria-label': named(label) });
+    const add = iconButton('plus', named(t('projects.localized.add')),
+        () => addLanguage([...chosen], (code) => change(() => chosen.add(code))));
+    const entry = (code) => h('span.ps-language', languageName(code),
+        iconButton('close', t('projects.team.removeLanguage', { name: languageName(code) }),
+            () => change(() => chosen.delete(code))));
+    const draw = () => node.replaceChildren(h('span', label), ...[...chosen].map(entry), add);
+
+    function change(edit) {
+        edit();
+        draw();
+        add.focus();
+        announceEdit(node);
+    }
+
+    draw();
+    return { node, value: () => [...chosen] };
+}
+
 /** A member's tags as two fields. `countError` checks the number of tags in the whole project. */
 function tagFields(name, tags, countError) {
     const namesLanguage = (tag) => tag.startsWith(LANGUAGE);
     const named = (label) => t('projects.team.fieldOf', { name, label });
-    const languages = line(
-        tags.filter(namesLanguage).map((tag) => tag.slice(LANGUAGE.length)).join(', '),
-        (text) => {
-            const tag = tagsIn(text).find((each) => !isLanguage(each)
-                && !tags.includes(LANGUAGE + each));
-            return tag ? t('projects.error.language', { tag }) : isEdited() && countError();
-        }, { 'aria-label': named(t('projects.team.languages')), autocapitalize: 'none' });
+    const languages = languageList(
+        tags.filter(namesLanguage).map((tag) => tag.slice(LANGUAGE.length)), named);
     const skills = line(tags.filter((tag) => !namesLanguage(tag)).join(', '),
         (text) => tagsError(tagsIn(text)) || isEdited() && countError(),
         { 'aria-label': named(t('projects.team.skills')), autocapitalize: 'none' });
     const typed = () => [...new Set([
-        ...tagsIn(languages.value()).map((code) => LANGUAGE + code), ...tagsIn(skills.value())])];
+        ...languages.value().map((code) => LANGUAGE + code), ...tagsIn(skills.value())])];
     const first = String(typed());
     const isEdited = () => String(typed()) !== first;
     return {
-        node: h('div.ps-membertags',
-            h('label', t('projects.team.languages'), languages.node),
+        node: h('div.ps-membertags', languages.node,
             h('label', t('projects.team.skills'), skills.node)),
         value: () => (isEdited() ? typed() : tags),
     };
