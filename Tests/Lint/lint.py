@@ -15,7 +15,7 @@ HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
 FOLDERS = [".ci", "Sources", "Tests", "chaos", "cluster", "docs"]
 # The length of exempt.txt. Lower it when you remove an entry; never raise it.
-EXEMPT_COUNT = 196
+EXEMPT_COUNT = 195
 BIOME_VERSION = "2.4.10"
 
 

@@ -9,8 +9,8 @@ APPLY = """async (inputs) => {
     const [rules, typed, money, walk, words, controls, ads, addresses, entities, highlight] =
         await Promise.all([
             'lib/rules', 'lib/typed', 'lib/money', 'admin/menus/walk', 'admin/menus/words',
-            'admin/projects/controls', 'admin/ads/destinationform', 'inbox/conversation/addresses',
-            'inbox/conversation/entities', 'inbox/highlight',
+            'admin/projects/controls', 'admin/ads/destinationform', 'lib/richtext/addresses',
+            'lib/richtext/entities', 'inbox/highlight',
         ].map((name) => import(`/assets/${name}.js`)));
     const answers = await import('/assets/admin/menus/answers.js');
     const functions = {

@@ -22,14 +22,14 @@ function loadModules() {
     loading ??= Promise.all([
         import('./conversation/conversation.js'), import('./panel.js'), import('./actions.js'),
         loadStyles('/assets/inbox/conversation/talk.css'),
-        loadStyles('/assets/inbox/conversation/editor.css'),
+        loadStyles('/assets/lib/richtext/editor.css'),
         loadStyles('/assets/inbox/panel.css'),
     ]);
     return loading;
 }
 
 whenUnrelayed(() => Promise.allSettled([
-    queued(() => import('./conversation/emoji.js')),
+    queued(() => import('../lib/richtext/emoji.js')),
     queued(() => import('./conversation/snooze.js')),
     queued(() => import('./mentions.js')), queued(() => import('./bulk/selection.js')),
 ]));

@@ -6,7 +6,7 @@ import { t } from '../lib/i18n.js';
 import { choice, choose } from '../lib/theme.js';
 import { LISTS, state } from '../state/store.js';
 import { doesEnterSend } from './conversation/sendkey.js';
-import { keyLabel, SHORTCUTS } from './conversation/toolbar.js';
+import { keyLabel, SHORTCUTS } from '../lib/richtext/toolbar.js';
 
 await loadStyles('/assets/inbox/shortcuts.css');
 

@@ -4,7 +4,7 @@ import { h, icon, loadStyles } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { bubble, messageContent } from './bubble.js';
 import { eventLine } from './events.js';
-import { link } from './format.js';
+import { link } from '../../lib/richtext/format.js';
 import { readableData } from './miniapp.js';
 import { quoteOf } from './quotes.js';
 

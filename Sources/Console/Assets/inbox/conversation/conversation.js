@@ -2,7 +2,7 @@
 
 import { act, actionsFor } from '../actions.js';
 import { filesOf } from '../../lib/attachable.js';
-import { hasFiles } from './clipboard.js';
+import { hasFiles } from '../../lib/richtext/clipboard.js';
 import { cannotTakeText, openComposer } from './composer.js';
 import './strayfiles.js';
 import { face, h, icon, iconButton, reconcile, setText } from '../../lib/dom.js';

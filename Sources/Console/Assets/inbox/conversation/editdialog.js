@@ -2,9 +2,9 @@
 
 import { field, formDialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
-import { openEditor } from './editor.js';
-import { trimmed } from './entities.js';
-import { linkError } from './formatdialogs.js';
+import { openEditor } from '../../lib/richtext/editor.js';
+import { trimmed } from '../../lib/richtext/entities.js';
+import { linkError } from '../../lib/richtext/formatdialogs.js';
 import { t } from '../../lib/i18n.js';
 import { revise, ruleWarning } from './sending.js';
 import { submitOnSendKey } from './sendkey.js';

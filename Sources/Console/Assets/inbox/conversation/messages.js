@@ -4,7 +4,7 @@
 import { ask } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { paragraph } from './format.js';
+import { paragraph } from '../../lib/richtext/format.js';
 import { alertNotLoaded } from '../../lib/notice.js';
 import { revise } from './sending.js';
 import { replyButton } from './quotes.js';

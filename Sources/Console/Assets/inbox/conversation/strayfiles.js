@@ -4,7 +4,7 @@
 import { refuse } from '../../lib/attachable.js';
 import { t } from '../../lib/i18n.js';
 import { state } from '../../state/store.js';
-import { hasFiles, pastedFiles } from './clipboard.js';
+import { hasFiles, pastedFiles } from '../../lib/richtext/clipboard.js';
 
 const isUnhandled = (event) => !event.defaultPrevented && state.me && state.route.area !== 'admin';
 

@@ -3,7 +3,7 @@
 import { h, set } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { clock, day } from '../../lib/format.js';
-import { joined } from './entities.js';
+import { joined } from '../../lib/richtext/entities.js';
 import { withHiding } from './hiding.js';
 import { renderItem } from './kinds.js';
 import { withMenuPaths } from './menupath.js';

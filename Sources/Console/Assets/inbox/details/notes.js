@@ -3,7 +3,7 @@
 import { Problem, call, newKey, post } from '../../lib/api.js';
 import { h, icon } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { keyLabel } from '../conversation/toolbar.js';
+import { keyLabel } from '../../lib/richtext/toolbar.js';
 import { mentionPicker, mentionsIn } from './mentioning.js';
 import { conclusively } from '../../state/outcome.js';
 import { absorbSession, isWritable, may, project, talk } from '../../state/store.js';

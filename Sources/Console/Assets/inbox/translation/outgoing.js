@@ -5,7 +5,7 @@ import { languageName } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { isAmong, languageOptions, readLanguages } from '../../lib/languages.js';
 import { changed, itemsOf, state, translates } from '../../state/store.js';
-import { trimmed } from '../conversation/entities.js';
+import { trimmed } from '../../lib/richtext/entities.js';
 import { isTranslating, isUndetected } from './incoming.js';
 import { hasLetters, openPreview, reviewedMessage, sourceOf } from './preview.js';
 import {

@@ -8,7 +8,7 @@ import { loadTexts, t } from '../../lib/i18n.js';
 import { languageCode, readLanguages } from '../../lib/languages.js';
 import { explain } from '../../lib/notice.js';
 import { changed, isWritable, state } from '../../state/store.js';
-import { trimmed } from '../conversation/entities.js';
+import { trimmed } from '../../lib/richtext/entities.js';
 import { submitOnSendKey } from '../conversation/sendkey.js';
 import { backTranslation } from './back.js';
 import { TIMEOUT } from './incoming.js';

@@ -6,7 +6,7 @@ import { has, loadTexts, parts, t } from '../../lib/i18n.js';
 import { isAmong, languageCode, readLanguages } from '../../lib/languages.js';
 import { retryButton } from '../../lib/notice.js';
 import { state } from '../../state/store.js';
-import { paragraph } from '../conversation/format.js';
+import { paragraph } from '../../lib/richtext/format.js';
 
 await loadTexts('translation');
 

@@ -3,10 +3,10 @@
 // The browser performs typing, composition and corrections, and the editor then reads the text
 // back. The editor performs every other edit itself, because browsers disagree about them.
 
-import { h, setText } from '../../lib/dom.js';
-import { t } from '../../lib/i18n.js';
-import { queued } from '../../lib/modules.js';
-import { alertNotLoaded } from '../../lib/notice.js';
+import { h, setText } from '../dom.js';
+import { t } from '../i18n.js';
+import { queued } from '../modules.js';
+import { alertNotLoaded } from '../notice.js';
 import { isAddress, misleads, withoutStaleLinks } from './addresses.js';
 import {
     cleared, difference, editable, EMPTY, inherited, replaced, sliced, spliced, styled, wholeLines,

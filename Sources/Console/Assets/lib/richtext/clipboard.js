@@ -1,6 +1,6 @@
 // Decides whether a paste or a drop means files or text.
 
-import { filesOf } from '../../lib/attachable.js';
+import { filesOf } from '../attachable.js';
 
 /** Whether a drag event carries files. */
 export const hasFiles = (event) => [...event.dataTransfer?.types ?? []].includes('Files');

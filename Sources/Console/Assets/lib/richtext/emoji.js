@@ -1,10 +1,10 @@
 // The emoji picker. Its search field keeps the focus, and the arrow keys move through the grid.
 
-import { h, loadStyles, set, setText } from '../../lib/dom.js';
-import { language, loadTexts, t } from '../../lib/i18n.js';
+import { h, loadStyles, set, setText } from '../dom.js';
+import { language, loadTexts, t } from '../i18n.js';
 import { GROUPS } from './emojilist.js';
 
-await Promise.all([loadTexts('emoji'), loadStyles('/assets/inbox/conversation/emoji.css')]);
+await Promise.all([loadTexts('emoji'), loadStyles('/assets/lib/richtext/emoji.css')]);
 
 /** As in emoji.css. */
 const COLUMNS = 8;

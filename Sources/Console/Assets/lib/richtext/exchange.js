@@ -1,8 +1,8 @@
 // Cut, copy, paste, drag and drop of formatted text in an editor.
 
-import { h } from '../../lib/dom.js';
-import { readHTML } from '../../lib/pasted/html.js';
-import '../../lib/pasted/textareas.js';
+import { h } from '../dom.js';
+import { readHTML } from '../pasted/html.js';
+import '../pasted/textareas.js';
 import { webAddress } from './addresses.js';
 import { pastedFiles } from './clipboard.js';
 import { conforming, editable, EMPTY, sliced } from './entities.js';

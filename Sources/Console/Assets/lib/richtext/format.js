@@ -1,7 +1,7 @@
 // Renders a text with its Bot API entities, whose offsets are UTF-16 units.
 
-import { h } from '../../lib/dom.js';
-import { t } from '../../lib/i18n.js';
+import { h } from '../dom.js';
+import { t } from '../i18n.js';
 
 const BLOCKS = ['pre', 'blockquote'];
 const ADDRESS = /^https?:\/\//i;

@@ -1,9 +1,9 @@
 // Dialogs for the formatting that needs a value: a link's address and a code block's language.
 
-import { field, formDialog } from '../../lib/dialog.js';
-import { h } from '../../lib/dom.js';
-import { t } from '../../lib/i18n.js';
-import { plain } from '../../lib/typed.js';
+import { field, formDialog } from '../dialog.js';
+import { h } from '../dom.js';
+import { t } from '../i18n.js';
+import { plain } from '../typed.js';
 import { ADDRESS_BYTES, isTooLong, misleads, webAddress } from './addresses.js';
 
 function addressError(typed, label) {

@@ -1,7 +1,7 @@
 // The formatting commands: their buttons, and the shortcuts of Telegram Desktop.
 
-import { h, icon, set } from '../../lib/dom.js';
-import { t } from '../../lib/i18n.js';
+import { h, icon, set } from '../dom.js';
+import { t } from '../i18n.js';
 
 const IS_APPLE = /Mac|iPhone|iPad/.test(navigator.platform);
 

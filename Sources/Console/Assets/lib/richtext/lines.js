@@ -1,6 +1,6 @@
 // Converts between formatted text and the content of an editable element, one block per line.
 
-import { h } from '../../lib/dom.js';
+import { h } from '../dom.js';
 
 /** The element of each entity type, from the outside in. */
 const TAGS = {

@@ -1,7 +1,7 @@
 // <rich-text>: an editable element that shows formatted text. Like a <textarea>, it has `value`,
 // `placeholder` and a selection in UTF-16 offsets that outlasts the focus. See editor.js for edits.
 
-import { set } from '../../lib/dom.js';
+import { set } from '../dom.js';
 import { linesOf, pointAt, readLines } from './lines.js';
 
 class RichText extends HTMLElement {
