@@ -103,6 +103,19 @@ package enum API {
             var hasRatings: Bool?
             /// True while messages can be translated.
             var translation: Bool?
+            /// Absent below feature level 5, where the console lists every feature.
+            var visibleFeatures: FeatureReasons?
+        }
+        struct FeatureReasons: Encodable {
+            var turnedOn: [String]
+            var inUse: [String]
+            var permitted: [String]
+
+            init(_ visible: VisibleFeatures) {
+                turnedOn = visible.turnedOn.map(\.word)
+                inUse = visible.inUse.map(\.word)
+                permitted = visible.permitted.map(\.word)
+            }
         }
     }
     /// A customer.

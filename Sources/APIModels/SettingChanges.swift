@@ -41,6 +41,17 @@ extension API {
             }
         }
 
+        private static func index(
+            of word: String, among words: [String], in field: SettingField
+        ) throws(Problem) -> Int {
+            if let index = words.firstIndex(of: word.unpadded) { return index }
+            let suggestion = Spelling.suggestion(for: word, among: words)
+            throw .invalidField(
+                field.name, .choice,
+                "does not accept the value \"\(word)\"" + (suggestion.isEmpty ? "." : suggestion),
+                hint: "Use one of: \(words.joined(separator: ", ")).")
+        }
+
         private static func change(
             of field: SettingField, _ body: KeyedDecodingContainer<FieldKey>, _ key: FieldKey
         ) throws -> Change {
@@ -65,15 +76,7 @@ extension API {
             case .word(let words, _, let set):
                 let word = try body.decode(String.self, forKey: key)
                 return { settings throws(Problem) in
-                    guard let index = words.firstIndex(of: word.unpadded) else {
-                        let suggestion = Spelling.suggestion(for: word, among: words)
-                        throw .invalidField(
-                            field.name, .choice,
-                            "does not accept the value \"\(word)\""
-                                + (suggestion.isEmpty ? "." : suggestion),
-                            hint: "Use one of: \(words.joined(separator: ", ")).")
-                    }
-                    set(index, &settings)
+                    set(try Self.index(of: word, among: words, in: field), &settings)
                 }
             case .count(let path, let max, _):
                 return try number(0...Int(max)) { $1[keyPath: path] = UInt32($0) }
@@ -108,6 +111,17 @@ extension API {
                 return { settings throws(Problem) in
                     settings.ratings = try ratings.settings(replacing: settings.ratings)
                 }
+            case .optionalFeatures:
+                let given = try body.decode([String].self, forKey: key)
+                return { settings throws(Problem) in
+                    let all = OptionalFeature.allCases
+                    let words = all.map(\.word)
+                    var chosen: Set<Int> = []
+                    for word in given {
+                        chosen.insert(try Self.index(of: word, among: words, in: field))
+                    }
+                    settings.optionalFeatures = chosen.sorted().map { all[$0] }
+                }
             }
         }
     }
@@ -136,6 +150,7 @@ extension SettingField {
         case .hours: try put(settings.hours.map(API.HoursBody.init))
         case .botProgram: try put(API.BotProgramBody(settings.botProgram))
         case .ratings: try put(API.RatingsBody(settings.ratings))
+        case .optionalFeatures: try put(settings.optionalFeatures.map(\.word))
         }
     }
 }

@@ -527,3 +527,34 @@ extension RoutingState {
         customerSchema(of: project).purged(profile) == profile
     }
 }
+
+// MARK: The console's navigation
+
+extension RoutingState {
+    /// Nil below level 5, which cannot store the switches. It reads no sessions.
+    public func visibleFeatures(of project: Project) -> VisibleFeatures? {
+        guard level >= .fifth else { return nil }
+        return VisibleFeatures(
+            of: project, inUse: OptionalFeature.allCases.filter { isUsed($0, by: project) })
+    }
+
+    private func isUsed(_ feature: OptionalFeature, by project: Project) -> Bool {
+        let id = project.id
+        return switch feature {
+        case .customers: !customerSchema(of: id).isEmpty || hasSegments(id)
+        case .broadcasts: hasBroadcasts(id)
+        case .menu: menu(of: id).draft != nil
+        case .ratings: project.settings.ratings != RatingSettings()
+        case .translation: translation(of: id).settings != TranslationSettings()
+        case .revenue:
+            outcomeTypes(of: id) != OutcomeTypes() || hasDestinations(id)
+                || !adSpend(of: id).isEmpty
+        case .botProgram: project.settings.botProgram != BotProgramSettings()
+        }
+    }
+
+    /// Tells consoles that `visibleFeatures` may have changed.
+    mutating func didChangeFeatureUse(in project: ProjectID) {
+        if level >= .fifth { draft.applied.events.append(.projectChanged(project)) }
+    }
+}

@@ -81,7 +81,8 @@ extension RoutingState {
             outcomeTypesRevision: outcomeTypesRevision(of: project.id),
             hasBot: hasBot(project.id) ? true : nil,
             hasRatings: project.settings.ratings.enabled ? true : nil,
-            translation: translates(project.id) ? true : nil)
+            translation: translates(project.id) ? true : nil,
+            visibleFeatures: visibleFeatures(of: project).map(API.Me.FeatureReasons.init))
     }
 
     /// A session as lists show it to an agent.

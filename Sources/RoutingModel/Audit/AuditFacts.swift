@@ -86,6 +86,9 @@ extension AuditFacts {
                 add("ratingQuestion", ratings.question.auditText)
                 add("ratingCommentPrompt", ratings.commentPrompt.auditText)
                 add("ratingThanks", ratings.thanks.auditText)
+            case .optionalFeatures:
+                guard !settings.optionalFeatures.isEmpty else { continue }
+                add(name, Text(settings.optionalFeatures.map(\.word).joined(", ")))
             }
         }
     }

@@ -141,6 +141,8 @@ public struct ProjectSettings: Hashable, Sendable {
     public var phoneAvailabilityMilliseconds: Int64?
     /// The time within which such an agent must open a session; nil: no deadline.
     public var phoneOpenMilliseconds: Int64? = 120_000
+    /// The features that are turned on in the console's navigation, in the order of their cases.
+    public var optionalFeatures: [OptionalFeature] = []
     /// Settings with defaults.
     public init(
         name: Text, botUsername: Text, sealedToken: [UInt8] = [], sealedSecret: [UInt8] = []
@@ -225,6 +227,7 @@ extension ProjectSettings {
         SettingField(
             "phoneOpenSeconds", .timeout(\.phoneOpenMilliseconds, max: 3_600, never: 0), number: 27,
             since: .fourth),
+        SettingField("features", .optionalFeatures, number: 31, since: .fifth),
     ]
     private static let year = 31_536_000
 

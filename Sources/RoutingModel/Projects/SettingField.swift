@@ -32,6 +32,8 @@ public struct SettingField: Sendable {
         case botProgram
         /// `ProjectSettings.ratings`.
         case ratings
+        /// `ProjectSettings.optionalFeatures`.
+        case optionalFeatures
 
         /// One of the cases of an enum.
         package static func choice<Choice: SettingChoice>(_ path: Path<Choice>) -> Kind {
@@ -93,6 +95,7 @@ extension SettingField {
         case .hours: return coded(\.hours)
         case .botProgram: return coded(\.botProgram)
         case .ratings: return coded(\.ratings)
+        case .optionalFeatures: return coded(\.optionalFeatures)
         case .word(let words, let get, let set):
             // Stored as the word, so that the order of the cases can change.
             let standard = words.firstIndex(of: get(Self.defaults))!
@@ -115,6 +118,9 @@ extension SettingField {
         case .flag, .word, .assignOffline, .hours: true
         case .botProgram: settings.botProgram.isInRange
         case .ratings: settings.ratings.isInRange
+        case .optionalFeatures:
+            settings.optionalFeatures
+                == OptionalFeature.allCases.filter(settings.optionalFeatures.contains)
         case .count(let path, let max, _): settings[keyPath: path] <= max
         case .optionalCount(let path, let max):
             settings[keyPath: path].map { (1...max).contains($0) } ?? true
@@ -131,7 +137,9 @@ extension SettingField {
         case .text(let path, _): settings[keyPath: path] = settings[keyPath: path].presence
         case .botProgram: settings.botProgram.handoverCommands = []
         case .ratings: settings.ratings = settings.ratings.forJournal
-        case .flag, .word, .count, .optionalCount, .seconds, .timeout, .assignOffline, .hours: break
+        case .flag, .word, .count, .optionalCount, .seconds, .timeout, .assignOffline, .hours,
+            .optionalFeatures:
+            break
         }
     }
 }

@@ -63,6 +63,7 @@ import Wire
             case .ratings:
                 [#"{"enabled":true,"askComment":false,"poorAtMost":1,"delaySeconds":0,"#]
                     .map { $0 + #""question":"How?","commentPrompt":"Why?","thanks":"Bye"}"# }
+            case .optionalFeatures: [#"["menu"]"#, #"["customers","botProgram"]"#]
             case .hours:
                 [#"{"zone":"UTC","week":[{"day":"mon","from":"09:00","to":"17:00"}],"#]
                     .map { $0 + #""outside":"hold"}"# }
@@ -160,6 +161,7 @@ import Wire
         case .botProgram:
             above.botProgram.idleSeconds = BotProgramSettings.Limits.idleSeconds.upperBound + 1
         case .ratings: above.ratings.poorAtMost = RatingSettings.Limits.poorAtMost.upperBound + 1
+        case .optionalFeatures: above.optionalFeatures = [.menu, .menu]
         case .count(let path, let max, _): above[keyPath: path] = max + 1
         case .optionalCount(let path, let max): above[keyPath: path] = max + 1
         case .seconds(let path, let max): above[keyPath: path] = Int64(max) * 1000 + 1

@@ -31,6 +31,7 @@ extension RoutingState {
     /// levels are read for ever and written in the new form when they change next.
     private mutating func migrate() {
         if level == .fourth { beginTotals() }
+        if level == .fifth { for project in projects { didChangeFeatureUse(in: project.id) } }
         guard level == .second else { return }
         beginOnlineTime()
         beginTimers()

@@ -5,17 +5,31 @@ import Wire
 /// Uses: Moderation, Profiles, Programs.
 struct BroadcastFeature: Feature {
     var all: [BroadcastID: Broadcast] = [:]
+    /// The size of `all` by project, only for the projects that have any.
+    var counts: [ProjectID: Int] = [:]
     /// Pairs of an unsubscribed customer and a broadcast, for the projects that have some.
     var unsubscribed: [ProjectID: PackedPairs] = [:]
     /// Erasure and retention restore a session first, which takes its results out of this.
     var evicted = EvictedResults()
+
+    mutating func put(_ broadcast: Broadcast) {
+        guard all.updateValue(broadcast, forKey: broadcast.id) == nil else { return }
+        counts[broadcast.project, default: 0] += 1
+    }
+
+    mutating func remove(_ id: BroadcastID) -> Broadcast {
+        let broadcast = all.removeValue(forKey: id)!
+        let left = counts[broadcast.project]! - 1
+        counts[broadcast.project] = left == 0 ? nil : left
+        return broadcast
+    }
 
     static let commands: [any CommandFamily.Type] = [BroadcastCommand.self]
     static let tables: [RowTable: TableDefinition] = [
         .broadcast: .loaded(.major, journal: .redact(JournalBase.broadcast), customerData: false) {
             state, row throws(WireError) in
             let id = BroadcastID(row.major)
-            state.features.broadcasts.all[id] = try Broadcast(id: id, value: row.value)
+            state.features.broadcasts.put(try Broadcast(id: id, value: row.value))
         },
         .broadcastProgress: .owned(.major, journal: .omit, customerData: false) {
             state, row throws(WireError) in

@@ -11,6 +11,8 @@ extension RoutingState {
         features.broadcasts.all.values.filter { $0.project == project }.sorted { $0.id < $1.id }
     }
 
+    func hasBroadcasts(_ project: ProjectID) -> Bool { features.broadcasts.counts[project] != nil }
+
     /// The scheduled and sending broadcasts of all projects, oldest first.
     public var activeBroadcasts: [Broadcast] {
         features.broadcasts.all.values.filter { $0.state == .scheduled || $0.state == .sending }
@@ -57,7 +59,8 @@ extension RoutingState {
         if let refusal = refusal(of: id, by: by, unless: [.draft, .cancelled, .done]) {
             return .refused(refusal)
         }
-        let project = features.broadcasts.all.removeValue(forKey: id)!.project
+        let project = features.broadcasts.remove(id).project
+        if !hasBroadcasts(project) { didChangeFeatureUse(in: project) }
         draft.applied.write(.broadcast, id.rawValue, as: nil)
         draft.applied.write(.broadcastProgress, id.rawValue, as: nil)
         updateFileUse(in: project)
@@ -210,7 +213,8 @@ extension RoutingState {
     }
 
     private mutating func store(_ broadcast: Broadcast) {
-        features.broadcasts.all[broadcast.id] = broadcast
+        if !hasBroadcasts(broadcast.project) { didChangeFeatureUse(in: broadcast.project) }
+        features.broadcasts.put(broadcast)
         draft.applied.write(.broadcast, broadcast.id.rawValue, as: broadcast.encoded())
         updateFileUse(in: broadcast.project)
     }

@@ -74,6 +74,7 @@ extension RoutingState {
         for (number, step) in menu.steps.enumerated() {
             if let id = step.picture, !canUse(id, in: project) { menu.steps[number].picture = nil }
         }
+        if self.menu(of: project).draft == nil { didChangeFeatureUse(in: project) }
         changeMenu(of: project) { $0.draft = menu }
         return .done(id: project.rawValue)
     }

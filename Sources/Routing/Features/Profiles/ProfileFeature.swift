@@ -6,7 +6,20 @@ import Wire
 struct ProfileFeature: Feature {
     /// Only for the projects that ever had one.
     var schemas: [ProjectID: CustomerSchema] = [:]
-    var segments: [SegmentID: Segment] = [:]
+    private(set) var segments: [SegmentID: Segment] = [:]
+    /// The size of `segments` by project, only for the projects that have any.
+    private(set) var segmentCounts: [ProjectID: Int] = [:]
+
+    mutating func put(_ segment: Segment) {
+        guard segments.updateValue(segment, forKey: segment.id) == nil else { return }
+        segmentCounts[segment.project, default: 0] += 1
+    }
+
+    mutating func remove(_ id: SegmentID) {
+        let project = segments.removeValue(forKey: id)!.project
+        let left = segmentCounts[project]! - 1
+        segmentCounts[project] = left == 0 ? nil : left
+    }
 
     static let commands: [any CommandFamily.Type] = [ProfileCommand.self, SegmentCommand.self]
     static let tables: [RowTable: TableDefinition] = [
@@ -20,7 +33,7 @@ struct ProfileFeature: Feature {
         .segment: .loaded(.major, journal: .omit, customerData: false) {
             state, row throws(WireError) in
             let id = SegmentID(row.major)
-            state.features.profiles.segments[id] = try Segment(id: id, value: row.value)
+            state.features.profiles.put(try Segment(id: id, value: row.value))
         },
     ]
 

@@ -50,6 +50,10 @@ extension RoutingState {
         features.profiles.segments.values.filter { $0.project == project }.sorted { $0.id < $1.id }
     }
 
+    func hasSegments(_ project: ProjectID) -> Bool {
+        features.profiles.segmentCounts[project] != nil
+    }
+
     func hasSegment(_ id: SegmentID) -> Bool { features.profiles.segments[id] != nil }
 
     /// A segment of a project.
@@ -72,7 +76,8 @@ extension RoutingState {
         let segment = Segment(
             id: id ?? SegmentID(now.index), project: project, name: name,
             filter: resolve(filter, in: project).filter)
-        features.profiles.segments[segment.id] = segment
+        if !hasSegments(project) { didChangeFeatureUse(in: project) }
+        features.profiles.put(segment)
         draft.applied.write(.segment, segment.id.rawValue, as: segment.encoded())
         return .done(id: segment.id.rawValue)
     }
@@ -80,7 +85,8 @@ extension RoutingState {
     mutating func removeSegment(_ id: SegmentID, of project: ProjectID, by: AgentID?) -> Outcome {
         guard isManager(by, of: project) else { return .refused(.forbidden) }
         guard segment(id, of: project) != nil else { return .refused(.notFound) }
-        features.profiles.segments[id] = nil
+        features.profiles.remove(id)
+        if !hasSegments(project) { didChangeFeatureUse(in: project) }
         draft.applied.write(.segment, id.rawValue, as: nil)
         return .done(id: id.rawValue)
     }

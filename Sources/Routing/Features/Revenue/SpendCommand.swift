@@ -94,6 +94,7 @@ extension RoutingState {
             count += (entry.amount == nil ? 0 : 1) - (old == nil ? 0 : 1)
         }
         guard count <= AdSpend.maxEntries else { return .refused(.invalid(SpendCommand.full)) }
+        if (count == 0) != adSpend(of: id).isEmpty { didChangeFeatureUse(in: id) }
         for entry in changes { writeSpend(entry, of: id) }
         return .done(id: Int64(changes.count))
     }
