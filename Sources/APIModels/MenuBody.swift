@@ -22,15 +22,31 @@ extension API {
             var url: String?
         }
 
+        /// A button of a step, which unlike that of a broadcast can set something.
+        struct StepButton: Codable {
+            var label: LocalizedText?
+            var step, url: String?
+            var sets: Effect?
+        }
+
+        struct Effect: Codable {
+            var tag, field, value, language: String?
+        }
+
         /// Has the fields of every type of step, but reads and writes only those of its own.
         struct Step {
             var id: String
             var type: String
             var text: LocalizedText?
             var picture: String?
-            var buttons: [Button]?
+            var name: String?
+            var keywords: [String]?
+            /// Whether the request has the key `name`, which older clients do not know.
+            var knowsNames = true
+            var buttons: [StepButton]?
             var answer, field, next: String?
-            var retry, contactLabel: LocalizedText?
+            var retry, contactLabel, skipLabel: LocalizedText?
+            var allowBack, allowSkip: Bool?
             var poolId, language, whenClosed: String?
             var tags: [String]?
         }
@@ -69,8 +85,9 @@ extension API {
             try fields.encode(steps, forKey: .steps)
         }
 
-        /// The menu, which is well-formed and within the limits but may be incomplete.
-        package func menu() throws(Problem) -> Menu {
+        /// The menu, which is well-formed and within the limits but may be incomplete. `saved` is
+        /// the draft that it replaces.
+        package func menu(replacing saved: Menu? = nil) throws(Problem) -> Menu {
             var menu = Menu(start: Text(start ?? ""), back: try back.checked("back"))
             menu.timeoutSeconds = timeoutSeconds ?? menu.timeoutSeconds
             for (place, entry) in (commands ?? []).enumerated() {
@@ -86,7 +103,10 @@ extension API {
                         link: try API.checkedID(entry.linkId, "links[\(place)].linkId"),
                         step: Text(entry.step ?? "")))
             }
-            for (place, step) in steps.enumerated() {
+            for (place, var step) in steps.enumerated() {
+                if let old = saved?.steps.first(where: { $0.id == Text(step.id) }) {
+                    step.keepOmitted(of: old)
+                }
                 menu.steps.append(try step.checked("steps[\(place)]"))
             }
             if let violation = menu.violation { throw Problem(violation) }
@@ -99,19 +119,25 @@ extension API.MenuBody.Step: Codable {
     private enum CodingKeys: CodingKey {
         case id, type, text, picture, buttons, answer, field, next, retry, contactLabel
         case poolId, tags, language, whenClosed
+        case name, keywords, allowBack, allowSkip, skipLabel
     }
 
     init(_ step: Menu.Step) {
         self.init(
             id: step.id.string, type: step.action.kind.word, text: API.LocalizedText(step.text),
             picture: step.picture.map { "\($0)" })
+        name = step.name.unlessEmpty
+        keywords = step.keywords.isEmpty ? nil : step.keywords.map(\.string)
         switch step.action {
         case .buttons(let list):
-            buttons = list.map(API.MenuBody.Button.init)
+            buttons = list.map(API.MenuBody.StepButton.init)
         case .question(let question):
             (answer, field) = (question.answer.word, question.field.unlessEmpty)
             (next, retry) = (question.next.unlessEmpty, question.retry.unlessEmpty)
             contactLabel = question.contactLabel.unlessEmpty
+            allowBack = question.allowsBack ? true : nil
+            allowSkip = question.allowsSkip ? true : nil
+            skipLabel = question.skipLabel.unlessEmpty
         case .handover(let to):
             (poolId, tags) = (
                 to.pool.map { "\($0)" }, to.tags.isEmpty ? nil : to.tags.map(\.string)
@@ -131,11 +157,15 @@ extension API.MenuBody.Step: Codable {
         self.init(
             id: try fields.decode(String.self, forKey: .id), type: word, text: try read(.text),
             picture: try read(.picture))
+        (name, keywords) = (try read(.name), try read(.keywords))
+        knowsNames = fields.contains(.name)
         switch Menu.Kind.allCases.first(where: { $0.word == word }) {
         case .buttons: buttons = try read(.buttons)
         case .question:
             (answer, field, next) = (try read(.answer), try read(.field), try read(.next))
             (retry, contactLabel) = (try read(.retry), try read(.contactLabel))
+            (allowBack, allowSkip) = (try read(.allowBack), try read(.allowSkip))
+            skipLabel = try read(.skipLabel)
         case .handover:
             (poolId, tags) = (try read(.poolId), try read(.tags))
             (language, whenClosed) = (try read(.language), try read(.whenClosed))
@@ -150,6 +180,8 @@ extension API.MenuBody.Step: Codable {
         var fields = encoder.container(keyedBy: CodingKeys.self)
         try fields.encode(id, forKey: .id)
         try fields.encode(type, forKey: .type)
+        try fields.encode(name, forKey: .name)
+        try fields.encodeIfPresent(keywords, forKey: .keywords)
         try fields.encode(text, forKey: .text)
         try fields.encode(picture, forKey: .picture)
         try fields.encodeIfPresent(buttons, forKey: .buttons)
@@ -158,6 +190,9 @@ extension API.MenuBody.Step: Codable {
         try fields.encodeIfPresent(next, forKey: .next)
         try fields.encodeIfPresent(retry, forKey: .retry)
         try fields.encodeIfPresent(contactLabel, forKey: .contactLabel)
+        try fields.encodeIfPresent(allowBack, forKey: .allowBack)
+        try fields.encodeIfPresent(allowSkip, forKey: .allowSkip)
+        try fields.encodeIfPresent(skipLabel, forKey: .skipLabel)
         try fields.encodeIfPresent(poolId, forKey: .poolId)
         try fields.encodeIfPresent(tags, forKey: .tags)
         try fields.encodeIfPresent(language, forKey: .language)
@@ -165,9 +200,12 @@ extension API.MenuBody.Step: Codable {
     }
 
     fileprivate func checked(_ path: String) throws(Problem) -> Menu.Step {
-        Menu.Step(
+        var step = Menu.Step(
             id: Text(id), text: try text.checked("\(path).text"),
             picture: try optionalIdentifier(picture, "\(path).picture"), action: try action(path))
+        step.name = Text(name?.unpadded ?? "")
+        step.keywords = (keywords ?? []).map { Text($0.unpadded) }
+        return step
     }
 
     private func action(_ path: String) throws(Problem) -> Menu.Action {
@@ -179,13 +217,15 @@ extension API.MenuBody.Step: Codable {
             }
             return .buttons(checked)
         case .question:
-            return .question(
-                Menu.Question(
-                    try API.choice(
-                        answer ?? "text", "\(path).answer", Menu.Answer.allCases, \.word),
-                    field: Text(field ?? ""), next: Text(next ?? ""),
-                    retry: try retry.checked("\(path).retry"),
-                    contactLabel: try contactLabel.checked("\(path).contactLabel")))
+            var question = Menu.Question(
+                try API.choice(
+                    answer ?? "text", "\(path).answer", Menu.Answer.allCases, \.word),
+                field: Text(field ?? ""), next: Text(next ?? ""),
+                retry: try retry.checked("\(path).retry"),
+                contactLabel: try contactLabel.checked("\(path).contactLabel"))
+            (question.allowsBack, question.allowsSkip) = (allowBack ?? false, allowSkip ?? false)
+            question.skipLabel = try skipLabel.checked("\(path).skipLabel")
+            return .question(question)
         case .handover:
             return .handover(
                 Menu.Destination(
@@ -208,6 +248,26 @@ extension API.MenuBody.Button {
         Menu.Button(
             try label.checked("\(path).label"), step: Text(step ?? ""),
             url: Text(url?.unpadded ?? ""))
+    }
+}
+
+extension API.MenuBody.StepButton {
+    init(_ button: Menu.Button) {
+        let (plain, effect) = (API.MenuBody.Button(button), button.effect)
+        self.init(label: plain.label, step: plain.step, url: plain.url)
+        guard !effect.isEmpty else { return }
+        sets = API.MenuBody.Effect(
+            tag: effect.tag.unlessEmpty, field: effect.field.unlessEmpty,
+            value: effect.value.unlessEmpty, language: effect.language.unlessEmpty)
+    }
+
+    func checked(_ path: String) throws(Problem) -> Menu.Button {
+        var button = try API.MenuBody.Button(label: label, step: step, url: url).checked(path)
+        button.effect = Menu.Effect(
+            tag: Text(sets?.tag ?? ""), field: Text(sets?.field ?? ""),
+            value: Text(sets?.value?.unpadded ?? ""),
+            language: Text(sets?.language ?? "").lowercased)
+        return button
     }
 }
 

@@ -41,21 +41,61 @@ extension Menu.LinkStart: Coded {
 }
 
 extension Menu.Step: Coded {
+    /// What level 5 adds. A flag beside the step's type says that these follow its action.
+    private static let extras = ExtraFields<Menu.Step>([
+        .init(1, \.name, default: ""), .init(2, \.keywords, default: []),
+        .init(3, \.effects, default: []), .init(4, \.question.allowsBack, default: false),
+        .init(5, \.question.allowsSkip, default: false),
+        .init(6, \.question.skipLabel, default: ""),
+    ])
+
+    /// Whether level 4 cannot store the step.
+    package var needsLevel5: Bool {
+        !Self.extras.areDefault(in: self) || action.question?.answer == .anyPhone
+    }
+
+    /// One for each button, or none if no button sets anything.
+    private var effects: [Menu.Effect] {
+        get { action.buttons.allSatisfy(\.effect.isEmpty) ? [] : action.buttons.map(\.effect) }
+        set {
+            guard case .buttons(var buttons) = action, buttons.count == newValue.count else {
+                return
+            }
+            for place in buttons.indices { buttons[place].effect = newValue[place] }
+            action = .buttons(buttons)
+        }
+    }
+
+    /// The other types of steps have the defaults, and ignore changes.
+    private var question: Menu.Question {
+        get { action.question ?? Menu.Question(.text, field: "", next: "") }
+        set { if action.kind == .question { action = .question(newValue) } }
+    }
+
     package func encode(into writer: inout ByteWriter) {
         writer.put(id)
         writer.put(text)
         writer.put(picture)
-        writer.put(action)
+        let hasExtras = !Self.extras.areDefault(in: self)
+        writer.u8(action.kind.rawValue, isLonger: hasExtras)
+        action.encodeValues(into: &writer)
+        if hasExtras { Self.extras.encode(self, into: &writer) }
     }
 
     package init(from r: inout ByteReader) throws(WireError) {
-        self.init(id: try r.take(), text: try r.take(), picture: try r.take(), action: try r.take())
+        self.init(id: try r.take(), text: try r.take(), picture: try r.take(), action: .end)
+        let start = r.offset
+        let (number, hasExtras) = try r.u8OrLonger()
+        guard let kind = Menu.Kind(rawValue: number) else { throw r.unknown(number, at: start) }
+        action = try Menu.Action(kind, from: &r)
+        guard hasExtras else { return }
+        try Self.extras.decode(into: &self, from: &r)
+        if Self.extras.areDefault(in: self) { throw WireError(.badValue("step"), offset: start) }
     }
 }
 
-extension Menu.Action: Coded {
-    package func encode(into writer: inout ByteWriter) {
-        writer.put(kind)
+extension Menu.Action {
+    fileprivate func encodeValues(into writer: inout ByteWriter) {
         switch self {
         case .buttons(let buttons): writer.put(buttons)
         case .question(let question):
@@ -69,8 +109,7 @@ extension Menu.Action: Coded {
         }
     }
 
-    package init(from r: inout ByteReader) throws(WireError) {
-        let kind: Menu.Kind = try r.takeCase()
+    fileprivate init(_ kind: Menu.Kind, from r: inout ByteReader) throws(WireError) {
         switch kind {
         case .buttons: self = .buttons(try r.take())
         case .question:
@@ -108,5 +147,16 @@ extension Menu.Button: Coded {
 
     package init(from r: inout ByteReader) throws(WireError) {
         self.init(try r.take(), step: try r.take(), url: try r.take())
+    }
+}
+
+extension Menu.Effect: Coded {
+    package func encode(into writer: inout ByteWriter) {
+        for text in [tag, field, value, language] { writer.put(text) }
+    }
+
+    package init(from r: inout ByteReader) throws(WireError) {
+        self.init(
+            tag: try r.take(), field: try r.take(), value: try r.take(), language: try r.take())
     }
 }

@@ -14,6 +14,12 @@ extension Menu {
         public static let commands = 20
         /// Links with a first step of their own.
         public static let links = 100
+        /// Keywords of all steps together.
+        public static let keywords = 100
+        /// A keyword.
+        public static let keyword = 64
+        /// A step's name.
+        public static let name = 64
         /// Bytes of a step's ID, and of a command.
         public static let id = 32
         /// Bytes of a field's key.
@@ -81,7 +87,12 @@ extension Menu {
         do {
             try checkStarts()
             try Self.require(steps.count, atMost: Limits.steps, "steps")
+            var keywords = 0
             for (number, step) in steps.enumerated() {
+                keywords += step.keywords.count
+                try Self.require(
+                    keywords <= Limits.keywords, "steps[\(number)].keywords",
+                    "must have at most \(Limits.keywords) entries in all steps together", .count)
                 try check(step, "steps[\(number)]")
                 try Self.require(
                     index(of: step.id) == number, "steps[\(number)].id", "must be unique", .unique)
@@ -124,6 +135,12 @@ extension Menu {
 
     private func check(_ step: Step, _ path: String) throws(Violation) {
         try Self.require(Self.isStepID(step.id), "\(path).id", Self.idRule)
+        try Self.require(line: step.name, atMost: Limits.name, "\(path).name")
+        for (number, keyword) in step.keywords.enumerated() {
+            let field = "\(path).keywords[\(number)]"
+            try Self.require(!keyword.isEmpty, field, "must not be empty", .length)
+            try Self.require(line: keyword, atMost: Limits.keyword, field)
+        }
         let length = step.picture == nil ? Limits.text : Limits.caption
         try Self.require(step.text, atMost: length, "\(path).text")
         switch step.action {
@@ -138,14 +155,13 @@ extension Menu {
             try Self.require(target: question.next, "\(path).next")
             try Self.require(question.retry, atMost: Limits.text, "\(path).retry")
             try Self.require(question.contactLabel, atMost: Limits.label, "\(path).contactLabel")
+            try Self.require(question.skipLabel, atMost: Limits.label, "\(path).skipLabel")
         case .handover(let to):
             try Self.require(to.tags.count, atMost: DeskBook.Limits.tagsPerSession, "\(path).tags")
             try Self.require(
                 to.tags.allSatisfy { (1...DeskBook.Limits.name).contains($0.utf8.count) },
                 "\(path).tags", "must be tags of the project")
-            try Self.require(
-                to.language.isEmpty || Localized.isLanguage(to.language), "\(path).language",
-                "must be a language tag in lower case, such as en or pt-br")
+            try Self.require(language: to.language, "\(path).language")
             try Self.require(target: to.whenClosed, "\(path).whenClosed")
         case .end: break
         }
@@ -155,12 +171,39 @@ extension Menu {
     package static func check(_ button: Button, _ path: String) throws(Violation) {
         try require(button.label, atMost: Limits.label, "\(path).label")
         try require(target: button.step, "\(path).step")
+        try check(button.effect, "\(path).sets")
         guard !button.url.isEmpty else { return }
+        // Telegram does not report the press of such a button.
+        try require(
+            button.effect.isEmpty, "\(path).sets", "cannot be combined with a URL", .conflict)
         try require(
             button.step.isEmpty, "\(path).url", "cannot be combined with a step", .conflict)
         try require(
             Self.isURL(button.url), "\(path).url",
             "must be an https, http or tg URL of at most \(Limits.url) bytes")
+    }
+
+    private static func check(_ effect: Effect, _ path: String) throws(Violation) {
+        try require(
+            effect.tag.utf8.count <= ProfileLimits.nameBytes, "\(path).tag",
+            "must be a customer tag of the project")
+        try require(
+            effect.field.utf8.count <= Limits.field, "\(path).field", "must be a field's key")
+        try require(
+            effect.value.utf8.count <= ProfileLimits.valueBytes, "\(path).value",
+            "must have at most \(ProfileLimits.valueBytes) bytes", .length)
+        try require(language: effect.language, "\(path).language")
+    }
+
+    private static func require(language: Text, _ field: String) throws(Violation) {
+        try require(
+            language.isEmpty || Localized.isLanguage(language), field,
+            "must be a language tag in lower case, such as en or pt-br")
+    }
+
+    private static func require(line: Text, atMost limit: Int, _ field: String) throws(Violation) {
+        try require(Localized(line), atMost: limit, field)
+        try require(line.utf8.allSatisfy { $0 >= 0x20 }, field, "must be one line")
     }
 
     private static let idRule = "must be 1 to \(Limits.id) Latin letters, digits, _ or -"

@@ -14,6 +14,10 @@ public struct Menu: Hashable, Sendable {
         public var picture: StoredFileID?
         /// What follows the message.
         public var action: Action
+        /// What the team calls the step; may be empty. See `Menu.title` (level 5).
+        public var name: Text = ""
+        /// The messages that open the step, as the manager wrote them (level 5).
+        public var keywords: [Text] = []
 
         /// A step of these parts.
         public init(id: Text, text: Localized, picture: StoredFileID? = nil, action: Action) {
@@ -40,6 +44,16 @@ public struct Menu: Hashable, Sendable {
             case .handover: .handover
             case .end: .end
             }
+        }
+
+        /// Nil for the other types of steps.
+        public var question: Question? {
+            if case .question(let question) = self { question } else { nil }
+        }
+
+        /// Empty for the other types of steps.
+        public var buttons: [Button] {
+            if case .buttons(let buttons) = self { buttons } else { [] }
         }
     }
 
@@ -73,11 +87,33 @@ public struct Menu: Hashable, Sendable {
         public var step: Text
         /// See `Menu.isURL`.
         public var url: Text
+        /// What a press sets. Only a menu stores it, and a broadcast has none (level 5).
+        public var effect = Effect()
 
         /// A button of these parts.
         public init(_ label: Localized, step: Text = "", url: Text = "") {
             (self.label, self.step, self.url) = (label, step, url)
         }
+    }
+
+    /// What a button sets for the customer who presses it. An empty part sets nothing.
+    public struct Effect: Hashable, Sendable {
+        /// The name of the customer tag to add.
+        public var tag: Text
+        /// The key of a customer field.
+        public var field: Text
+        /// The value for that field.
+        public var value: Text
+        /// The customer's language from now on, in lower case.
+        public var language: Text
+
+        /// An effect of these parts.
+        public init(tag: Text = "", field: Text = "", value: Text = "", language: Text = "") {
+            (self.tag, self.field, self.value, self.language) = (tag, field, value, language)
+        }
+
+        /// Whether it sets nothing.
+        public var isEmpty: Bool { self == Effect() }
     }
 
     /// What a question accepts.
@@ -120,6 +156,12 @@ public struct Menu: Hashable, Sendable {
         public var retry: Localized
         /// The label of the contact button; empty for the built-in one.
         public var contactLabel: Localized
+        /// Whether it offers Back. This and the following fields exist from level 5 on.
+        public var allowsBack = false
+        /// Whether it offers Skip, which leads to `next` without an answer.
+        public var allowsSkip = false
+        /// The label of Skip; empty for the built-in one.
+        public var skipLabel: Localized = ""
 
         /// A question of these parts.
         public init(

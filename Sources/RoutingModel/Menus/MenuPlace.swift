@@ -69,6 +69,7 @@ public struct MenuPlace: Hashable, Sendable {
 
 /// An accepted press, by which a double tap is recognised.
 package struct MenuPress: Hashable, Sendable {
+    /// `MenuPlace.prompt`, or `typed`.
     package var prompt: Int64
     /// The button's position, counted from 1; 0 is Back.
     package var choice: Int64
@@ -79,10 +80,12 @@ package struct MenuPress: Hashable, Sendable {
     }
 
     package static let back: Int64 = 0
+    /// A question's only other button.
+    package static let skip: Int64 = 1
+    /// The prompt of a press that arrived as a message with the button's label (level 5).
+    package static let typed: Int64 = 0
     /// For how long the same press counts as a double tap, and not as an old button.
     static let doubleTapMilliseconds: Int64 = 10_000
-
-    package var via: MenuVisit.Via { choice == Self.back ? .back : .button }
 
     /// Whether a later press is the second of a double tap.
     package func isRepeated(by other: MenuPress) -> Bool {
@@ -215,6 +218,6 @@ extension MenuPress: Coded {
 }
 
 extension Menu {
-    /// The number by which a button names a step in every version: the hash of its ID.
+    /// The number by which a button names a step's ID, or its own label, in every version.
     package static func key(of id: Text) -> Int64 { Int64(id.masked.string, radix: 16) ?? 0 }
 }

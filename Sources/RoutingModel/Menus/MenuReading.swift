@@ -12,6 +12,12 @@ public struct MenuReading: Hashable, Sendable {
         /// If it is a number that no number field can take: the IDs of the number questions that
         /// accept it, because they keep it as typed in a text field. The journal has no fields.
         package var textSteps: [Text] = []
+        /// The keyword that the message is, as the menu spells it; empty if it is none.
+        package var keyword: Text = ""
+        /// Whether it is the label of a question's Back. A reply keyboard's buttons send theirs.
+        package var isBack = false
+        /// The IDs of the questions whose Skip has the message as its label.
+        package var skippedSteps: [Text] = []
 
         package init(hasFile: Bool) { self.hasFile = hasFile }
     }
@@ -37,6 +43,8 @@ public struct MenuReading: Hashable, Sendable {
         var reading = self
         reading.command = command.masked
         reading.details?.textSteps = details?.textSteps.map(\.masked) ?? []
+        reading.details?.keyword = details?.keyword.masked ?? ""
+        reading.details?.skippedSteps = details?.skippedSteps.map(\.masked) ?? []
         return reading
     }
 }
@@ -57,11 +65,15 @@ extension MenuReading.Details: Coded {
         writer.put(hasFile)
         writer.put(isAmbiguous)
         writer.put(textSteps)
+        writer.put(keyword)
+        writer.put(isBack)
+        writer.put(skippedSteps)
     }
 
     package init(from r: inout ByteReader) throws(WireError) {
         self.init(hasFile: try r.take())
         (isAmbiguous, textSteps) = (try r.take(), try r.take())
+        (keyword, isBack, skippedSteps) = (try r.take(), try r.take(), try r.take())
     }
 }
 

@@ -2,6 +2,23 @@ import Wire
 
 /// A customer's message, as far as the current step needs it.
 package struct MenuReply: Hashable, Sendable {
+    /// A button whose label the message is.
+    package enum Label: UInt8, Hashable, Sendable, Coded {
+        case back = 0
+        case skip = 1
+        /// A Back or Skip that the current step does not offer.
+        case outdated = 2
+
+        /// The button's `MenuPress.choice`.
+        package var choice: Int64? {
+            switch self {
+            case .back: MenuPress.back
+            case .skip: MenuPress.skip
+            case .outdated: nil
+            }
+        }
+    }
+
     /// Telegram's ID of the message.
     package var messageID: Int64
     /// Whether it has the form that the step's question asks for.
@@ -10,6 +27,8 @@ package struct MenuReply: Hashable, Sendable {
     package var value: Text?
     /// The two meanings of a number that is invalid because it is ambiguous; otherwise empty.
     package var readings: [Text] = []
+    /// Nil for other messages.
+    package var label: Label?
 
     package init(messageID: Int64, isValid: Bool, value: Text? = nil) {
         (self.messageID, self.isValid, self.value) = (messageID, isValid, value)
@@ -35,7 +54,8 @@ package struct QuestionReceipt: Hashable, Sendable {
 
 extension QuestionReceipt: Coded {
     package var forJournal: QuestionReceipt {
-        let held = held.map { MenuReply(messageID: $0.messageID, isValid: $0.isValid) }
+        var held = held
+        for place in held.indices { (held[place].value, held[place].readings) = (nil, []) }
         return QuestionReceipt(messageID: messageID, held: held)
     }
 
@@ -55,10 +75,11 @@ extension MenuReply: Coded {
         writer.put(isValid)
         writer.put(value)
         writer.put(readings)
+        writer.put(label)
     }
 
     package init(from r: inout ByteReader) throws(WireError) {
         self.init(messageID: try r.take(), isValid: try r.take(), value: try r.take())
-        readings = try r.take()
+        (readings, label) = (try r.take(), try r.take())
     }
 }

@@ -79,7 +79,7 @@ extension Unicode.Scalar {
     ]
 
     /// The ASCII character that this one stands for, or else itself; nil if it is invisible.
-    fileprivate var plain: Unicode.Scalar? {
+    var plain: Unicode.Scalar? {
         switch value {
         case 0...0x20, 0xa0, 0x2000...0x200a, 0x202f, 0x3000: return " "
         case 0x21...0x7f: return self

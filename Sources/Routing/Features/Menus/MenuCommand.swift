@@ -39,9 +39,7 @@ extension MenuCommand: CommandFamily {
             }
         }
         var level = FeatureLevel.fourth
-        if case .saveDraft(_, _, let menu) = self,
-            menu.steps.contains(where: { $0.action.question?.answer == .anyPhone })
-        {
+        if case .saveDraft(_, _, let menu) = self, menu.steps.contains(where: \.needsLevel5) {
             level = .fifth
         }
         return CommandTraits(

@@ -34,13 +34,14 @@ struct MenuHandlers: Handlers {
 
     private func saveMenuDraft(_ call: APICall) throws(Problem) {
         let project = try call.managedProject().id
+        let saved = state.menu(of: project).draft
         call.decodeOffLoop(API.MenuBody.self) { body throws(Problem) in
-            try body.menu()
+            try body.menu(replacing: saved)
         } completion: { menu throws(Problem) in
             // The state machine would save the draft without the picture.
             let problems = state.problems(of: menu, in: project)
             if let lost = problems.first(where: { $0.code == .unknownPicture }) {
-                throw .unknownPicture(lost)
+                throw .unknownPicture(lost, of: menu)
             }
             call.submit(.menu(.saveDraft(project, by: call.caller.agent, menu))) { _ in
                 respondMenu(of: project, call)
@@ -55,11 +56,11 @@ struct MenuHandlers: Handlers {
         } completion: { menu throws(Problem) in
             guard call.dryRun != nil else {
                 let problems = state.problems(of: menu, in: project) + menu.buttonProblems
-                return call.respond(API.MenuCheck(problems))
+                return call.respond(API.MenuCheck(problems, of: menu))
             }
             // The fields, tags, pools and links of a dry run may not exist yet.
-            if let problem = menu.problems.first(where: \.isBlocking) {
-                throw .menuIncomplete(problem)
+            if let problem = (menu.problems + menu.keywordProblems).first(where: \.isBlocking) {
+                throw .menuIncomplete(problem, of: menu)
             }
             call.respondNothing()
         }
@@ -72,7 +73,9 @@ struct MenuHandlers: Handlers {
             var problems = state.problems(of: draft, in: project)
             // An import must be able to restore a menu that an earlier release has published.
             if call.parameter("checkButtons") != "false" { problems += draft.buttonProblems }
-            if let problem = problems.first(where: \.isBlocking) { throw .menuIncomplete(problem) }
+            if let problem = problems.first(where: \.isBlocking) {
+                throw .menuIncomplete(problem, of: draft)
+            }
         }
         moderation.refuseWallets(
             inAutomatic: state.menu(of: project).draft?.outboundTexts ?? [],
@@ -80,7 +83,7 @@ struct MenuHandlers: Handlers {
         ) {
             call.submit(
                 .menu(.publish(project, by: call.caller.agent)),
-                refused: { $0 == .invalid("draft") ? .menuIncomplete(nil) : nil },
+                refused: { $0 == .invalid("draft") ? .menuIncomplete(nil, of: Menu()) : nil },
                 done: { _ in respondMenu(of: project, call) })
         }
     }
@@ -93,7 +96,7 @@ struct MenuHandlers: Handlers {
         call.readReport { [id = project.id] store throws(StorageError) in
             try store.menuCounts(of: id, in: span)
         } completion: { counts, _ in
-            call.respond(API.MenuReport(counts, in: span))
+            call.respond(API.MenuReport(counts, in: span, of: state.menu(of: project.id)))
         }
     }
 }
