@@ -5,11 +5,50 @@ import Wire
 extension API {
     /// A new broadcast, or the changes to a draft. Absent fields stay as they are.
     package struct BroadcastBody: Sendable {
-        var name, segmentId, fileAs: String?
+        var name, audience, segmentId, fileAs: String?
+        var filter: FilterBody?
+        /// The first member of `filter` that is not a condition.
+        var unknownCondition: String?
         var text, unsubscribeLabel: LocalizedText?
         var buttons: [MenuBody.Button]?
         /// Empty if the request has null, which removes the value.
         var fileId, startAt: String?
+    }
+
+    /// How a broadcast's customers are chosen.
+    enum Audience: String, CaseIterable, Encodable {
+        case segment, filter, all
+
+        init(_ content: BroadcastContent) {
+            self = content.filter.map { $0 == CustomerFilter() ? .all : .filter } ?? .segment
+        }
+    }
+
+    /// A page of the customers behind one count of a broadcast's report.
+    package struct RecipientPage: Encodable {
+        var index: String
+        var items: [Recipient] = []
+        @Null var next: String?
+        /// The customers on all pages, and those who are counted but not listed.
+        var total, unlisted: Int64
+
+        /// The page without its items.
+        package init(index: String, next: String?, total: Int64, unlisted: Int64) {
+            (self.index, self.next, self.total, self.unlisted) = (index, next, total, unlisted)
+        }
+    }
+
+    /// A customer in a `RecipientPage`.
+    package struct Recipient: Encodable, Sendable {
+        package var telegramId: String
+        var name, username: String
+        /// Null if only their unsubscribe is left.
+        @Null var session: String?
+
+        package init(_ user: TelegramID, name: Text, username: Text, session: SessionID?) {
+            (telegramId, self.name, self.username) = ("\(user)", name.string, username.string)
+            self.session = session.map { "\($0)" }
+        }
     }
 
     /// The customer who gets a trial.
@@ -40,9 +79,14 @@ extension API {
             var sent, uncertain, failed, walletBlocked, blocked, skipped: Int64
             var unsubscribed, answered: Int64
             var revenue: [Revenue]
+            /// One for each button; null if its presses are not counted.
+            var presses: [Int64?]
+            var hasLists: Bool
         }
 
         var id, name, segmentId: String
+        var audience: Audience
+        @Null var filter: FilterBody?
         @Null var segmentName: String?
         var text: LocalizedText
         @Null var fileId: String?
@@ -66,6 +110,12 @@ extension API {
             let (content, counts) = (broadcast.content, broadcast.progress.report)
             (id, name, segmentId) = ("\(broadcast.id)", content.name.string, "\(content.segment)")
             segmentName = state.segment(content.segment, of: broadcast.project)?.name.string
+            audience = Audience(content)
+            if audience == .filter, let own = content.filter {
+                filter = FilterBody(
+                    state.resolve(own, in: broadcast.project).filter,
+                    state.customerSchema(of: broadcast.project))
+            }
             text = LocalizedText(content.text)
             fileId = content.file.map { "\($0)" }
             file = content.file.flatMap { state.storedFile($0, of: broadcast.project) }
@@ -90,7 +140,11 @@ extension API {
                 unsubscribed: counts.unsubscribed, answered: counts.answered,
                 revenue: counts.revenue.map {
                     Revenue(currency: "\($0.currency.code)", amount: $0.currency.decimal($0.units))
-                })
+                },
+                presses: content.buttons.enumerated().map { place, button in
+                    let presses = broadcast.progress.presses
+                    return button.url.isEmpty && place < presses.count ? presses[place] : nil
+                }, hasLists: broadcast.progress.hasLists)
             etag = state.etag(of: Setting(.broadcast, of: broadcast.id))
         }
     }
@@ -129,7 +183,8 @@ extension API {
 
 extension API.BroadcastBody: Decodable {
     private enum CodingKeys: CodingKey {
-        case name, segmentId, text, fileId, fileAs, buttons, unsubscribeLabel, startAt
+        case name, audience, segmentId, filter, text, fileId, fileAs, buttons, unsubscribeLabel,
+            startAt
     }
 
     package init(from decoder: any Decoder) throws {
@@ -143,6 +198,14 @@ extension API.BroadcastBody: Decodable {
         (name, segmentId, fileAs) = (try read(.name), try read(.segmentId), try read(.fileAs))
         (text, unsubscribeLabel) = (try read(.text), try read(.unsubscribeLabel))
         buttons = try read(.buttons)
+        (audience, filter) = (try read(.audience), try read(.filter))
+        if filter != nil {
+            unknownCondition = try fields.nestedContainer(keyedBy: FieldKey.self, forKey: .filter)
+                .allKeys.map(\.stringValue).filter {
+                    API.FilterBody.CodingKeys(rawValue: $0) == nil
+                }
+                .min()
+        }
         (fileId, startAt) = (try removable(.fileId), try removable(.startAt))
     }
 
@@ -150,11 +213,9 @@ extension API.BroadcastBody: Decodable {
     package func content(replacing old: BroadcastContent?) throws(Problem) -> BroadcastContent {
         let name = try API.checked(
             name?.unpadded ?? old?.name.string, "name", Broadcast.Limits.nameBytes)
-        guard let segment = try optionalIdentifier(segmentId, "segmentId") ?? old?.segment else {
-            throw .invalidField("segmentId", .required, "is missing.")
-        }
+        let (segment, filter) = try checkedAudience(replacing: old)
         var content = old ?? BroadcastContent(name: name, segment: segment, text: "")
-        (content.name, content.segment) = (name, segment)
+        (content.name, content.segment, content.filter) = (name, segment, filter)
         if text != nil { content.text = try text.checked("text") }
         if let fileId { content.file = try optionalIdentifier(fileId, "fileId") }
         if let fileAs {
@@ -180,6 +241,45 @@ extension API.BroadcastBody: Decodable {
         }
         if let violation = content.violation { throw Problem(violation) }
         return content
+    }
+
+    /// Only `audience: all` selects everybody. Anything missing or contradictory is refused.
+    private func checkedAudience(replacing old: BroadcastContent?) throws(Problem)
+        -> (SegmentID, CustomerFilter?)
+    {
+        let none = BroadcastContent.noSegment
+        let segment: SegmentID? =
+            segmentId == "\(none)" ? nil : try optionalIdentifier(segmentId, "segmentId")
+        var kind = segment != nil ? .segment : filter != nil ? .filter : old.map(API.Audience.init)
+        if let audience {
+            kind = try API.choice(audience, "audience", API.Audience.allCases, \.rawValue)
+        }
+        guard segment == nil || kind == .segment, filter == nil || kind == .filter else {
+            throw .invalid(
+                "The fields audience, segmentId and filter choose different customers.", .conflict,
+                field: "audience", hint: "Send only one of them.")
+        }
+        switch kind {
+        case .all: return (none, CustomerFilter())
+        case .segment, nil:
+            guard let chosen = segment ?? (old?.filter == nil ? old?.segment : nil) else {
+                throw .invalidField("segmentId", .required, "is missing.")
+            }
+            return (chosen, nil)
+        case .filter:
+            if let unknownCondition {
+                throw .invalidField(
+                    "filter.\(unknownCondition.prefix(40))", .unknown, "is not a condition.")
+            }
+            guard let chosen = try API.within("filter", filter?.checked()) ?? old?.filter,
+                chosen != CustomerFilter()
+            else {
+                throw .invalidField(
+                    "filter", .required, "must have a condition.",
+                    hint: "To send to every customer, set audience to all.")
+            }
+            return (none, chosen)
+        }
     }
 }
 

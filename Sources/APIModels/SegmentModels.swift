@@ -4,11 +4,16 @@ import Wire
 
 extension API {
     /// A filter of customers, in requests and responses.
-    package struct FilterBody: Codable {
+    package struct FilterBody: Codable, Sendable {
         struct Condition: Codable {
             var key: String
             var op: String
             var value: FieldValue?
+        }
+
+        enum CodingKeys: String, CodingKey {
+            case tags, withoutTags, fields, outcomes, language, link
+            case activeWithinDays, inactiveForDays
         }
 
         var tags: [String]?
@@ -56,7 +61,7 @@ extension API {
 extension API.FilterBody {
     private typealias Limits = CustomerFilter.Limits
 
-    fileprivate init(_ filter: CustomerFilter, _ schema: CustomerSchema) {
+    init(_ filter: CustomerFilter, _ schema: CustomerSchema) {
         tags = filter.tags.isEmpty ? nil : filter.tags.map(\.name.string)
         withoutTags = filter.withoutTags.isEmpty ? nil : filter.withoutTags.map(\.name.string)
         let conditions = filter.fields.map { condition in
@@ -197,5 +202,16 @@ extension Problem {
             409, "segment_outdated", "Segment is out of date",
             detail: "The segment uses the \(part.kind) \(part.name), which was removed or changed.",
             hint: "Change the segment's filter.", field: field)
+    }
+
+    /// A broadcast's own filter no longer fits the project.
+    package static func outdatedFilter(
+        _ mismatch: CustomerFilter.Mismatch, in filter: CustomerFilter
+    ) -> Problem {
+        let part = API.FilterProblem(mismatch, in: filter)
+        return Problem(
+            409, "segment_outdated", "Filter is out of date",
+            detail: "The filter uses the \(part.kind) \(part.name), which was removed or changed.",
+            hint: "Change the broadcast's filter.", field: part.field)
     }
 }

@@ -515,6 +515,11 @@ extension RoutingState {
         sessionsWithPendingConversions(in: project)
     }
 
+    /// The stored pages that deleting a customer's last session can rewrite.
+    func pagesPerDeletedCustomer(in project: ProjectID) -> Int {
+        listedBroadcasts(of: project).count
+    }
+
     /// Whether a project needs the IDs that ad platforms give to clicks.
     func reportsClicks(of project: ProjectID) -> Bool { hasDestinations(project) }
 

@@ -32,6 +32,9 @@ extension Workload {
     private func draftBroadcast(in project: ProjectID) throws {
         var content = BroadcastContent(name: "sale", segment: SegmentID(1), text: "Hi {customer}")
         content.buttons = [Menu.Button("Tell me more")]
+        if senderLevel >= .fifth, nextMessageID.isMultiple(of: 2) {
+            (content.segment, content.filter) = (BroadcastContent.noSegment, CustomerFilter())
+        }
         try evict(project)
         // Storms are short, so most drafts go on to their first batch at once.
         try submit(.broadcast(.save(nil, in: project, by: agents[0], content))) { [self] answer in

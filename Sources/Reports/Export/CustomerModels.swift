@@ -33,6 +33,12 @@ extension API {
             var broadcast: Named
             var sentAt: String
         }
+        struct Listing: Encodable {
+            var broadcast: Named
+            var lists: [String]
+            /// The default labels of the buttons.
+            var pressed: [String]
+        }
         var index: String
         var project: Named
         var user: String
@@ -41,6 +47,8 @@ extension API {
         var isUnsubscribed: Bool?
         /// Absent if the customer got none. No history has those that reached an evicted session.
         var lastBroadcast: LastBroadcast?
+        /// The broadcasts whose reports list the customer; absent if there are none.
+        var broadcasts: [Listing]?
         /// Absent if the customer has none.
         var profile: Profile?
         /// The values of removed fields and choices, which stay until the profile next changes.
@@ -127,6 +135,13 @@ extension API.CustomerData {
             lastBroadcast = LastBroadcast(
                 broadcast: API.Named(id: "\(id)", name: name), sentAt: at.text(in: scan.zone))
         }
+        let listings = state.listings(of: chat).map { broadcast, lists, pressed in
+            Listing(
+                broadcast: API.Named(id: "\(broadcast.id)", name: broadcast.content.name.string),
+                lists: lists.map(\.word),
+                pressed: pressed.map { broadcast.content.buttons[$0].label.text(for: "").string })
+        }
+        if !listings.isEmpty { broadcasts = listings }
         let stored = state.profile(of: chat)
         let schema = state.customerSchema(of: project.id)
         if !stored.isEmpty { profile = API.Profile(scan.user, stored, schema) }

@@ -11,6 +11,9 @@ extension RandomWorld {
         guard !known.isEmpty, !dice.once(in: 12) else {
             var content = BroadcastContent(name: "News", segment: SegmentID(1), text: "{customer}")
             content.buttons = [.init("Yes"), .init("Orders", step: "orders")]
+            if world.state.level >= .fifth, world.index.isMultiple(of: 2) {
+                (content.segment, content.filter) = (BroadcastContent.noSegment, CustomerFilter())
+            }
             return .broadcast(.save(nil, in: project, by: nil, content))
         }
         let broadcast = known.first { !$0.state.hasEnded } ?? dice.pick(known)

@@ -165,6 +165,9 @@ enum Samples {
     private static var broadcasts: [Command] {
         var content = BroadcastContent(name: "a", segment: SegmentID(3), text: "t")
         (content.isDocument, content.buttons) = (true, [.init("b")])
+        var filtered = BroadcastContent(name: "a", segment: BroadcastContent.noSegment, text: "t")
+        filtered.filter = CustomerFilter()
+        filtered.filter?.language = "de"
         let (id, user) = (BroadcastID(9), TelegramID(7))
         let commands: [BroadcastCommand] = [
             .save(nil, in: ProjectID(8), by: nil, content), .remove(id, by: nil),
@@ -174,6 +177,7 @@ enum Samples {
             .queueWithExcerpts(
                 id, from: TelegramID(1), [user],
                 [EvictedSession(SessionID(5), row: [1, 2], tags: nil)], readAt: 20),
+            .save(nil, in: ProjectID(8), by: nil, filtered),
         ]
         return commands.map(Command.broadcast)
     }

@@ -80,6 +80,16 @@ struct PackedPairs: Equatable, Sendable {
         pages.flatMap { $0.pairs.filter { $0.value == value }.map(\.key) }
     }
 
+    /// Visits every pair in order.
+    func forEach(_ visit: (Pair) -> Void) {
+        for page in pages {
+            page.forEach {
+                visit($0)
+                return true
+            }
+        }
+    }
+
     /// At most `limit` keys in ascending order, from the start or from after a key.
     func ascending(after: Int64?, limit: Int) -> [Int64] {
         var keys: [Int64] = []

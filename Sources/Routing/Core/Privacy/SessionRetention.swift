@@ -35,6 +35,8 @@ struct Retention: Equatable, Sendable {
 public enum RetentionLimits {
     /// Sessions that are deleted.
     public static let sessions = 400
+    /// Pages of features' lists that are rewritten, which can allow fewer sessions.
+    static let pages = 800
     /// Completed sessions that are examined to find them.
     public static let candidates = 1_000
     /// History items that are deleted. Each can refer to one other row, which is deleted with it.
@@ -68,13 +70,15 @@ extension RoutingState {
             let since = rooms[slot].project.settings.sessionsKeptSince(at: time)
         else { return ([], nil) }
         let ids = expiryCandidates(in: project, after: after)
+        let pages = max(1, pagesPerDeletedCustomer(in: project))
+        let limit = min(RetentionLimits.sessions, RetentionLimits.pages / pages)
         var expired: [SessionID] = []
         for id in ids {
             guard let session = sessions[id] else { continue }
             // IDs ascend with time, except that `resetTime` can leave sessions in the future.
             if (since...max(time, now.time)).contains(session.openedAt) { return (expired, nil) }
             if hasExpired(session, at: time) { expired.append(id) }
-            if expired.count == RetentionLimits.sessions { return (expired, id) }
+            if expired.count == limit { return (expired, id) }
         }
         return (expired, ids.count < RetentionLimits.candidates ? nil : ids.last)
     }

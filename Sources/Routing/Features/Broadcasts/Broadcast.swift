@@ -1,6 +1,6 @@
 import Wire
 
-/// One message to the customers of a segment (level 4).
+/// One message to the customers of a segment (level 4) or of a filter (level 5).
 public struct Broadcast: Hashable, Sendable {
     /// The bounds of broadcasts. The lengths of texts are those of `Menu.Limits`.
     public enum Limits {
@@ -16,6 +16,8 @@ public struct Broadcast: Hashable, Sendable {
         public static let batch = Int(OutboxMessage.partsPerReply)
         /// Messages of one broadcast in the outbox, beyond which no batch is accepted.
         public static let pending = 512
+        /// Recipients in the lists of a project's broadcasts, which then take about 20 MB.
+        public static let listedRecipients = 5_000_000
         /// How long a customer's first message counts as an answer.
         public static let answerMilliseconds: Int64 = 72 * 3_600_000
     }
@@ -105,7 +107,7 @@ public struct Broadcast: Hashable, Sendable {
     public internal(set) var state = State.draft
     /// Why it was stopped; nil again once it is started or resumed.
     public internal(set) var problem: Problem?
-    /// The segment's filter when the broadcast was started; nil if there was no such segment.
+    /// The audience's filter when the broadcast was started; nil if its segment did not exist.
     public internal(set) var filter: CustomerFilter?
     /// When it began to send.
     public internal(set) var startedAt: LogTime?
@@ -123,6 +125,10 @@ public struct BroadcastProgress: Hashable, Sendable {
     public internal(set) var next = TelegramID(1)
     /// The results so far.
     public internal(set) var report = BroadcastReport()
+    /// Whether it records who is behind its counts; see `RecipientList`.
+    public internal(set) var hasLists = false
+    /// The recipients who pressed each button. Empty unless it began at level 5 or later.
+    public internal(set) var presses: [Int64] = []
 }
 
 /// The counters of a broadcast. Trials are in none of them.
@@ -183,6 +189,7 @@ extension BroadcastProgress: Coded {
         .init(5, \.report.blocked, default: 0), .init(6, \.report.skipped, default: 0),
         .init(7, \.report.unsubscribed, default: 0), .init(8, \.report.answered, default: 0),
         .init(9, \.report.revenue, default: []), .init(10, \.report.walletBlocked, default: 0),
+        .init(11, \.hasLists, default: false), .init(12, \.presses, default: []),
     ])
 
     package func encode(into writer: inout ByteWriter) { Self.fields.encode(self, into: &writer) }

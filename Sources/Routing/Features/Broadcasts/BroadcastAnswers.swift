@@ -33,6 +33,7 @@ extension RoutingState {
             route(&session, Handover(.button), in: slot)
         }
         store(session)
+        countPress(of: Int(press.numbers[1]), by: chat, in: broadcast.id)
         return .accepted
     }
 
@@ -56,6 +57,7 @@ extension RoutingState {
             answered = receipt.broadcast
             session.broadcastMark.receipt?.isAnswered = true
             changeProgress(of: receipt.broadcast) { $0.report.answered += 1 }
+            list(session.user, as: .answered, in: receipt.broadcast)
         }
         guard receipt?.session != session.id, let broadcast = answered.flatMap(broadcast),
             broadcast.project == session.project

@@ -62,8 +62,10 @@ extension BroadcastCommand: CommandFamily {
                 on: id.map { .setting(Setting(.broadcast, of: $0)) })
         }
         switch self {
-        case .save(let id, _, let by, _):
-            return audited(id == nil ? .createdBroadcast : .changedBroadcast, id, by)
+        case .save(let id, _, let by, let content):
+            var traits = audited(id == nil ? .createdBroadcast : .changedBroadcast, id, by)
+            if content.filter != nil { traits.level = .fifth }
+            return traits
         case .remove(let id, let by): return audited(.removedBroadcast, id, by)
         case .start(let id, let by): return audited(.startedBroadcast, id, by)
         case .pause(let id, let by): return audited(.pausedBroadcast, id, by)
@@ -186,7 +188,11 @@ extension AuditSubject {
             let buttons = content.buttons.map { "\($0.label.auditText) \($0.url)\($0.step)" }
             facts.add("name", content.name)
             facts.add("status", Text(broadcast.state.word))
-            facts.add("segmentId", content.segment.rawValue)
+            if let filter = content.filter {
+                facts.add("audience", filter.summary)
+            } else {
+                facts.add("segmentId", content.segment.rawValue)
+            }
             facts.add("text", content.text.auditText)
             if let file = content.file {
                 facts.add("fileId", file.rawValue)

@@ -4,8 +4,10 @@ import Wire
 public struct BroadcastContent: Hashable, Sendable {
     /// Shown only to the team.
     public var name: Text
-    /// The customers who get it.
+    /// The customers who get it, or `noSegment`.
     public var segment: SegmentID
+    /// Selects them in place of a segment (level 5). Without conditions, it selects everybody.
+    public var filter: CustomerFilter?
     /// The text or caption, with the placeholders of automatic messages.
     public var text: Localized
     /// A stored file.
@@ -18,6 +20,9 @@ public struct BroadcastContent: Hashable, Sendable {
     public var unsubscribeLabel: Localized = ""
     /// Nil to send as soon as it is started.
     public var startAt: LogTime?
+
+    /// The segment of a broadcast that has a filter.
+    public static let noSegment = SegmentID(0)
 
     /// A text without a file or buttons.
     public init(name: Text, segment: SegmentID, text: Localized) {
@@ -33,6 +38,7 @@ public struct BroadcastContent: Hashable, Sendable {
             try Menu.require(
                 text, atMost: file == nil ? Menu.Limits.text : Menu.Limits.caption, "text")
             if file == nil { try Self.requireVisible(text, "text") }
+            try Menu.require(filter?.isWithinLimits != false, "filter", "is too large", .count)
             try Menu.require(buttons.count, atMost: Broadcast.Limits.buttons, "buttons")
             for (number, button) in buttons.enumerated() {
                 try Menu.check(button, "buttons[\(number)]")
@@ -83,7 +89,7 @@ public struct BroadcastContent: Hashable, Sendable {
 extension BroadcastContent: Coded {
     private static let fields = ExtraFields<Self>([
         .init(1, \.file), .init(2, \.isDocument, default: false), .init(3, \.buttons, default: []),
-        .init(4, \.unsubscribeLabel, default: ""), .init(5, \.startAt),
+        .init(4, \.unsubscribeLabel, default: ""), .init(5, \.startAt), .init(6, \.filter),
     ])
 
     package func encode(into writer: inout ByteWriter) {

@@ -1,6 +1,6 @@
 import Wire
 
-/// Broadcasts: one message to each customer of a segment, and the customers who unsubscribed.
+/// Broadcasts: one message to each customer of an audience, and the customers who unsubscribed.
 ///
 /// Uses: Moderation, Profiles, Programs.
 struct BroadcastFeature: Feature {
@@ -11,6 +11,8 @@ struct BroadcastFeature: Feature {
     var unsubscribed: [ProjectID: PackedPairs] = [:]
     /// Erasure and retention restore a session first, which takes its results out of this.
     var evicted = EvictedResults()
+    /// Pairs of a recipient and the bits of their lists, for the broadcasts that have some.
+    var recipients: [BroadcastID: PackedPairs] = [:]
 
     mutating func put(_ broadcast: Broadcast) {
         guard all.updateValue(broadcast, forKey: broadcast.id) == nil else { return }
@@ -44,6 +46,11 @@ struct BroadcastFeature: Feature {
         .evictedResults: .loaded(.majorAndMinor, journal: .omit, customerData: true) {
             state, row throws(WireError) in try state.features.broadcasts.evicted.load(row)
         },
+        .broadcastRecipients: .loaded(.majorAndMinor, journal: .omit, customerData: true) {
+            state, row throws(WireError) in
+            try state.features.broadcasts.recipients[BroadcastID(row.major), default: PackedPairs()]
+                .load(firstKey: row.minor, bytes: row.value)
+        },
     ]
 
     static func hasData(of chat: Chat, in state: RoutingState) -> Bool {
@@ -51,10 +58,12 @@ struct BroadcastFeature: Feature {
     }
     static func erase(_ chat: Chat, latest: Session?, in state: inout RoutingState) {
         state.forgetUnsubscribed(chat)
+        state.unlistRecipient(chat)
     }
     static func erase(_ session: inout Session, in state: inout RoutingState) {}
     static func delete(_ session: Session, in state: inout RoutingState) {
         state.withdrawBroadcasts(to: session.chat, in: session.id)
+        if state.latest[session.chat] == session.id { state.unlistRecipient(session.chat) }
     }
     static func sessionsInUse(of project: ProjectID, in state: RoutingState) -> Set<SessionID> {
         []
@@ -70,5 +79,8 @@ struct BroadcastFeature: Feature {
     }
     static func resetTime(in state: inout RoutingState) {}
     static func reseal(_ secret: Resealing, in state: inout RoutingState) {}
-    static func checkInvariants(of state: RoutingState) { state.checkBroadcasts() }
+    static func checkInvariants(of state: RoutingState) {
+        state.checkBroadcasts()
+        state.checkRecipientLists()
+    }
 }

@@ -63,6 +63,7 @@ extension RoutingState {
         if !hasBroadcasts(project) { didChangeFeatureUse(in: project) }
         draft.applied.write(.broadcast, id.rawValue, as: nil)
         draft.applied.write(.broadcastProgress, id.rawValue, as: nil)
+        removeLists(of: id)
         updateFileUse(in: project)
         return .done(id: id.rawValue)
     }
@@ -71,13 +72,14 @@ extension RoutingState {
         change(id, by: by, from: [.draft]) { state, broadcast in
             if let refusal = state.refusalToSend(in: broadcast.project) { return refusal }
             (broadcast.state, broadcast.problem) = (.scheduled, nil)
-            broadcast.filter = state.segmentFilter(of: broadcast)
+            broadcast.filter = state.audienceFilter(of: broadcast)
             return nil
         }
     }
 
     mutating func beginBroadcast(_ id: BroadcastID, recipients: Int64) -> Outcome {
-        change(id, by: nil, from: [.scheduled]) { state, broadcast in
+        let isFirst = broadcast(id)?.startedAt == nil
+        let outcome = change(id, by: nil, from: [.scheduled]) { state, broadcast in
             guard !state.isSendingBroadcast(in: broadcast.project) else { return .wrongState }
             if broadcast.startedAt == nil {
                 if let due = broadcast.content.startAt, due > state.now.time { return .wrongState }
@@ -86,6 +88,8 @@ extension RoutingState {
             broadcast.state = .sending
             return nil
         }
+        if isFirst, case .done = outcome { beginLists(of: id) }
+        return outcome
     }
 
     mutating func pauseBroadcast(_ id: BroadcastID, by: AgentID?, problem: Broadcast.Problem?)
@@ -102,7 +106,7 @@ extension RoutingState {
         change(id, by: by, from: [.paused]) { state, broadcast in
             if let refusal = state.refusalToSend(in: broadcast.project) { return refusal }
             if broadcast.problem == .segmentOutdated || broadcast.problem == .segmentMissing {
-                broadcast.filter = state.segmentFilter(of: broadcast)
+                broadcast.filter = state.audienceFilter(of: broadcast)
             }
             broadcast.state =
                 state.isSendingBroadcast(in: broadcast.project) ? .scheduled : .sending
@@ -176,8 +180,9 @@ extension RoutingState {
         return states.contains(broadcast.state) ? nil : .wrongState
     }
 
-    private func segmentFilter(of broadcast: Broadcast) -> CustomerFilter? {
-        segment(broadcast.content.segment, of: broadcast.project)?.filter
+    private func audienceFilter(of broadcast: Broadcast) -> CustomerFilter? {
+        broadcast.content.filter
+            ?? segment(broadcast.content.segment, of: broadcast.project)?.filter
     }
 
     private func isSendingBroadcast(in project: ProjectID) -> Bool {

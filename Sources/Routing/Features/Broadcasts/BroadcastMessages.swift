@@ -27,8 +27,12 @@ extension RoutingState {
             return .refused(.wrongState)
         }
         var queued: Int64 = 0
-        for user in users where queue(broadcast, to: user, isTrial: false, excerpts) != nil {
-            queued += 1
+        for user in users {
+            if queue(broadcast, to: user, isTrial: false, excerpts) != nil {
+                queued += 1
+            } else {
+                list(user, as: .skipped, in: id)
+            }
         }
         changeProgress(of: id) {
             $0.next = TelegramID(last.rawValue + 1)
@@ -140,6 +144,7 @@ extension RoutingState {
                         $0.report.failed += 1
                     }
                 }
+                list(message.chat, as: unreachable?.isFinal == true ? .blocked : .failed, in: id)
             }
             guard let unreachable else { return }
             if isEvicted(message.session) {
@@ -165,9 +170,15 @@ extension RoutingState {
     /// A broadcast's message has left the outbox. `finishSending` counts failures, by their cause.
     mutating func broadcastSettled(_ message: OutboxMessage, of id: BroadcastID) {
         switch message.state {
-        case .sent: changeProgress(of: id) { $0.report.sent += 1 }
-        case .uncertain: changeProgress(of: id) { $0.report.uncertain += 1 }
-        case .withdrawn: return changeProgress(of: id) { $0.report.skipped += 1 }
+        case .sent:
+            changeProgress(of: id) { $0.report.sent += 1 }
+            list(message.chat, as: .sent, in: id)
+        case .uncertain:
+            changeProgress(of: id) { $0.report.uncertain += 1 }
+            list(message.chat, as: .uncertain, in: id)
+        case .withdrawn:
+            changeProgress(of: id) { $0.report.skipped += 1 }
+            return list(message.chat, as: .skipped, in: id)
         case .queued, .sending, .failed: return
         }
         if isEvicted(message.session) {

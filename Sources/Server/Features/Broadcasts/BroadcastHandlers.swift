@@ -2,6 +2,7 @@ import APIModels
 import HTTP
 import NodeRuntime
 import Routing
+import Storage
 
 /// A project's broadcasts, for members with the Broadcast permission.
 struct BroadcastHandlers: Handlers {
@@ -9,6 +10,8 @@ struct BroadcastHandlers: Handlers {
     let moderation: TextModeration
     let audiences: Audiences
 
+    /// The most customers on a page of a list.
+    private static let maxRecipients = 200
     /// How far `startAt` may lie in the past when a broadcast is started, for clocks that differ.
     private static let lateStartMilliseconds: Int64 = 60_000
 
@@ -53,6 +56,12 @@ struct BroadcastHandlers: Handlers {
             submit(.cancel(id, by: call.caller.agent), for: id, call)
         }
         routes.api(.post, path + "/*/trial", scope: .manage, sendTrial)
+        routes.api(.get, path + "/*/customers", scope: .read, listRecipients)
+        routes.api(.get, "/projects/*/broadcast-links", scope: .read) { call throws(Problem) in
+            let project = try broadcastingProject(call).id
+            let links = state.links.filter { $0.lifecycle != .deleted && $0.leads(to: project) }
+            try call.respondPage(links, id: { $0.id.rawValue }) { state.named($0.id) }
+        }
     }
 
     private func broadcastingProject(_ call: APICall) throws(Problem) -> Project {
@@ -74,8 +83,8 @@ struct BroadcastHandlers: Handlers {
         let before = old?.content
         call.decodeOffLoop(API.BroadcastBody.self) { body throws(Problem) in
             try body.content(replacing: before)
-        } completion: { content throws(Problem) in
-            guard state.segment(content.segment, of: project) != nil else { throw .unknownSegment }
+        } completion: { given throws(Problem) in
+            let content = try resolvingAudience(of: given, in: project)
             try checkFileAndSteps(of: content, in: project)
             moderate(content, in: project, call) {
                 call.submit(
@@ -86,6 +95,71 @@ struct BroadcastHandlers: Handlers {
                     })
             }
         }
+    }
+
+    /// Checks the audience. A filter gets the numbers of its tags, so that they can be renamed.
+    private func resolvingAudience(of content: BroadcastContent, in project: ProjectID)
+        throws(Problem) -> BroadcastContent
+    {
+        guard let filter = content.filter else {
+            guard state.segment(content.segment, of: project) != nil else { throw .unknownSegment }
+            return content
+        }
+        let (resolved, mismatch) = state.resolve(filter, in: project)
+        if let mismatch { throw .invalid(mismatch, in: resolved) }
+        var content = content
+        content.filter = resolved
+        return content
+    }
+
+    /// Like the project's list of customers, this needs the Manage permission.
+    private func listRecipients(_ call: APICall) throws(Problem) {
+        let broadcast = try broadcast(call)
+        guard call.mayManage(broadcast.project) else { throw .forbidden }
+        let list = try requestedList(of: broadcast, call)
+        let limit = try call.number("limit", default: 50, in: 1...Self.maxRecipients)
+        let after = try call.idCursor ?? 0
+        guard let members = state.recipients(in: list, of: broadcast) else { throw .noLists }
+        let (project, counted, index) = (
+            broadcast.project, list.count(in: broadcast.progress), appliedIndex
+        )
+        let query = CustomerQuery(of: project, state.customerSchema(of: project), at: logTime)
+        try call.hold(quotas.scans)
+        call.readReport { store throws(StorageError) -> ([API.Recipient], Int64) in
+            let (users, total) = members.page(after: after, limit: limit + 1)
+            let records = try query.records(in: store, of: users)
+            let items = users.map { user in
+                let record = records.first { $0.user == user }
+                return API.Recipient(
+                    user, name: record?.name ?? "", username: record?.username ?? "",
+                    session: record?.session)
+            }
+            return (items, total)
+        } completion: { found, _ in
+            let (items, total) = found
+            let page = API.RecipientPage(
+                index: "\(index)", next: items.count > limit ? items[limit - 1].telegramId : nil,
+                total: total, unlisted: counted - total)
+            call.respond(page, with: Array(items.prefix(limit))) { $0 }
+        }
+    }
+
+    private func requestedList(of broadcast: Broadcast, _ call: APICall) throws(Problem)
+        -> RecipientList
+    {
+        let pressed = RecipientList.pressed(0)
+        guard let list = try call.choice("list", of: RecipientList.named + [pressed], \.word) else {
+            throw .invalidParameter("list", .required, "is missing.")
+        }
+        guard list == pressed else { return list }
+        let buttons = broadcast.content.buttons
+        guard let place = call.parameter("button").flatMap({ Int($0) }),
+            buttons.indices.contains(place), buttons[place].url.isEmpty
+        else {
+            throw .invalidParameter(
+                "button", .reference, "must be the position, from 0, of a button without a URL.")
+        }
+        return .pressed(place)
     }
 
     private func estimate(_ call: APICall) throws(Problem) {
@@ -142,8 +216,10 @@ struct BroadcastHandlers: Handlers {
     private func audience(of broadcast: Broadcast) throws(Problem) -> CustomerFilter {
         let segment = state.segment(broadcast.content.segment, of: broadcast.project)
         let frozen = broadcast.state == .draft ? nil : broadcast.filter
-        guard let filter = frozen ?? segment?.filter else { throw .unknownSegment }
+        let own = broadcast.content.filter
+        guard let filter = own ?? frozen ?? segment?.filter else { throw .unknownSegment }
         let (resolved, mismatch) = state.resolve(filter, in: broadcast.project)
+        if let mismatch, own != nil { throw .outdatedFilter(mismatch, in: resolved) }
         if let mismatch { throw .outdatedSegment(mismatch, in: resolved, field: "segmentId") }
         return resolved
     }
@@ -210,4 +286,8 @@ struct BroadcastHandlers: Handlers {
 extension Problem {
     fileprivate static let unknownSegment = Problem.invalidField(
         "segmentId", .reference, "must be the ID of a segment of this project.")
+    fileprivate static let noLists = Problem(
+        409, "wrong_state", "No lists of recipients",
+        detail: "This broadcast has not begun, began below feature level 5, or has lost its lists "
+            + "to newer broadcasts.", hint: "Check report.hasLists first.")
 }

@@ -63,6 +63,17 @@ public struct CustomerQuery: Sendable {
         }
     }
 
+    /// The customers with these Telegram IDs, whatever the filter, in any order.
+    public func records(
+        in store: ReportStore, of users: [TelegramID]
+    ) throws(StorageError) -> [CustomerRecord] {
+        let list = users.map { "\($0.rawValue)" }.joined(separator: ",")
+        let source = source(index: "customers_by_user", ["user IN (\(list))"])
+        return try store.read(CustomerTables.self) { tables throws(StorageError) in
+            try tables.records(from: source)
+        }
+    }
+
     /// The first customers after a Telegram ID who have values of removed fields, choices or tags.
     public func recordsWithRemovedValues(
         in store: ReportStore, after user: Int64, limit: Int
