@@ -131,8 +131,8 @@ package enum API {
         var unreachable: String?
         /// Whether the desk blocked them.
         var isBarred: Bool
-        /// True if they unsubscribed from broadcasts, otherwise absent.
-        var isUnsubscribed: Bool?
+        /// An `Unsubscriber.word`; absent if they get broadcasts.
+        var unsubscribedBy: String?
         /// The first and last links that led them to the project, over their sessions up to this.
         var firstSource: Source?
         var lastSource: Source?
@@ -145,7 +145,8 @@ package enum API {
             json.field("isBlocked", isBlocked)
             json.field("unreachable", orNull: unreachable)
             json.field("isBarred", isBarred)
-            json.field("isUnsubscribed", ifAny: isUnsubscribed)
+            json.field("isUnsubscribed", ifAny: unsubscribedBy == nil ? nil : true)
+            json.field("unsubscribedBy", ifAny: unsubscribedBy)
             json.field("firstSource", orNull: firstSource)
             json.field("lastSource", orNull: lastSource)
         }

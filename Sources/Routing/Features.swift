@@ -112,6 +112,7 @@ extension RoutingState {
         writeHookRows()
         writeConversionRows()
         writePushRows()
+        writeUnsubscribedRows()
     }
 }
 
@@ -154,6 +155,24 @@ extension RoutingState {
         return takeComment(message, update.verdict, in: slot)
     }
 
+    /// A message begins with `/stop`. Nil if that has no meaning of its own in the chat.
+    mutating func didRequestStop(_ update: InboundUpdate) -> StopReceipt? {
+        guard let chat = update.chat, let request = update.stop else { return nil }
+        return unsubscribe(chat, on: request)
+    }
+
+    /// Nil unless a feature takes the `/stop` in place of the conversation.
+    mutating func featureTakes(
+        _ stop: StopReceipt, _ message: InboundMessage, of update: InboundUpdate, in slot: Int
+    ) -> Outcome? {
+        takeStop(stop, message, of: update, in: slot)
+    }
+
+    /// A message that begins with `/stop` has joined a session.
+    mutating func didRecord(_ stop: StopReceipt, in session: inout Session) {
+        confirm(stop, in: &session)
+    }
+
     mutating func receivePayment(_ payment: TelegramPayment, _ arrival: inout Arrival, in slot: Int)
         -> SessionID
     {
@@ -170,8 +189,9 @@ extension RoutingState {
         switch press.feature {
         case .menu: return pressMenuButton(press.numbers, from: user, presser, in: slot)
         case .rating: return rate(press.numbers, from: user, in: slot)
-        case .broadcast: return pressBroadcastButton(press, from: user, in: slot)
-        case .subscription: return pressSubscriptionButton(press.numbers, from: user, in: slot)
+        case .broadcast: return pressBroadcastButton(press, from: user, presser, in: slot)
+        case .subscription:
+            return pressSubscriptionButton(press.numbers, from: user, presser, in: slot)
         }
     }
 

@@ -96,7 +96,7 @@ extension RoutingState {
                 username: session.username.string, language: session.language.string,
                 isBlocked: session.isBlocked, unreachable: session.unreachable?.word,
                 isBarred: isBarred(session.user, of: session.project),
-                isUnsubscribed: isUnsubscribed(session.user, of: session.project) ? true : nil,
+                unsubscribedBy: unsubscriber(of: session.chat)?.word,
                 firstSource: session.customersFirstTouch.map { source($0) },
                 lastSource: session.customersLastTouch.map { source($0) }),
             source: session.touches.last.map { source($0) },
@@ -251,6 +251,7 @@ extension RoutingState {
         case .broadcast(let item):
             (view.kind, view.text) = ("broadcast", item.text.unlessEmpty)
             view.broadcast = details(of: item.broadcast, event: item.event.word)
+            view.agent = item.agent.map { named($0) }
         case .returnedToBot(let agent):
             (view.kind, view.agent) = ("returnedToBot", agent == .automatic ? nil : named(agent))
         case .botEnded(let agent): (view.kind, view.agent) = ("botEnded", agent.map { named($0) })

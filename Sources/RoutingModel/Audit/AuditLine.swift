@@ -53,6 +53,12 @@ public struct AuditLine: Hashable, Sendable {
         case removedSegment = 107
         /// A list of customers was downloaded.
         case exportedCustomers = 108
+        /// An action on the customers of a filter was started.
+        case startedCustomerAction = 143
+        /// An action on the customers of a filter was cancelled.
+        case cancelledCustomerAction = 144
+        /// A customer was unsubscribed from broadcasts, or that was undone.
+        case changedSubscription = 146
         /// A new project.
         case createdProject = 4
         /// A project's settings were changed.

@@ -6,7 +6,7 @@ public struct BroadcastItem: Hashable, Sendable {
     public enum Event: UInt8, Hashable, Sendable, CaseIterable {
         /// The next item answers a broadcast whose message is not in this session.
         case answered = 0
-        /// They pressed its button to unsubscribe.
+        /// They pressed its button to unsubscribe, or sent `/stop`.
         case unsubscribed = 1
         /// They took that back.
         case resubscribed = 2
@@ -23,26 +23,41 @@ public struct BroadcastItem: Hashable, Sendable {
 
     /// What the customer did.
     public var event: Event
-    /// The broadcast, which may have been deleted since.
+    /// The broadcast, which may have been deleted since; 0 if there is none.
     public var broadcast: BroadcastID
+    /// The member of the team who acted for the customer (level 5).
+    public var agent: AgentID?
     /// The text that is answered; otherwise empty.
     public var text: Text = ""
 
-    package init(event: Event, broadcast: BroadcastID, text: Text = "") {
-        (self.event, self.broadcast, self.text) = (event, broadcast, text)
+    package init(event: Event, broadcast: BroadcastID, text: Text = "", agent: AgentID? = nil) {
+        (self.event, self.broadcast, self.text, self.agent) = (event, broadcast, text, agent)
     }
 }
 
 extension BroadcastItem: Coded {
+    /// An `agent` follows, and then the event.
+    private static let agentTag: UInt8 = 128
+
     package func encode(into writer: inout ByteWriter) {
+        if let agent {
+            writer.u8(Self.agentTag)
+            writer.put(agent)
+        }
         writer.put(event)
         writer.put(broadcast)
         writer.put(text)
     }
 
     package init(from reader: inout ByteReader) throws(WireError) {
+        var (ahead, agent) = (reader, AgentID?.none)
+        if try ahead.u8() == Self.agentTag {
+            agent = try AgentID(from: &ahead)
+            reader = ahead
+        }
         self.init(
-            event: try reader.takeCase(), broadcast: try reader.take(), text: try reader.take())
+            event: try reader.takeCase(), broadcast: try reader.take(), text: try reader.take(),
+            agent: agent)
     }
 }
 

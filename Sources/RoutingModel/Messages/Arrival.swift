@@ -16,6 +16,8 @@ package struct Arrival {
     package var choice: BroadcastChoice?
     /// See `InboundUpdate.repliedButton`.
     package var repliedButton: Text?
+    /// The `/stop` that it begins with.
+    package var stop: StopReceipt?
 
     package init(
         message: InboundMessage, verdict: Verdict?, update: Int64, isPayment: Bool,

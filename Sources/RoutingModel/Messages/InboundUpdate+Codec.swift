@@ -11,6 +11,8 @@ extension InboundUpdate: Coded {
     private static let presserTag: UInt8 = 161
     /// The same for a `repliedButton`, which comes after a `presser`.
     private static let repliedButtonTag: UInt8 = 162
+    /// The same for a `stop`, which comes after a `repliedButton`.
+    private static let stopTag: UInt8 = 163
 
     package func encode(into writer: inout ByteWriter) {
         writer.put(project)
@@ -31,6 +33,10 @@ extension InboundUpdate: Coded {
         if let repliedButton {
             writer.u8(Self.repliedButtonTag)
             writer.text(repliedButton)
+        }
+        if let stop {
+            writer.u8(Self.stopTag)
+            writer.put(stop)
         }
         var extras = MessageExtras()
         switch content {
@@ -96,6 +102,11 @@ extension InboundUpdate: Coded {
             repliedButton = try reader.text()
             tag = try reader.u8()
         }
+        var stop: StopRequest?
+        if tag == Self.stopTag {
+            stop = try StopRequest(from: &reader)
+            tag = try reader.u8()
+        }
         let content: Content
         switch tag {
         case 1, 6: content = .message(try reader.take())
@@ -125,6 +136,7 @@ extension InboundUpdate: Coded {
         self.payment = payment
         self.presser = presser
         self.repliedButton = repliedButton
+        self.stop = stop
         switch tag {
         case 6, 7: verdict = try Verdict(from: &reader)
         case 8...13: verdict = try reader.take()

@@ -14,10 +14,12 @@ public struct InboundUpdate: Hashable, Sendable {
     public var reading: MenuReading?
     /// What a payment or refund message reports (level 4).
     public var payment: TelegramPayment?
-    /// Who pressed a button, in a project with a bot program (level 5).
+    /// Who pressed one of Roundhouse's buttons, or a bot program's (level 5).
     public var presser: Presser?
     /// The data of the Unsubscribe button under the broadcast that a message replies to (level 5).
     public var repliedButton: Text?
+    /// The `/stop` that a message begins with (level 5).
+    public var stop: StopRequest?
     /// What an update can mean here. Messages are in boxes: one passes through a dozen hands on its
     /// way into the log and the state, and each copy of its texts by themselves would cost more.
     public enum Content: Hashable, Sendable {
@@ -82,7 +84,7 @@ public struct InboundMessage: Hashable, Sendable {
 extension InboundUpdate {
     /// The lowest level that can encode the update.
     package var level: FeatureLevel {
-        if presser != nil || repliedButton != nil { return .fifth }
+        if presser != nil || repliedButton != nil || stop != nil { return .fifth }
         if let codeStart { return codeStart.clickHash == nil ? .fourth : .fifth }
         if reading?.details != nil { return .fifth }
         if reading != nil || extras?.ownPhoneNumber != nil { return .fourth }

@@ -124,6 +124,7 @@ extension InboundUpdate {
         var update = InboundUpdate(project: project, updateID: updateID, content: kept)
         update.reading = reading?.forJournal
         if case .callback = kept { update.presser = presser?.forJournal }
+        if case .message = kept { update.stop = stop }
         return update
     }
 }

@@ -28,7 +28,8 @@ extension HistoryItem.What {
         case .bot(let message): .bot(BotMessage(message.action, messageID: 0, kind: message.kind))
         case .menu(let visit): .menu(MenuVisit(step: visit.step, kind: visit.kind, via: visit.via))
         case .broadcast(let item):
-            .broadcast(BroadcastItem(event: item.event, broadcast: item.broadcast))
+            .broadcast(
+                BroadcastItem(event: item.event, broadcast: item.broadcast, agent: item.agent))
         case .callback: .callback(data: "")
         case .transferred(let from, let to, let by, _):
             .transferred(from: from, to: to, by: by, remark: "")

@@ -14,6 +14,7 @@ extension RoutingState {
         if discards(update) {
             (stored.content, stored.verdict, stored.reading) = (.unsupported(kind: ""), nil, nil)
             (stored.payment, stored.presser, stored.repliedButton) = (nil, nil, nil)
+            stored.stop = nil
         } else if update.verdict?.action == .block, let user = update.chat?.user {
             stored.content = .message(InboundMessage(user: user, name: "", messageID: 0, text: ""))
         }

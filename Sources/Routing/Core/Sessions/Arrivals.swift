@@ -9,14 +9,19 @@ extension RoutingState {
         if noteSeen(update.updateID, in: slot) { return .duplicate }
         switch update.content {
         case .message(let message):
+            let stop = update.stop == nil ? nil : didRequestStop(update)
             if let verdict = update.verdict, verdict.action == .block {
                 return note(nil, verdict, message.user, in: slot)
+            }
+            if let stop, let outcome = featureTakes(stop, message, of: update, in: slot) {
+                return outcome
             }
             if let outcome = featureTakes(message, of: update, in: slot) { return outcome }
             var arrival = Arrival(
                 message: message, verdict: update.verdict, update: update.updateID,
                 isPayment: isPayment, reading: update.reading)
             arrival.repliedButton = update.repliedButton
+            arrival.stop = stop
             if let payment = update.payment {
                 return .done(id: receivePayment(payment, &arrival, in: slot).rawValue)
             }
@@ -27,6 +32,7 @@ extension RoutingState {
             }
             return edit(message, of: update, in: slot)
         case .callback(let user, let data):
+            if let presser = update.presser { learn(presser, as: user, in: slot) }
             if level >= .fourth, let press = ButtonPress(data: data) {
                 return .done(id: receive(press, from: user, update.presser, in: slot).rawValue)
             }
@@ -36,6 +42,19 @@ extension RoutingState {
         case .unsupported:
             return .done(id: 0)
         }
+    }
+
+    /// Gives a customer's latest session the names and language that came with a press.
+    private mutating func learn(_ presser: Presser, as user: TelegramID, in slot: Int) {
+        let chat = Chat(project: rooms[slot].project.id, user: user)
+        guard let known = latest[chat].flatMap({ sessions[$0] }) else { return }
+        var session = known
+        presser.describe(&session)
+        // A waiting session keeps its language, by which the queue has indexed it.
+        if session.state == .unassigned {
+            (session.language, session.fixedLanguage) = (known.language, known.fixedLanguage)
+        }
+        if session != known { store(session) }
     }
 
     /// All that is kept of a text that carries a token of ours.
@@ -275,6 +294,7 @@ extension RoutingState {
                     payload: payload, extras: message.extras)),
             decision, in: &session)
         record(verdict: verdict, in: &session)
+        if let stop = arrival.stop { didRecord(stop, in: &session) }
     }
 
     /// A customer's change of a message joins their latest session, where somebody reads it. A

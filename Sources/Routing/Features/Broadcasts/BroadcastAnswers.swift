@@ -3,7 +3,9 @@ extension RoutingState {
     /// Takes a press, whose numbers are the broadcast and the button, as a message with the
     /// button's label. It opens the button's step if the menu has that and no person has the chat.
     /// Otherwise it goes to a person, because no bot knows the label.
-    mutating func pressBroadcastButton(_ press: ButtonPress, from user: TelegramID, in slot: Int)
+    mutating func pressBroadcastButton(
+        _ press: ButtonPress, from user: TelegramID, _ presser: Presser?, in slot: Int
+    )
         -> PressResult
     {
         let chat = Chat(project: rooms[slot].project.id, user: user)
@@ -16,8 +18,11 @@ extension RoutingState {
         guard known?.noteBroadcastPress(press.data, at: now.time) != false else { return .repeated }
         var message = InboundMessage(
             user: user, name: known?.name ?? "", username: known?.username ?? "",
-            language: known?.language ?? "", messageID: 0,
-            text: button.label.text(for: known?.spokenLanguage ?? ""))
+            language: known?.language ?? "", messageID: 0, text: "")
+        if known == nil, case .customer(let name, let username, let language)? = presser {
+            (message.name, message.username, message.language) = (name, username, language)
+        }
+        message.text = button.label.text(for: known?.spokenLanguage ?? message.language.lowercased)
         if let topic = known?.topic, topic != 0 {
             message.extras.context = MessageContext()
             message.extras.context?.topic = topic
@@ -41,6 +46,7 @@ extension RoutingState {
     /// earlier one. If this session's history lacks the broadcast's message, it gets a copy first.
     mutating func noteBroadcastAnswer(_ arrival: Arrival, in session: inout Session) {
         guard arrival.message.start == nil, !arrival.message.isPayment,
+            arrival.stop?.request != .alone,
             !isBarred(session.user, of: session.project)
         else {
             return

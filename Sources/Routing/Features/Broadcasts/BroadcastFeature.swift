@@ -7,8 +7,11 @@ struct BroadcastFeature: Feature {
     var all: [BroadcastID: Broadcast] = [:]
     /// The size of `all` by project, only for the projects that have any.
     var counts: [ProjectID: Int] = [:]
-    /// Pairs of an unsubscribed customer and a broadcast, for the projects that have some.
+    /// Pairs of an unsubscribed customer and a broadcast or an `Unsubscriber`, for the projects
+    /// that have some.
     var unsubscribed: [ProjectID: PackedPairs] = [:]
+    /// The pages of `unsubscribed` that this entry has changed, by their first key.
+    var changedPages: [ProjectID: [Int64: [UInt8]?]] = [:]
     /// Erasure and retention restore a session first, which takes its results out of this.
     var evicted = EvictedResults()
     /// Pairs of a recipient and the bits of their lists, for the broadcasts that have some.
@@ -26,7 +29,9 @@ struct BroadcastFeature: Feature {
         return broadcast
     }
 
-    static let commands: [any CommandFamily.Type] = [BroadcastCommand.self]
+    static let commands: [any CommandFamily.Type] = [
+        BroadcastCommand.self, SubscriptionCommand.self,
+    ]
     static let tables: [RowTable: TableDefinition] = [
         .broadcast: .loaded(.major, journal: .redact(JournalBase.broadcast), customerData: false) {
             state, row throws(WireError) in

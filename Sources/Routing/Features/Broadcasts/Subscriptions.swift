@@ -39,78 +39,110 @@ struct SubscriptionPress {
     }
 }
 
-// The customers who get no broadcasts. Each is kept with the broadcast whose button they pressed,
-// in pages that are independent of sessions and so of retention.
+// How customers unsubscribe and subscribe again. Whether that is confirmed must not depend on the
+// set of unsubscribed customers, which a replay of the journal does not have.
 extension RoutingState {
-    /// Whether a customer has unsubscribed from a project's broadcasts.
-    public func isUnsubscribed(_ user: TelegramID, of project: ProjectID) -> Bool {
-        features.broadcasts.unsubscribed[project]?.values(of: user.rawValue).isEmpty == false
-    }
+    private static let stopCommand: Text = "/stop"
 
-    /// Applies a `SubscriptionPress`. Whether it is confirmed must not depend on the set of
-    /// unsubscribed customers, which a replay of the journal does not have.
-    mutating func pressSubscriptionButton(_ numbers: [Int64], from user: TelegramID, in slot: Int)
-        -> PressResult
-    {
+    /// Applies a `SubscriptionPress`.
+    mutating func pressSubscriptionButton(
+        _ numbers: [Int64], from user: TelegramID, _ presser: Presser?, in slot: Int
+    ) -> PressResult {
         guard let press = SubscriptionPress(numbers), user.rawValue > 0 else { return .outdated }
         let chat = Chat(project: rooms[slot].project.id, user: user)
-        let isChange = isUnsubscribed(user, of: chat.project) != press.unsubscribes
-        if isChange {
-            if press.unsubscribes {
-                unsubscribe(chat, by: press.broadcast)
-            } else {
-                resubscribe(chat)
-            }
-        }
+        let isChange =
+            press.unsubscribes ? unsubscribe(chat, by: press.broadcast) : resubscribe(chat)
         var session = latest[chat].flatMap { sessions[$0] } ?? newHolder(chat, after: nil, in: slot)
+        if session.isHolder { presser?.describe(&session) }
         guard session.noteBroadcastPress(press.data, at: now.time) else { return .repeated }
         guard !isFlooding(&session, MessageExtras(), in: slot) else { return .accepted }
-        if isChange {
-            let event: BroadcastItem.Event = press.unsubscribes ? .unsubscribed : .resubscribed
-            record(
-                .broadcast(BroadcastItem(event: event, broadcast: press.broadcast)), in: &session)
-        }
-        if !rooms[slot].barred.contains(user) { say(press.confirmation, in: &session) }
+        confirm(press, recording: isChange ? press.broadcast : nil, in: &session)
         store(session)
         return .accepted
     }
 
-    /// Takes a customer out of the set without changing any report, as an erasure does.
-    @discardableResult mutating func forgetUnsubscribed(_ chat: Chat) -> BroadcastID? {
-        let sources = features.broadcasts.unsubscribed[chat.project]?.values(of: chat.user.rawValue)
-        guard let source = sources?.first else { return nil }
-        setUnsubscribed(chat, by: nil)
-        return BroadcastID(source)
+    /// The value for `InboundUpdate.stop`.
+    public func stopRequest(in message: InboundMessage, to project: ProjectID) -> StopRequest? {
+        guard level >= .fifth, let settings = self.project(project)?.settings,
+            settings.command(in: message) == Self.stopCommand
+        else { return nil }
+        let rest = message.text.withoutSurroundingSpace.utf8.dropFirst(Self.stopCommand.utf8.count)
+        let address = rest.first == UInt8(ascii: "@") ? 1 + settings.botUsername.utf8.count : 0
+        return rest.count > address ? .withWords : .alone
     }
 
-    /// Deletes the set of a deleted project.
-    mutating func removeUnsubscribed(of project: ProjectID) {
-        for key in features.broadcasts.unsubscribed.removeValue(forKey: project)?.pageKeys ?? [] {
-            draft.applied.write(.unsubscribed, project.rawValue, key, as: nil)
+    /// Unsubscribes the sender of `/stop`, whatever becomes of the message. Returns nil, and does
+    /// nothing, if a bot program has the chat.
+    mutating func unsubscribe(_ chat: Chat, on request: StopRequest) -> StopReceipt? {
+        guard !hasProgram(chat.project) || isWithPerson(chat) else { return nil }
+        var source = BroadcastID(0)
+        if let last = lastBroadcast(of: chat),
+            now.time < last.at.adding(milliseconds: Broadcast.Limits.answerMilliseconds)
+        {
+            source = last.id
         }
+        return StopReceipt(request, source: unsubscribe(chat, by: source) ? source : nil)
     }
 
-    private mutating func unsubscribe(_ chat: Chat, by id: BroadcastID) {
+    /// Takes a bare `/stop` like a press of the button, so that it opens no session and answers no
+    /// question. Returns nil if it is also a message, for a person or for a menu's own command.
+    mutating func takeStop(
+        _ stop: StopReceipt, _ message: InboundMessage, of update: InboundUpdate, in slot: Int
+    ) -> Outcome? {
+        let chat = Chat(project: update.project, user: message.user)
+        guard stop.request == .alone, update.reading?.command.isEmpty != false,
+            !isWithPerson(chat), !isBarred(chat.user, of: chat.project)
+        else { return nil }
+        var session = latest[chat].flatMap { sessions[$0] } ?? newHolder(chat, after: nil, in: slot)
+        guard !isFlooding(&session, message.extras, in: slot) else {
+            return .done(id: session.id.rawValue)
+        }
+        Presser.customer(name: message.name, username: message.username, language: message.language)
+            .describe(&session)
+        (session.lastUpdate, session.topic) = (update.updateID, message.extras.topic)
+        session.unreachable = nil
+        confirm(stop, in: &session)
+        store(session)
+        return .done(id: session.id.rawValue)
+    }
+
+    /// Confirms a `/stop`; the caller stores the session.
+    mutating func confirm(_ stop: StopReceipt, in session: inout Session) {
+        let press = SubscriptionPress(
+            BroadcastID(0), unsubscribes: true, language: session.spokenLanguage)
+        confirm(press, recording: stop.source, in: &session)
+    }
+
+    /// `source` is the broadcast for the history item, or nil if nothing has changed.
+    private mutating func confirm(
+        _ press: SubscriptionPress, recording source: BroadcastID?, in session: inout Session
+    ) {
+        if let source {
+            let event: BroadcastItem.Event = press.unsubscribes ? .unsubscribed : .resubscribed
+            record(.broadcast(BroadcastItem(event: event, broadcast: source)), in: &session)
+        }
+        if !isBarred(session.user, of: session.project) { say(press.confirmation, in: &session) }
+    }
+
+    /// Records a customer's own choice, in place of staff's or an import's. Returns whether it is
+    /// new.
+    private mutating func unsubscribe(_ chat: Chat, by id: BroadcastID) -> Bool {
+        guard unsubscriber(of: chat) != .customer else { return false }
         // The button may be a trial's, or forged; 0 stands for no broadcast.
         let isCounted = broadcast(id).map { $0.project == chat.project && $0.startedAt != nil }
         let source = isCounted == true ? id : BroadcastID(0)
-        setUnsubscribed(chat, by: source)
+        setUnsubscribed(chat, to: source.rawValue)
         changeProgress(of: source) { $0.report.unsubscribed += 1 }
         withdrawBroadcasts(to: chat)
+        return true
     }
 
-    private mutating func resubscribe(_ chat: Chat) {
-        guard let source = forgetUnsubscribed(chat) else { return }
-        changeProgress(of: source) { $0.report.unsubscribed -= 1 }
-    }
-
-    private mutating func setUnsubscribed(_ chat: Chat, by source: BroadcastID?) {
-        let project = chat.project
-        features.broadcasts.unsubscribed[project, default: PackedPairs()].set(
-            chat.user.rawValue, to: source?.rawValue, rows: (.unsubscribed, project.rawValue),
-            in: &draft.applied)
-        if features.broadcasts.unsubscribed[project]!.isEmpty {
-            features.broadcasts.unsubscribed[project] = nil
+    /// Returns whether the customer was unsubscribed.
+    private mutating func resubscribe(_ chat: Chat) -> Bool {
+        guard unsubscriber(of: chat) != nil else { return false }
+        if let source = forgetUnsubscribed(chat) {
+            changeProgress(of: source) { $0.report.unsubscribed -= 1 }
         }
+        return true
     }
 }

@@ -79,14 +79,11 @@ extension RoutingState {
     private mutating func introduce(
         _ presser: Presser, pressing data: Text, asks: HandoverCause?, in chat: Chat, _ slot: Int
     ) {
-        if let known = latest[chat].flatMap({ sessions[$0] }) {
-            var session = known
-            // A waiting session keeps its language, by which the queue has indexed it.
-            guard session.state != .unassigned else { return }
-            presser.describe(&session)
+        if var session = latest[chat].flatMap({ sessions[$0] }) {
             // The press proves that the customer has not blocked the bot.
-            if session.state == .completed { session.unreachable = nil }
-            if session != known { store(session) }
+            guard session.state == .completed, session.unreachable != nil else { return }
+            session.unreachable = nil
+            store(session)
         } else if asks == nil, !BotButton.isReserved(data) {
             var holder = newHolder(chat, after: nil, in: slot)
             presser.describe(&holder)

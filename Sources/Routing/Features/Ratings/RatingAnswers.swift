@@ -62,6 +62,7 @@ extension RoutingState {
     /// Whether an update is a comment on a rating at a time.
     func isRatingComment(_ update: InboundUpdate, at time: LogTime) -> Bool {
         guard case .message(let message) = update.content, let target = message.commentTarget,
+            update.stop == nil,
             let (holder, request) = openRating(
                 of: Chat(project: update.project, user: message.user), at: time),
             request.prompt != nil, request.comments < RatingLimits.comments,

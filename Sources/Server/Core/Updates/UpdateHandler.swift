@@ -116,10 +116,13 @@ final class UpdateHandler {
         var asksForPerson = false
         switch inbound.content {
         case .callback(_, let data):
-            if ButtonPress(data: data)?.feature == .menu { inbound.presser = presser(in: update) }
+            if ButtonPress(data: data) != nil { inbound.presser = presser(in: update) }
             // A program's button for a person also works after the program is gone.
             asksForPerson = data == BotButton.agent && node.level >= .fifth
         case .message(let message):
+            if message.text.utf8.first == UInt8(ascii: "/"), message.start == nil {
+                inbound.stop = state.stopRequest(in: message, to: project)
+            }
             guard message.extras.replyTo != 0 else { break }
             inbound.repliedButton = broadcastButton(repliedToBy: update)
             state.detachOvertakenPrompt(from: &inbound)

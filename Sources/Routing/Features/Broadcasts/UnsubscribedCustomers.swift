@@ -1,0 +1,120 @@
+import Wire
+
+/// Who unsubscribed a customer from broadcasts.
+public enum Unsubscriber: Hashable, Sendable {
+    /// The customer, with a button or `/stop`. Nobody else can undo that.
+    case customer
+    /// A member of the team (level 5).
+    case staff
+    /// An imported file (level 5).
+    case `import`
+
+    /// The API's name of the case.
+    public var word: String {
+        switch self {
+        case .customer: "customer"
+        case .staff: "staff"
+        case .import: "import"
+        }
+    }
+
+    /// The value in the stored pages. A customer's own choice may have a broadcast's ID instead.
+    var stored: Int64 {
+        switch self {
+        case .customer: 0
+        case .staff: -1
+        case .import: -2
+        }
+    }
+
+    fileprivate init(stored: Int64) {
+        self = stored >= 0 ? .customer : stored == Self.staff.stored ? .staff : .import
+    }
+}
+
+/// The unsubscribed customers of a project at one moment. It shares its storage with the state.
+public struct UnsubscribedCustomers: Sendable {
+    fileprivate let pairs: PackedPairs?
+
+    /// Nil if the customer is subscribed.
+    public subscript(user: TelegramID) -> Unsubscriber? {
+        pairs?.values(of: user.rawValue).first.map(Unsubscriber.init(stored:))
+    }
+}
+
+// The customers who get no broadcasts, in pages that are independent of sessions and so of
+// retention.
+extension RoutingState {
+    /// Whether a customer is unsubscribed from a project's broadcasts.
+    public func isUnsubscribed(_ user: TelegramID, of project: ProjectID) -> Bool {
+        unsubscribedCustomers(of: project)[user] != nil
+    }
+
+    /// Who unsubscribed a customer; nil if the customer is subscribed.
+    public func unsubscriber(of chat: Chat) -> Unsubscriber? {
+        unsubscribedCustomers(of: chat.project)[chat.user]
+    }
+
+    /// A copy for reading on another thread.
+    public func unsubscribedCustomers(of project: ProjectID) -> UnsubscribedCustomers {
+        UnsubscribedCustomers(pairs: features.broadcasts.unsubscribed[project])
+    }
+
+    /// Unsubscribes a customer who is subscribed. Returns whether they were.
+    @discardableResult mutating func unsubscribe(_ chat: Chat, onBehalf by: Unsubscriber) -> Bool {
+        guard unsubscriber(of: chat) == nil else { return false }
+        setUnsubscribed(chat, to: by.stored)
+        withdrawBroadcasts(to: chat)
+        return true
+    }
+
+    /// Subscribes a customer again if one of `kinds` unsubscribed them. Returns whether it did.
+    @discardableResult mutating func undoUnsubscribe(_ chat: Chat, of kinds: [Unsubscriber]) -> Bool
+    {
+        guard let by = unsubscriber(of: chat), kinds.contains(by) else { return false }
+        setUnsubscribed(chat, to: nil)
+        return true
+    }
+
+    /// Takes a customer out of the set without changing any report, as an erasure does. Returns the
+    /// broadcast from which the customer had unsubscribed.
+    @discardableResult mutating func forgetUnsubscribed(_ chat: Chat) -> BroadcastID? {
+        let sources = features.broadcasts.unsubscribed[chat.project]?.values(of: chat.user.rawValue)
+        guard let source = sources?.first else { return nil }
+        setUnsubscribed(chat, to: nil)
+        return source > 0 ? BroadcastID(source) : nil
+    }
+
+    /// Deletes the set of a deleted project.
+    mutating func removeUnsubscribed(of project: ProjectID) {
+        let keys = features.broadcasts.unsubscribed.removeValue(forKey: project)?.pageKeys ?? []
+        for key in keys {
+            features.broadcasts.changedPages[project, default: [:]][key] = .some(nil)
+        }
+        if level < .fifth { writeUnsubscribedRows() }
+    }
+
+    /// Stores a broadcast's ID or an `Unsubscriber.stored` for a customer; nil subscribes them.
+    mutating func setUnsubscribed(_ chat: Chat, to value: Int64?) {
+        let (project, user) = (chat.project, chat.user.rawValue)
+        var pairs = features.broadcasts.unsubscribed.removeValue(forKey: project) ?? PackedPairs()
+        var changed = features.broadcasts.changedPages.removeValue(forKey: project) ?? [:]
+        for old in pairs.values(of: user) { pairs.remove((user, old)) { changed[$0] = .some($1) } }
+        if let value { pairs.insert((user, value)) { changed[$0] = .some($1) } }
+        if !pairs.isEmpty { features.broadcasts.unsubscribed[project] = pairs }
+        features.broadcasts.changedPages[project] = changed
+        if level < .fifth { writeUnsubscribedRows() }
+    }
+
+    /// Writes each changed page once. From level 5 an entry can change many customers of a page, so
+    /// this happens at its end.
+    mutating func writeUnsubscribedRows() {
+        guard !features.broadcasts.changedPages.isEmpty else { return }
+        for (project, pages) in features.broadcasts.changedPages.sorted(by: { $0.key < $1.key }) {
+            for key in pages.keys.sorted() {
+                draft.applied.write(.unsubscribed, project.rawValue, key, as: pages[key]!)
+            }
+        }
+        features.broadcasts.changedPages = [:]
+    }
+}
