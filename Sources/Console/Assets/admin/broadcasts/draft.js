@@ -1,6 +1,7 @@
 // The editor's working copy of a broadcast, in which every text is an object of language versions.
 
 import { loadTexts, t } from '../../lib/i18n.js';
+import { formattingError, formattingOf } from '../formatted.js';
 import { DEFAULT, plain, versions } from '../menus/model.js';
 import { urlError } from '../projects/controls.js';
 import { textError } from '../projects/validation.js';
@@ -18,6 +19,7 @@ export function fromDocument(document) {
     const { name = '', segmentId = '', file, fileId, fileAs, buttons = [], startAt } = document;
     return {
         name, segmentId, text: versions(document.text),
+        formatting: { ...document.formatting },
         file: file ? { ...file, id: fileId } : null, fileAs: fileAs ?? 'picture',
         buttons: buttons.map(newButton), unsubscribeLabel: versions(document.unsubscribeLabel),
         isLater: Boolean(startAt), startAt: startAt ? new Date(startAt).toISOString() : null,
@@ -28,6 +30,7 @@ export function fromDocument(document) {
 export function toDocument(draft) {
     return {
         name: draft.name.trim(), segmentId: draft.segmentId, text: plain(draft.text),
+        formatting: formattingOf(draft.text, draft.formatting),
         fileId: draft.file?.id ?? null, fileAs: draft.file ? draft.fileAs : 'picture',
         buttons: draft.buttons.map(({ label, url, step }) =>
             ({ label: plain(label), url: url ?? undefined, step: step ?? undefined })),
@@ -62,6 +65,8 @@ export function firstFault(draft, isStarting) {
         { path: 'name', text: textError(name.trim(), LIMITS.name) },
         { path: 'segmentId', text: !segmentId && t('broadcast.error.segmentId') },
         ...textFaults('text', text, file ? LIMITS.caption : LIMITS.text, !file),
+        ...Object.entries(formattingOf(text, draft.formatting)).map(([language, version]) =>
+            ({ path: 'text', language, text: formattingError(version) })),
         ...buttons.flatMap(({ label, url }, at) => [
             ...textFaults(`buttons[${at}].label`, label, LIMITS.label, true),
             { path: `buttons[${at}].url`, text: needsWebURL(url) && urlError(url) }]),

@@ -4,6 +4,7 @@ import { field, select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { parts, t } from '../../lib/i18n.js';
 import { manages } from '../../state/store.js';
+import { formattedControl } from '../formatted.js';
 import { buttonList, choiceControl, group, textControl, urlControl } from '../menus/controls.js';
 import { builtIn } from '../menus/words.js';
 import { fromLocal, toLocal, zoneField } from '../zone.js';
@@ -95,8 +96,8 @@ export function draftForm(editor) {
     return [
         h('div.mn-pair', field(t('common.name'), name, t('broadcast.nameHint')),
             segmentField(editor)),
-        field(t('menu.step.text'), textControl(editor, draft.text, 'text', { tag: 'textarea' }),
-            placeholderHint(editor)),
+        formattedControl(editor, draft.text, draft.formatting, 'text',
+            { label: t('menu.step.text'), hint: placeholderHint(editor) }),
         editor.warning, h('div.field', editor.attachment), buttonFields(editor),
         field(t('broadcast.unsubscribe.label'),
             textControl(editor, draft.unsubscribeLabel, 'unsubscribeLabel',

@@ -5,9 +5,10 @@ import { sizeText } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { inform } from '../../lib/notice.js';
 import { project as projectOf } from '../../state/store.js';
+import { previewNodes, versionIn } from '../formatted.js';
 import { DEFAULT, textIn } from '../menus/model.js';
-import { withPlaceholders } from '../menus/preview.js';
 import { builtIn } from '../menus/words.js';
+import { isAboutCustomer, namesIn } from '../placeholders.js';
 
 await loadTexts('broadcast');
 
@@ -26,13 +27,13 @@ function effect({ url, step }) {
 
 function message(draft, language, top) {
     const lang = language === DEFAULT ? null : language;
-    const text = textIn(draft.text, language);
+    const version = versionIn(draft.text, draft.formatting, language);
     const key = (label, notice, isLink) => h('button',
         { type: 'button', lang, onclick: () => inform(...notice) },
         h('bdi', label), isLink && icon('link'));
     return [
         h('div.mn-bubble', top,
-            text ? h('p', { dir: 'auto', lang }, withPlaceholders(text))
+            version.text ? h('p', { dir: 'auto', lang }, previewNodes(version))
                 : !top && h('p.mn-sample', t('menu.preview.noText'))),
         h('div.mn-keys',
             draft.buttons.map((button) => key(
@@ -40,6 +41,9 @@ function message(draft, language, top) {
                 button.url !== null)),
             key(textIn(draft.unsubscribeLabel, language) || builtIn('unsubscribe', language),
                 [t('broadcast.preview.unsubscribe')])),
+        namesIn(version.text).some(isAboutCustomer) && h('figure.bc-nameless',
+            h('figcaption', t('broadcast.preview.nameless')),
+            h('p', { dir: 'auto', lang }, previewNodes(version, { isNameless: true }))),
     ];
 }
 

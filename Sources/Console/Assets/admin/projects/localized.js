@@ -16,7 +16,7 @@ export function splitText(text) {
 }
 
 /** The API's form of a default text and its versions. */
-export const joinText = (standard, versions) => (
+const joinText = (standard, versions) => (
     Object.keys(versions).length ? { default: standard, ...versions } : standard);
 
 /**
@@ -25,15 +25,24 @@ export const joinText = (standard, versions) => (
  */
 export function localizedText(text, limit, isRequired = false, attributes = {}) {
     const [first, known] = splitText(text);
-    const standard = paragraph(first, limit, isRequired, attributes);
+    const { node, input, value } = withVersions(
+        paragraph(first, limit, isRequired, attributes), known,
+        (words, label) => paragraph(words, limit, true, { rows: 2, 'aria-label': label }));
+    return { node, input, value: () => joinText(...value()) };
+}
+
+/**
+ * The control `standard` above a list of the `known` versions. `make(words, label, language)`
+ * returns the control of one. The value is [default, versions].
+ */
+export function withVersions(standard, known, make) {
     const versions = rowList(Object.entries(known), {
         kind: 'versions', max: MAX_VERSIONS, fresh: () => ['', ''],
         add: t('projects.localized.add'), remove: t('projects.localized.remove'),
         make: ([code, words]) => {
             const language = checked(languagePicker(code,
                 { 'aria-label': t('projects.localized.language') }), languageError);
-            const version = paragraph(words, limit, true,
-                { rows: 2, 'aria-label': t('projects.localized.text') });
+            const version = make(words, t('projects.localized.text'), code);
             return {
                 node: [language, version.node],
                 value: () => [language.value, version.value()],
@@ -50,6 +59,6 @@ export function localizedText(text, limit, isRequired = false, attributes = {}) 
 
     return {
         node: h('div.ps-localized', standard.node, versions.node), input: standard.input,
-        value: () => joinText(standard.value(), Object.fromEntries(versions.value())),
+        value: () => [standard.value(), Object.fromEntries(versions.value())],
     };
 }

@@ -3,9 +3,13 @@
 import { get, put } from '../../lib/api.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import {
+    formattedBox, formattingError, formattingOf, withFormatting, withLabelFor,
+} from '../formatted.js';
+import { fallbackExample } from '../placeholders.js';
 import { line, paragraph, rowList } from './controls.js';
 import { section, settingsForm } from './form.js';
-import { joinText, localizedText, splitText } from './localized.js';
+import { withVersions } from './localized.js';
 import { customerPlaceholders } from './placeholders.js';
 import { replyFiles } from './replyfiles.js';
 import { checked, textError } from './validation.js';
@@ -21,6 +25,34 @@ function uniqueName(value, label, all) {
     return line(value, (text) => textError(text, 64)
         || all().filter((each) => each === text).length > 1 && t('projects.error.duplicate'),
     { dir: 'auto', 'aria-label': label, placeholder: label });
+}
+
+/** The control of an automatic message. Its value is { standard, versions, formatting }. */
+function automaticMessage(name, desk, schema) {
+    function box(text, label, language) {
+        const control = formattedBox(withFormatting(text, desk.formatting?.[name]?.[language]),
+            schema.fields, { 'aria-label': label });
+        checked(control.input, (words) => textError(words, TEXT_BYTES, language !== 'default')
+            || formattingError(control.value()));
+        return control;
+    }
+
+    const { node, input, value } = withVersions(
+        box(desk[name], t(`projects.label.${name}`), 'default'),
+        desk.translations?.[name] ?? {}, box);
+    const textsOf = (all) =>
+        Object.fromEntries(Object.entries(all).map(([language, { text }]) => [language, text]));
+    return {
+        node, input,
+        value: () => {
+            const [standard, versions] = value();
+            const all = { ...versions, default: standard };
+            return {
+                standard: standard.text.trim() ? standard.text : '', versions: textsOf(versions),
+                formatting: formattingOf(textsOf(all), all),
+            };
+        },
+    };
 }
 
 function build(fields, desk, project, schema) {
@@ -47,28 +79,33 @@ function build(fields, desk, project, schema) {
         make: (tag) => uniqueName(tag, t('projects.messages.tagName'), () => tags.value()),
     });
     const wait = desk.expectedWaitSeconds;
+    const hints = { ...PLACEHOLDERS, ...fallbackExample() };
     return [
         section(t('projects.messages.automatic'),
-            t('projects.messages.automaticText', PLACEHOLDERS), customerPlaceholders(schema),
-            AUTOMATIC.map((name) => fields.row(name,
-                localizedText(joinText(desk[name], desk.translations?.[name] ?? {}), TEXT_BYTES))),
+            t('projects.messages.automaticText', hints), customerPlaceholders(schema),
+            AUTOMATIC.map((name) => {
+                const control = automaticMessage(name, desk, schema);
+                return withLabelFor(control.input, fields.row(name, control));
+            }),
             h('p.hint', wait === null ? t('projects.messages.noWait', PLACEHOLDERS)
                 : t('projects.messages.wait',
                     { ...PLACEHOLDERS, count: Math.max(1, Math.ceil(wait / 60)) }))),
-        section(t('projects.messages.replies'), t('projects.messages.repliesText', PLACEHOLDERS),
+        section(t('projects.messages.replies'), t('projects.messages.repliesText', hints),
             customerPlaceholders(schema), fields.track('cannedReplies', replies)),
         section(t('projects.messages.tags'), t('projects.messages.tagsText'),
             fields.track('tags', tags)),
     ];
 }
 
-/** The request for a form's changes. `translations` replaces the versions of all messages. */
+/** The request for a form's changes. `translations` and `formatting` cover all messages. */
 function request(changes, fields) {
     const body = { ...changes };
+    const ofAll = (part) =>
+        Object.fromEntries(AUTOMATIC.map((name) => [name, fields.value(name)[part]]));
     for (const name of AUTOMATIC.filter((each) => each in changes)) {
-        [body[name]] = splitText(changes[name]);
-        body.translations ??= Object.fromEntries(
-            AUTOMATIC.map((each) => [each, splitText(fields.value(each))[1]]));
+        body[name] = changes[name].standard;
+        body.translations ??= ofAll('versions');
+        body.formatting ??= ofAll('formatting');
     }
     return body;
 }

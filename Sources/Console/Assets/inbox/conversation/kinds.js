@@ -3,6 +3,7 @@
 import { h } from '../../lib/dom.js';
 import { dayAndTime } from '../../lib/format.js';
 import { parts, t, textOr } from '../../lib/i18n.js';
+import { paragraph } from '../../lib/richtext/format.js';
 import { kindName, reachOf, ruleName } from '../../lib/words.js';
 import { outcomeSentence } from '../outcomes/words.js';
 import { bubble, messageContent } from './bubble.js';
@@ -27,7 +28,8 @@ const RENDERERS = {
     bot: line('bot', (item) => item.source && 'botByLink'),
     botEnded: line('check', (item) => item.agent && 'completedBy'),
     broadcast: (row) => eventLine(
-        row, 'send', broadcastLabel(row.item), note('p.remark.private')(row)),
+        row, 'send', broadcastLabel(row.item),
+        row.item.text && paragraph('p.remark.private.text', row.item)),
     callback: line('info'),
     claimed: line('claim'),
     completed: line('check', (item) => item.agent && 'completedBy'),

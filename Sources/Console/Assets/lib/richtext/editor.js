@@ -58,7 +58,7 @@ function isSimple({ collapsed, startContainer, endContainer, startOffset, endOff
 
 /**
  * Makes a <rich-text> an editor, and calls `onChanged` after each change by the user. Returns
- * { toolbar, value, insert, load }; the caller places the toolbar.
+ * { toolbar, value, insert, type, load }; the caller places the toolbar.
  */
 export function openEditor(field, onChanged) {
     let revisions = openRevisions(EMPTY);
@@ -297,6 +297,11 @@ export function openEditor(field, onChanged) {
             field.focus();
             commit(withoutStaleLinks(spliced(value(), range, piece), value()),
                 caretAt(range[0] + piece.text.length));
+        },
+        /** Like `insert`, but the text takes the formatting of its place. */
+        type(range, words) {
+            field.focus();
+            put(range, editable({ text: words }));
         },
         /** Replaces the content and starts a new undo history. */
         load(next) {

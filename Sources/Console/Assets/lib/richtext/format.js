@@ -44,6 +44,7 @@ function shown(part) {
     case 'blockquote': return h('blockquote', inner);
     case 'text_link': return link(entity.url, inner);
     case 'url': return link(completed(plain(part)), inner);
+    case 'placeholder': return h('var', inner);
     default: return h('span', inner);
     }
 }
