@@ -27,8 +27,10 @@ final class AdminClient {
         static let page = 200
     }
 
-    private let url: ServiceURL
-    private let base: String
+    /// The URL that the user gave, and the one in use.
+    private let givenURL: ServiceURL
+    private var url: ServiceURL
+    private var base: String
     private let tls: TLSClientContext?
     private let loop: EventLoop
     private let resolver: Resolver
@@ -47,7 +49,7 @@ final class AdminClient {
         guard let url = ServiceURL(settings.url) else {
             throw AdminFailure("\(settings.url) is not a valid URL", code: EX_USAGE)
         }
-        self.url = url
+        (givenURL, self.url) = (url, url)
         base = settings.url
         do {
             tls = url.isSecure ? try TLSClientContext(extraCAFile: settings.caFile) : nil
@@ -130,6 +132,32 @@ final class AdminClient {
         try document(exchange(.post, path, bytes, type: type, within: Limits.file))
     }
 
+    /// Sends a file, and passes on each line of a response in JSON Lines as it arrives.
+    func upload(
+        _ path: String, _ bytes: [UInt8], type: String, onLine: @escaping (JSONValue) -> Void
+    ) throws {
+        var rest: [UInt8] = []
+        let take = { (piece: [UInt8]) in
+            rest += piece
+            guard piece.contains(UInt8(ascii: "\n")) else { return }
+            let lines = rest.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+            // The caller notices a response that lacks its last line.
+            for line in lines.dropLast() { (try? JSONValue.parse(Array(line))).map(onLine) }
+            rest = Array(lines[lines.count - 1])
+        }
+        take(try exchange(.post, path, bytes, type: type, within: Limits.file, onBody: take).body)
+    }
+
+    /// Sends further requests to the node whose turn it is after this many failures. The given URL
+    /// takes its turn too, and a node that would be reached by another scheme takes none.
+    func use(_ failures: Int, of nodes: [String]) {
+        let others = nodes.compactMap { ServiceURL($0) }.filter {
+            $0.isSecure == givenURL.isSecure && $0.webOrigin != givenURL.webOrigin
+        }
+        url = ([givenURL] + others)[failures % (others.count + 1)]
+        base = url.webOrigin + url.path
+    }
+
     /// All things of a list, page after page, at most `limit`.
     func items(_ path: String, limit: Int = .max) throws -> [JSONValue] {
         var items: [JSONValue] = []
@@ -183,7 +211,7 @@ final class AdminClient {
 
     private func exchange(
         _ method: HTTPMethod, _ path: String, _ body: [UInt8], type: String?,
-        within limit: Duration
+        within limit: Duration, onBody: (([UInt8]) -> Void)? = nil
     ) throws -> HTTPResponse {
         var headers = HTTPHeaders()
         headers.append("Host", url.authority)
@@ -195,7 +223,7 @@ final class AdminClient {
         if seen > 0 { headers.append(Agreed.atLeastHeader, "\(seen)") }
         let request = HTTPRequest(
             method: method, target: url.path + path, headers: headers, body: body)
-        let response = try answer(to: request, within: limit)
+        let response = try answer(to: request, within: limit, onBody: onBody)
         let index = response.header("Roundhouse-Index").flatMap { UInt64($0.string) }
         seen = max(seen, index ?? 0)
         guard (200...299).contains(response.status) else {
@@ -206,8 +234,9 @@ final class AdminClient {
         return response
     }
 
+    /// `onBody` takes the body of a successful response in pieces. The result has only the rest.
     private func answer(
-        to request: HTTPRequest, within limit: Duration
+        to request: HTTPRequest, within limit: Duration, onBody: (([UInt8]) -> Void)?
     ) throws -> HTTPResponse {
         let (base, loop) = (base, loop)
         var outcome: Result<HTTPResponse, AdminFailure> = .failure(
@@ -230,7 +259,12 @@ final class AdminClient {
                     limits: HTTPLimits(maxBodyBytes: Limits.answerBytes))
                 let advance = {
                     do {
-                        guard let response = try machine.nextResponse() else { return }
+                        guard let response = try machine.nextResponse() else {
+                            if let onBody, machine.head?.status == 200 {
+                                onBody(machine.takeBody())
+                            }
+                            return
+                        }
                         outcome = .success(response)
                     } catch {
                         outcome = .failure(

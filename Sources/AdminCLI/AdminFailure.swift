@@ -16,6 +16,14 @@ struct AdminFailure: Error, CustomStringConvertible {
     var field: String?
     /// The kind of rule that the field broke.
     var rule: String?
+    /// The HTTP status; nil for other failures.
+    private var status: Int?
+
+    /// Whether a node or the connection failed, so that the same request may succeed soon.
+    var isTransient: Bool {
+        status.map((502...504).contains)
+            ?? [EX_UNAVAILABLE, EX_TEMPFAIL, EX_PROTOCOL].contains(code)
+    }
 
     /// A failure in these words.
     init(_ description: String, code: Int32) {
@@ -33,6 +41,7 @@ struct AdminFailure: Error, CustomStringConvertible {
             ? "\(words[0]): \(words[1]) \(words[2])" : "HTTP status \(response.status)"
         self.init("\(request): \(said)\(name)", code: AdminFailure.code(of: response.status))
         reason = said + name
+        status = response.status
         errorCode = problem?["code"]?.string
         field = problem?["field"]?.string
         rule = problem?["rule"]?.string

@@ -245,6 +245,8 @@ package struct Workers {
     package let reports: WorkerPool
     /// Playing the routing journal.
     package let whatIf: WorkerPool
+    /// Reading files of customers.
+    package let imports: WorkerPool
     /// Reading, writing and hashing snapshots.
     let snapshots: WorkerPool
     /// Looking at the disk's room and keeping the reserve.
@@ -258,6 +260,7 @@ package struct Workers {
         restores = try WorkerPool(name: "restores", threads: 1, queueLimit: 16)
         reports = try WorkerPool(name: "report-queries", threads: 1, queueLimit: 1000)
         whatIf = try WorkerPool(name: "what-if", threads: 1, queueLimit: 4)
+        imports = try WorkerPool(name: "imports", threads: 1, queueLimit: 16)
         snapshots = try WorkerPool(name: "snapshots", threads: 1, queueLimit: 64)
         disk = try WorkerPool(name: "disk-watch", threads: 1, queueLimit: 16)
     }
@@ -268,6 +271,7 @@ package struct Workers {
         restores.shutDown()
         reports.shutDown()
         whatIf.shutDown()
+        imports.shutDown()
         snapshots.shutDown()
         disk.shutDown()
     }

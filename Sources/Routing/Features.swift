@@ -208,6 +208,12 @@ extension RoutingState {
     }
 
     mutating func didBar(_ chat: Chat) { withdrawBroadcasts(to: chat) }
+
+    /// A row of a customer list was applied. Returns whether a listener changed anything.
+    mutating func didImport(_ customer: ImportedCustomer, as chat: Chat) -> Bool {
+        customer.isUnsubscribed && unsubscribe(chat, onBehalf: .import)
+    }
+
     mutating func didCount(_ click: Click, on link: Link) { tellHooks(of: click, on: link) }
 
     /// A click's token came back for the first time.

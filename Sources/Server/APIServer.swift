@@ -83,6 +83,7 @@ package final class APIServer: NodeDelegate {
             DataLossHandlers(context: context),
             CustomerHandlers(context: context),
             CustomerListHandlers(context: context, segments: segments),
+            CustomerImportHandlers(context: context, fileSender: services.fileSender),
             ClusterHandlers(context: context),
             CancelHandlers(context: context),
             DryRunHandlers(context: context, routes: routes),

@@ -42,6 +42,14 @@ extension Workload {
                 return try submit(.profile(.purge([id])))
             }
         }
+        if view.state.level >= .fifth, cluster.chance.happens(permille: 300) {
+            var row = ImportedCustomer(user: customer)
+            (row.name, row.language) = ("Imported", cluster.chance.pick(["", "de"]))
+            (row.tags, row.values) = (change.addTags, change.values.filter { !$0.text.isEmpty })
+            row.isUnsubscribed = cluster.chance.happens(permille: 200)
+            try submit(.profile(.recordImport(project, by: agents[0], rows: 1)))
+            return try submit(.profile(.importCustomer(project, by: agents[0], row)))
+        }
         try submit(.profile(.change(chat, by: nil, change)))
     }
 }

@@ -1,11 +1,14 @@
 import HTTP
 import Wire
 
-/// What is kept of customers, and forgetting them.
+/// Importing, exporting and erasing customers.
 extension AdminCommand {
     func customer(_ words: [String]) throws {
         switch (words.first ?? "", words.count) {
         case ("show", 3): output.show(try customerData(at: customerPath(words)))
+        case ("import", 3):
+            let work = try CustomerImport(words[2], into: projectID(words[1]), self)
+            try arguments.flags.contains("dry-run") ? work.preview() : work.run()
         case ("erase", 3):
             let erasure = try client.send(.delete, customerPath(words), nil)
             output.done("erasure \(erasure["id"]?.string ?? "") started", erasure)

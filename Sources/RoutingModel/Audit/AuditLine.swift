@@ -53,6 +53,8 @@ public struct AuditLine: Hashable, Sendable {
         case removedSegment = 107
         /// A list of customers was downloaded.
         case exportedCustomers = 108
+        /// An import of customers began.
+        case importedCustomers = 109
         /// An action on the customers of a filter was started.
         case startedCustomerAction = 143
         /// An action on the customers of a filter was cancelled.

@@ -16,6 +16,8 @@ public indirect enum Presser: Hashable, Sendable {
     package func describe(_ session: inout Session) {
         switch self {
         case .customer(let name, let username, let language):
+            // The journal has no names, so a language also counts.
+            if !name.isEmpty || !language.isEmpty { session.isImported = false }
             if !name.isEmpty { (session.name, session.username) = (name, username) }
             guard !language.isEmpty, language != session.language else { return }
             if !session.isHolder { session.fixLanguage() }

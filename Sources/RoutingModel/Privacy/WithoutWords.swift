@@ -104,7 +104,7 @@ extension Session {
         (flood, asides, moving, lastUpdate) = (Flood(), Flood(), nil, 0)
         (topic, lastKey, editedAt, withheldThrough) = (0, nil, nil, 0)
         (packedProfile, routingTag, refusedCalls) = ([], nil, [])
-        (broadcastBox, replyLanguage) = (.none, nil)
+        (broadcastBox, replyLanguage, isImported) = (.none, nil, false)
         deletedMessages = DeletedMessages()
         recentBotMessages = RecentBotMessages()
     }

@@ -87,10 +87,11 @@ extension Session {
     public var isEmptyHolder: Bool { isHolder && historyCount == 0 }
 
     /// Whether only a bot program or an agent has acted: the person has neither written nor pressed
-    /// a button, and has no profile or outcome. They may have been erased just before.
+    /// a button, was not imported, and has no profile or outcome. They may have been erased just
+    /// before.
     public var isKnownOnlyFromBot: Bool {
         name.isEmpty && lastUpdate == 0 && !hasProfile && !hasOutcomes
-            && broadcastMark.pressedAt == nil
+            && broadcastMark.pressedAt == nil && !isImported
     }
 
     /// `profile.revision` without decoding the rest; nil if there is no profile.

@@ -107,6 +107,7 @@ extension Session {
         static let refusedCalls = Extras(rawValue: 1 << 28)
         static let deletedMessages = Extras(rawValue: 1 << 29)
         static let undelivered = Extras(rawValue: 1 << 27)
+        static let imported = Extras(rawValue: 1 << 19)
         static let staleContactButton = Extras(rawValue: 1 << 30)
     }
 
@@ -127,6 +128,7 @@ extension Session {
         if routingTag != nil { extras.insert(.routingTag) }
         if case .some = menuProgress { extras.insert(.menu) }
         if hasStaleContactButton { extras.insert(.staleContactButton) }
+        if isImported { extras.insert(.imported) }
         if hasRating { extras.insert(.rating) }
         if hasBroadcastMark { extras.insert(.broadcast) }
         if previousAgent != nil { extras.insert(.previousAgent) }
@@ -202,6 +204,7 @@ extension Session {
         if found.contains(.deletedMessages) { deletedMessages = try reader.take() }
         if found.contains(.recentBotMessages) { recentBotMessages = try reader.take() }
         isBotOnly = found.contains(.botOnly)
+        isImported = found.contains(.imported)
         isSilentSinceHandover = found.contains(.silentSinceHandover)
         hasMessageUnseenByProgram = found.contains(.messageUnseenByProgram)
         hasStaleContactButton = found.contains(.staleContactButton)

@@ -176,6 +176,9 @@ public struct Session: Hashable, Sendable {
     package var menuProgress: MenuProgress?
     /// Whether Telegram still shows the contact button of a menu that has ended (level 5).
     package var hasStaleContactButton = false
+    /// Whether an import made the customer known or named them, and Telegram has not described them
+    /// since (level 5).
+    package var isImported = false
     /// The encoded `profile`, which most messages only copy; empty if there is none.
     package var packedProfile: [UInt8] = []
     /// The encoded `outcomes`, likewise.

@@ -261,6 +261,7 @@ import Wire
         let acts = AuditLine.Act.allCases.filter { !$0.isAboutSignIn }
         let tested = AuditLine.Act.ofLifecycle.union([
             .createdSegment, .changedSegment, .removedSegment, .exportedCustomers,
+            .importedCustomers,
             .exportedConversions, .resentConversion,
             .raisedLevel, .rotatedKey, .storedFile, .deletedFile,
             .createdDestination, .changedDestination, .removedDestination,

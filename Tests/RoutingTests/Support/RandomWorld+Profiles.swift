@@ -34,11 +34,33 @@ extension RandomWorld {
         {
             return .profile(.purge([id]))
         }
+        if world.state.level >= .fifth, world.index % 3 == 0 {
+            guard world.index % 5 != 0 else {
+                return .profile(.recordImport(project, by: agents[0], rows: 1))
+            }
+            var customer = ImportedCustomer(user: chat.user)
+            (customer.name, customer.language) = (dice.pick(["", "Ida"]), dice.pick(["", "de"]))
+            customer.tags = change.addTags
+            customer.values = change.values.filter { !$0.text.isEmpty }
+            customer.isUnsubscribed = dice.once(in: 4)
+            return .profile(.importCustomer(project, by: agents[0], customer))
+        }
         return .profile(.change(chat, by: nil, change))
     }
 }
 
 extension Samples {
+    static var customerImport: [Command] {
+        var customer = ImportedCustomer(user: TelegramID(9))
+        (customer.name, customer.username, customer.language) = ("n", "u", "de")
+        (customer.tags, customer.values) = ([1], [.init(field: 3, text: "a")])
+        customer.isUnsubscribed = true
+        return [
+            .profile(.importCustomer(ProjectID(1), by: AgentID(2), customer)),
+            .profile(.recordImport(ProjectID(1), by: AgentID(2), rows: 3)),
+        ]
+    }
+
     static var profiles: [Command] {
         var change = ProfileChange()
         (change.replacesTags, change.addTags, change.removeTags) = (true, [1], [2])

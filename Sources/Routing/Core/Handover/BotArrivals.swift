@@ -79,6 +79,7 @@ extension RoutingState {
             name: previous?.name ?? "", username: previous?.username ?? "",
             language: previous?.language ?? "", openedAt: now.time, place: now.time)
         session.isBotOnly = true
+        session.isImported = previous?.isImported ?? false
         session.withheldThrough = previous?.withheldThrough ?? 0
         makeLatest(&session, after: previous)
         return session

@@ -257,6 +257,7 @@ extension RoutingState {
         if level >= .second { session.lastUpdate = arrival.update }
         session.name = message.name
         session.username = message.username
+        session.isImported = false
         if session.language != message.language, level >= .second { session.fixLanguage() }
         session.language = message.language
         session.unreachable = nil

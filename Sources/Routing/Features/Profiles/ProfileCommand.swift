@@ -10,6 +10,10 @@ public enum ProfileCommand: Hashable, Sendable {
     case detach(SessionID)
     /// Level 5: deletes the values of removed fields, choices and tags from these sessions.
     case purge([SessionID])
+    /// Level 5: applies one row of a customer list. The outcome is an `ImportResult`.
+    case importCustomer(ProjectID, by: AgentID, ImportedCustomer)
+    /// Level 5: records in the audit log that an import of this many rows begins.
+    case recordImport(ProjectID, by: AgentID, rows: Int64)
 }
 
 extension Command {
@@ -27,7 +31,19 @@ extension ProfileCommand: CommandFamily {
         case .change(_, let by, _): CommandTraits(.fourth, by: by)
         case .detach: CommandTraits(.fourth, isIdempotent: true)
         case .purge: CommandTraits(.fifth, isIdempotent: true)
+        case .importCustomer(_, let by, _): CommandTraits(.fifth, by: by)
+        case .recordImport(let project, let by, let rows):
+            Self.traits(ofImportInto: project, by: by, rows: rows)
         }
+    }
+
+    private static func traits(ofImportInto project: ProjectID, by: AgentID, rows: Int64)
+        -> CommandTraits
+    {
+        var traits = CommandTraits(
+            .fifth, by: by, audit: (.importedCustomers, .part(of: project) { _, _ in }))
+        traits.audit?.details = [AuditFact(field: "importedRows", value: Text("\(rows)"))]
+        return traits
     }
 
     var forJournal: Command {
@@ -40,6 +56,11 @@ extension ProfileCommand: CommandFamily {
             change.values = []
             return change == ProfileChange() ? .advance : .profile(.change(chat, by: by, change))
         case .detach, .purge: return Command(self)
+        case .importCustomer(let project, let by, var customer):
+            guard customer.isValid else { return .advance }
+            (customer.name, customer.username, customer.values) = ("", "", [])
+            return .profile(.importCustomer(project, by: by, customer))
+        case .recordImport: return .advance
         }
     }
 
@@ -49,13 +70,21 @@ extension ProfileCommand: CommandFamily {
             let values = change.values.filter { !$0.text.isEmpty }
             let profile = CustomerProfile(tags: change.addTags, values: values)
             return [.customer(chat), .profile(chat.project, profile)]
-        case .setSchema, .detach, .purge: return []
+        case .importCustomer(let project, _, let customer):
+            let profile = CustomerProfile(tags: customer.tags, values: customer.values)
+            return [
+                .customer(Chat(project: project, user: customer.user)), .profile(project, profile),
+            ]
+        case .setSchema, .detach, .purge, .recordImport: return []
         }
     }
 
     func evictedSessions(in state: RoutingState) -> [SessionID] {
         switch self {
-        case .setSchema: []
+        case .setSchema, .recordImport: []
+        case .importCustomer(let project, _, let customer):
+            state.sessions.evicted.latest(of: Chat(project: project, user: customer.user))
+                .map { [$0] } ?? []
         case .change(let chat, _, _): state.sessions.evicted.latest(of: chat).map { [$0] } ?? []
         case .detach(let id): [id].filter(state.isEvicted)
         case .purge(let ids): ids.prefix(ProfileLimits.purgedSessions).filter(state.isEvicted)
@@ -63,6 +92,10 @@ extension ProfileCommand: CommandFamily {
     }
 
     func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self {
+        if case .importCustomer(let project, let by, var customer) = self {
+            customer.user = replace(Chat(project: project, user: customer.user), index)
+            return .importCustomer(project, by: by, customer)
+        }
         guard case .change(let chat, let by, let change) = self else { return self }
         return .change(Chat(project: chat.project, user: replace(chat, index)), by: by, change)
     }
@@ -73,10 +106,16 @@ extension ProfileCommand: CommandFamily {
         case .change(let chat, let by, let change): state.changeProfile(chat, by: by, change)
         case .detach(let id): state.detachProfile(from: id)
         case .purge(let ids): state.purgeProfiles(in: ids)
+        case .importCustomer(let project, let by, let customer):
+            state.importCustomer(customer, into: project, by: by)
+        case .recordImport(let project, let by, _):
+            state.refusalOfImport(into: project, by: by).map(Outcome.refused) ?? .done(id: 0)
         }
     }
 
     enum Tag: UInt8, CaseIterable {
+        case importCustomer = 136
+        case recordImport = 137
         case setSchema = 212
         case change = 213
         case detach = 214
@@ -90,6 +129,10 @@ extension ProfileCommand: CommandFamily {
             put(.change, chat.project, chat.user, by, change, into: &writer)
         case .detach(let id): put(.detach, id, into: &writer)
         case .purge(let ids): put(.purge, ids, into: &writer)
+        case .importCustomer(let project, let by, let customer):
+            put(.importCustomer, project, by, customer, into: &writer)
+        case .recordImport(let project, let by, let rows):
+            put(.recordImport, project, by, rows, into: &writer)
         }
     }
 
@@ -101,6 +144,8 @@ extension ProfileCommand: CommandFamily {
             self = .change(chat, by: try r.take(), try r.take())
         case .detach: self = .detach(try r.take())
         case .purge: self = .purge(try r.take())
+        case .importCustomer: self = .importCustomer(try r.take(), by: try r.take(), try r.take())
+        case .recordImport: self = .recordImport(try r.take(), by: try r.take(), rows: try r.take())
         }
     }
 }

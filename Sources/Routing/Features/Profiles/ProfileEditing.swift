@@ -35,6 +35,11 @@ extension ProfileChange: Coded {
 }
 
 extension CustomerSchema {
+    /// The refusal of a change with a tag or value that the schema does not allow.
+    public static let outdated = Refusal.invalid("the customer schema")
+    /// The refusal of a change that would exceed `ProfileLimits.profileBytes`.
+    public static let fullProfile = Refusal.invalid("the size of the profile")
+
     /// Why a profile cannot take a change; nil if it can.
     public func refusal(of change: ProfileChange, to profile: CustomerProfile) -> Refusal? {
         do {
@@ -46,13 +51,12 @@ extension CustomerSchema {
     }
 
     /// The profile after a change, without what the schema no longer has.
-    fileprivate func changed(
+    func changed(
         _ profile: CustomerProfile, by change: ProfileChange
     ) throws(Refusal) -> CustomerProfile {
-        let outdated = Refusal.invalid("the customer schema")
         let known = Set(tags.map(\.number))
         guard known.isSuperset(of: change.addTags), change.values.count <= fields.count else {
-            throw outdated
+            throw Self.outdated
         }
         var new = profile
         new.tags = known.intersection(change.replacesTags ? [] : profile.tags)
@@ -61,11 +65,11 @@ extension CustomerSchema {
         for (field, value) in values(of: profile) { new[field.number] = value }
         for value in change.values {
             let stored = fields.first { $0.number == value.field }?.value(of: value.text)
-            guard stored != nil || value.text.isEmpty else { throw outdated }
+            guard stored != nil || value.text.isEmpty else { throw Self.outdated }
             new[value.field] = stored
         }
         guard new.values.reduce(0, { $0 + $1.text.utf8.count }) <= ProfileLimits.profileBytes else {
-            throw .invalid("the size of the profile")
+            throw Self.fullProfile
         }
         return new
     }

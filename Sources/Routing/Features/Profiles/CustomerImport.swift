@@ -1,0 +1,112 @@
+import Wire
+
+/// What `ProfileCommand.importCustomer` did. Its outcome is the raw value.
+public enum ImportResult: Int64, Sendable {
+    /// The project already had everything in the row.
+    case unchanged = 0
+    /// A known customer changed.
+    case updated = 1
+    /// The project had no session of the customer.
+    case created = 2
+}
+
+// Each row of an import is a log entry of its own, because a new session takes its ID from the
+// entry. Rows send no webhook events: a large list would displace those of conversations.
+extension RoutingState {
+    /// Whether a row would change its customer's session. An evicted one counts as changed unless
+    /// it is borrowed.
+    public func changesSession(_ customer: ImportedCustomer, in project: ProjectID)
+        throws(Refusal) -> Bool
+    {
+        let known = latestSession(project: project, user: customer.user).flatMap { sessions[$0] }
+        guard try profile(of: known, with: customer, in: project) == nil, let known else {
+            return true
+        }
+        return known.described(by: customer) != nil
+    }
+
+    /// Applies `ProfileCommand.importCustomer`.
+    mutating func importCustomer(
+        _ customer: ImportedCustomer, into project: ProjectID, by agent: AgentID
+    ) -> Outcome {
+        if let refusal = refusalOfImport(into: project, by: agent) { return .refused(refusal) }
+        guard customer.isValid else { return .refused(.invalid("customer")) }
+        guard !erasures.list.contains(where: { $0.user == customer.user && $0.project == project })
+        else { return .refused(.wrongState) }
+        let (chat, slot) = (Chat(project: project, user: customer.user), roomSlots[project]!)
+        let known = latest[chat].flatMap { sessions[$0] }
+        let changed: CustomerProfile?
+        do {
+            changed = try profile(of: known, with: customer, in: project)
+        } catch {
+            return .refused(error)
+        }
+        var session = known ?? newHolder(chat, after: nil, in: slot)
+        let described = session.described(by: customer)
+        if let described, session.state == .unassigned {
+            redirect(&session, to: described, in: slot)
+        } else if let described {
+            session = described
+        }
+        if let changed { replaceProfile(of: &session, with: changed, in: slot) }
+        let isChanged = known == nil || described != nil || changed != nil
+        if isChanged { store(session) }
+        let isChangedElsewhere = didImport(customer, as: chat)
+        let result: ImportResult =
+            known == nil ? .created : isChanged || isChangedElsewhere ? .updated : .unchanged
+        return .done(id: result.rawValue)
+    }
+
+    /// Why an agent cannot import customers into a project; nil if they can.
+    func refusalOfImport(into project: ProjectID, by agent: AgentID) -> Refusal? {
+        guard let lifecycle = self.project(project)?.lifecycle else { return .notFound }
+        return isManager(agent, of: project) ? lifecycle.refusal : .forbidden
+    }
+
+    /// A session's profile with the tags and values of a row; nil if it has them all.
+    private func profile(
+        of session: Session?, with customer: ImportedCustomer, in project: ProjectID
+    ) throws(Refusal) -> CustomerProfile? {
+        guard !customer.tags.isEmpty || !customer.values.isEmpty else { return nil }
+        var change = ProfileChange()
+        (change.addTags, change.values) = (customer.tags, customer.values)
+        let (schema, old) = (customerSchema(of: project), session?.profile ?? CustomerProfile())
+        let new = try schema.changed(old, by: change)
+        return new == old || new == schema.purged(old) ? nil : new
+    }
+
+    private mutating func replaceProfile(
+        of session: inout Session, with profile: CustomerProfile, in slot: Int
+    ) {
+        let (schema, old) = (customerSchema(of: session.project), session.profile)
+        var new = profile
+        (new.revision, new.changedAt) = (now.index, now.time)
+        session.profile = new
+        if schema.routingTag(of: old, in: self) != schema.routingTag(of: new, in: self) {
+            followChangedTags(&session, in: slot)
+        }
+    }
+}
+
+extension Session {
+    /// The session with the names and language of a row; nil if that changes nothing. What Telegram
+    /// has said about the customer is never replaced.
+    fileprivate func described(by customer: ImportedCustomer) -> Session? {
+        guard isImported || (name.isEmpty && language.isEmpty && lastUpdate == 0) else {
+            return nil
+        }
+        var new = self
+        if !customer.name.isEmpty { new.name = customer.name }
+        if !customer.username.isEmpty { new.username = customer.username }
+        // An export has the spoken language, in lower case.
+        if !customer.language.isEmpty, customer.language.lowercased != spokenLanguage {
+            new.language = customer.language
+        }
+        guard
+            (new.name, new.username, new.language) != (name, username, language)
+                || isKnownOnlyFromBot
+        else { return nil }
+        new.isImported = true
+        return new
+    }
+}

@@ -1,0 +1,238 @@
+import APIModels
+import Foundation
+import HTTP
+import HTTPService
+import NodeRuntime
+import Replica
+import Routing
+import Synchronization
+import Transport
+
+/// Commits the rows of one import, a batch at a time, and writes a line of progress after each.
+///
+/// Only the pending step refers to a run, so it ends when its client has gone. Nothing else records
+/// it: a row can be applied again without effect, so a client resumes by sending the file again.
+/// Loop's thread only.
+final class CustomerImportRun: ContextUser {
+    private typealias Row = (line: Int, customer: ImportedCustomer)
+
+    /// The rows in the log at one time. Other requests wait behind at most this many.
+    private static let batchRows = 200
+    /// The pause before rows that the cluster did not take are submitted again.
+    private static let retryPause: Duration = .milliseconds(250)
+    /// How long the cluster may take no row before the import gives up.
+    private static let patienceNanoseconds: Int64 = 30_000_000_000
+
+    /// A line of the response.
+    private struct Progress: Encodable, Sendable {
+        var total: Int
+        var processed: Int
+        var created = 0
+        var updated = 0
+        var unchanged = 0
+        var rejectedCount = 0
+        /// Those that no earlier line has.
+        var rejected: [API.RejectedRow] = []
+        var done = false
+        var error: Problem?
+    }
+
+    /// The reading position, which the worker advances in place.
+    private final class Cursor: Sendable {
+        let rows: Mutex<CustomerFile.Rows>
+
+        init(_ rows: CustomerFile.Rows) { self.rows = Mutex(rows) }
+    }
+
+    var context: APIContext { call.context }
+    private let call: APICall
+    private let project: ProjectID
+    private let users: [TelegramID]
+    private let cursor: Cursor
+    private var progress: Progress
+    /// The rows of the current batch that are not finished.
+    private var pending: [Row] = []
+    /// The applied log index up to which erasures were compared with the file.
+    private var checkedErasures: Int64
+    /// The loop's time of the first of the attempts that have failed in a row.
+    private var failingSince: Int64?
+
+    init(
+        _ file: CustomerFile, into project: ProjectID, skipping skip: Int, receivedAt index: Int64,
+        _ call: APICall
+    ) {
+        (self.call, self.project, users, checkedErasures) = (call, project, file.users, index)
+        cursor = Cursor(file.rows(in: call.state.customerSchema(of: project)))
+        progress = Progress(total: users.count, processed: skip)
+        if skip == 0 {
+            progress.rejected = file.preview.rejected
+            progress.rejectedCount = file.preview.rejectedCount
+        }
+    }
+
+    /// Begins the response.
+    func start() {
+        // Otherwise nginx holds the progress back.
+        call.exchange.addHeader("X-Accel-Buffering", "no")
+        let (cursor, skip) = (cursor, progress.processed)
+        call.offLoop(in: workers.imports) {
+            for done in stride(from: 0, to: skip, by: Self.batchRows) {
+                _ = cursor.rows.withLock { $0.next(min(Self.batchRows, skip - done)) }
+            }
+        } completion: { [self] in
+            report(then: readBatch)
+        }
+    }
+
+    private func readBatch() {
+        let cursor = cursor
+        call.offLoop(in: workers.imports) {
+            cursor.rows.withLock { $0.next(Self.batchRows) }
+        } completion: { [self] rows in
+            pending = rows
+            attempt()
+        }
+    }
+
+    /// Why the import must end now; nil if it can go on.
+    private func interruption() -> Problem? {
+        if node.isStopping || node.isRetired { return .ending }
+        do {
+            _ = try context.authorizedCaller(call.exchange, scope: .manage)
+            _ = try call.activeProject()
+        } catch {
+            return error
+        }
+        // The file must not bring back a customer who was erased after it was sent. A finished
+        // erasure no longer says whose it was.
+        let erased = state.erasureList.filter {
+            $0.project == project && $0.id.rawValue > checkedErasures
+        }
+        checkedErasures = Int64(appliedIndex.rawValue)
+        return erased.contains { $0.user.map(users.contains) ?? true } ? Self.erasure : nil
+    }
+
+    private func attempt() {
+        if let problem = interruption() { return end(problem) }
+        guard !pending.isEmpty else { return end(nil) }
+        if let problem = node.refusalOfChanges { return retry(after: problem) }
+        // Reading evicted sessions spares the log their restoration if nothing changes.
+        let loan = node.makeLoan()
+        let ids = pending.compactMap {
+            state.latestSession(project: project, user: $0.customer.user)
+        }
+        loan.borrow {
+            ids
+        } completion: { [self] isRead in
+            guard isRead else { return retry(after: .overloaded) }
+            var (rest, changing) = (pending[...], [Row]())
+            var failure: Problem?
+            call.inSlices { [self] in
+                guard failure == nil, let row = rest.popFirst() else { return false }
+                do throws(Refusal) {
+                    if try changes(row.customer) { changing.append(row) } else { count(.unchanged) }
+                } catch {
+                    failure = refuse(row, error)
+                }
+                return true
+            } completion: { [self] in
+                withExtendedLifetime(loan) {}
+                if let failure { end(failure) } else { submit(changing) }
+            }
+        }
+    }
+
+    private func changes(_ customer: ImportedCustomer) throws(Refusal) -> Bool {
+        try state.changesSession(customer, in: project)
+            || (customer.isUnsubscribed && !state.isUnsubscribed(customer.user, of: project))
+    }
+
+    private func submit(_ rows: [Row]) {
+        pending = []
+        var (unanswered, failure, delay) = (rows.count, Problem?.none, Problem?.none)
+        let proceed = { [self] in
+            if let failure { return end(failure) }
+            if let delay { return retry(after: delay) }
+            failingSince = nil
+            progress.processed = min(progress.processed + Self.batchRows, progress.total)
+            report(then: readBatch)
+        }
+        guard !rows.isEmpty else { return proceed() }
+        for row in rows {
+            let command = ProfileCommand.importCustomer(
+                project, by: call.caller.agent, row.customer)
+            node.submit(.profile(command)) { [self] answer in
+                switch answer {
+                case .applied(_, .done(let id)): count(ImportResult(rawValue: id) ?? .unchanged)
+                case .applied(_, .refused(let refusal)): failure = refuse(row, refusal) ?? failure
+                case .applied, .refused, .unknown, .readable:
+                    pending.append(row)
+                    delay = Problem(answer)
+                }
+                unanswered -= 1
+                if unanswered == 0 { loop.paced(proceed) }
+            }
+        }
+    }
+
+    private func count(_ result: ImportResult) {
+        switch result {
+        case .created: progress.created += 1
+        case .updated: progress.updated += 1
+        case .unchanged: progress.unchanged += 1
+        }
+    }
+
+    /// Rejects a row, or returns the problem that ends the import.
+    private func refuse(_ row: Row, _ refusal: Refusal) -> Problem? {
+        if refusal == .wrongState { return Self.erasure }
+        if refusal == CustomerSchema.outdated { return Self.schemaChange }
+        guard refusal == CustomerSchema.fullProfile else { return call.problem(refusal) }
+        progress.rejectedCount += 1
+        progress.rejected.append(
+            API.RejectedRow(
+                line: row.line, column: "", value: "", reason: "profile_full",
+                detail: "With the values already stored, the customer's fields would exceed "
+                    + "\(ProfileLimits.profileBytes) bytes."))
+        return nil
+    }
+
+    /// Waits for an election or an overload to pass. The line keeps proxies from timing out.
+    private func retry(after problem: Problem) {
+        let since = failingSince ?? loop.now
+        guard loop.now - since < Self.patienceNanoseconds else { return end(problem) }
+        failingSince = since
+        _ = loop.schedule(after: Self.retryPause) { [self] in report(then: attempt) }
+    }
+
+    private func end(_ problem: Problem?) {
+        (progress.done, progress.error) = (problem == nil, problem)
+        progress.error?.detail.replace("Nothing was changed.", with: Self.keptRows)
+        report(then: nil)
+    }
+
+    private func report(then next: (() -> Void)?) {
+        let line = progress
+        progress.rejected = []
+        let send = { [call] (json: [UInt8]) in
+            call.respond(
+                part: json + [UInt8(ascii: "\n")], contentType: "application/x-ndjson", then: next)
+        }
+        guard !line.rejected.isEmpty else { return send(JSON.encode(line)) }
+        call.offLoop(in: workers.imports, { JSON.encode(line) }, completion: send)
+    }
+
+    private static let keptRows = "The rows imported so far are kept."
+    private static let erasure = interrupted(
+        "A customer was erased during the import, and the file may list them.",
+        hint: "Remove erased customers from the file, then import it again.")
+    private static let schemaChange = interrupted(
+        "A tag, field or choice in the file was removed from the project during the import.",
+        hint: "Import the file again.")
+
+    private static func interrupted(_ cause: String, hint: String) -> Problem {
+        Problem(
+            409, "import_interrupted", "Import interrupted",
+            detail: "\(cause) \(keptRows)", hint: hint)
+    }
+}
