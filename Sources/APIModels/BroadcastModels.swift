@@ -79,9 +79,6 @@ extension API {
             var sent, uncertain, failed, walletBlocked, blocked, skipped: Int64
             var unsubscribed, answered: Int64
             var revenue: [Revenue]
-            /// One for each button; null if its presses are not counted.
-            var presses: [Int64?]
-            var hasLists: Bool
         }
 
         var id, name, segmentId: String
@@ -104,6 +101,9 @@ extension API {
         @Null var endedAt: String?
         @Null var recipients: Int64?
         var report: Report
+        /// One for each button; null if its presses are not counted.
+        var presses: [Int64?]
+        var hasLists: Bool
         var etag: String?
 
         package init(_ broadcast: Broadcast, in state: RoutingState) {
@@ -140,11 +140,12 @@ extension API {
                 unsubscribed: counts.unsubscribed, answered: counts.answered,
                 revenue: counts.revenue.map {
                     Revenue(currency: "\($0.currency.code)", amount: $0.currency.decimal($0.units))
-                },
-                presses: content.buttons.enumerated().map { place, button in
-                    let presses = broadcast.progress.presses
-                    return button.url.isEmpty && place < presses.count ? presses[place] : nil
-                }, hasLists: broadcast.progress.hasLists)
+                })
+            presses = content.buttons.enumerated().map { place, button in
+                let presses = broadcast.progress.presses
+                return button.url.isEmpty && place < presses.count ? presses[place] : nil
+            }
+            hasLists = broadcast.progress.hasLists
             etag = state.etag(of: Setting(.broadcast, of: broadcast.id))
         }
     }

@@ -289,5 +289,5 @@ extension Problem {
     fileprivate static let noLists = Problem(
         409, "wrong_state", "No lists of recipients",
         detail: "This broadcast has not begun, began below feature level 5, or has lost its lists "
-            + "to newer broadcasts.", hint: "Check report.hasLists first.")
+            + "to newer broadcasts.", hint: "Check the broadcast's hasLists first.")
 }

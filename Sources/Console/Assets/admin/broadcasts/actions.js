@@ -10,7 +10,7 @@ import { digits } from '../../lib/typed.js';
 import { conclusively } from '../../state/outcome.js';
 import { line } from '../projects/controls.js';
 import { reject, validate } from '../projects/validation.js';
-import { facts, pathOf, segmentName, timeWithZone } from './words.js';
+import { audienceName, facts, pathOf, timeWithZone } from './words.js';
 
 /** The Telegram ID of this page's last trial. */
 let lastTrial = '';
@@ -35,7 +35,7 @@ export async function confirmStart(project, broadcast, warning) {
         const dialog = formDialog(
             t(startAt ? 'broadcast.confirm.schedule' : 'broadcast.confirm.send', { name }), [
                 facts([
-                    [t('broadcast.segment.label'), segmentName(broadcast)],
+                    [t('broadcast.audience.label'), audienceName(broadcast)],
                     [t('broadcast.recipients'), h('strong', number(recipients))],
                     [t('broadcast.confirm.excluded'),
                         t('broadcast.confirm.excludedText', { count: excluded })],

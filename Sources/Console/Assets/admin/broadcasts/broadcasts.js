@@ -7,6 +7,7 @@ import { inform, loadingNote, trouble } from '../../lib/notice.js';
 import { broadcastProjects } from '../../state/store.js';
 import { listAll } from '../agents/accounts.js';
 import { empty, pageHead, parameter, projectFilter, setParameters } from '../page.js';
+import { addressedAudience } from './audience.js';
 import { Editor } from './editor.js';
 import { broadcastList } from './list.js';
 import { broadcastReport } from './report.js';
@@ -49,12 +50,25 @@ function showList(page, projects) {
     return () => list.stop();
 }
 
-/** The first content of a new draft, which is that of the broadcast named in `copy`, if any. */
+/** The first content of a new draft, from the broadcast named in `copy` or the address. */
 async function template(project) {
-    if (!/^\d+$/.test(parameter('copy'))) return {};
+    if (!/^\d+$/.test(parameter('copy'))) return addressedAudience();
     const { data } = await get(pathOf(project, parameter('copy')));
     if (data.fileId && !data.file) inform(t('broadcast.file.notCopied'));
     return { ...data, startAt: null };
+}
+
+/** What a broadcast can refer to, from routes that need only the Broadcast permission. */
+async function loadChoices(project) {
+    const path = `/projects/${project}`;
+    const [{ data: { menuSteps, menuStepNames } }, { data: schema }, links, outcomes]
+        = await Promise.all([
+            get(pathOf(project)), get(`${path}/customer-schema`),
+            listAll(`${path}/broadcast-links`), get(`${path}/outcome-types`)]);
+    return {
+        menuSteps: new Map(menuSteps.map((id) => [id, menuStepNames[id]])), fields: schema.fields,
+        filterChoices: { schema, links, outcomeTypes: outcomes.data.types },
+    };
 }
 
 function showOne(page, project, item) {
@@ -64,13 +78,13 @@ function showOne(page, project, item) {
 
     async function load(id) {
         const stored = id === 'new' ? null : (await get(pathOf(project, id))).data;
-        const context = { project, reopen: (next) => draw(next, true) };
-        if (stored && stored.state !== 'draft') return () => broadcastReport(context, stored);
-        const [segments, { data: { menuSteps } }, schema, content] = await Promise.all([
-            listAll(`/projects/${project}/segments`), get(`${pathOf(project)}?limit=1`),
-            get(`/projects/${project}/customer-schema`), stored ?? template(project)]);
-        const { fields } = schema.data;
-        return () => new Editor({ ...context, segments, menuSteps, fields }, stored, content);
+        const isDraft = !stored || stored.state === 'draft';
+        const [choices, segments, content] = await Promise.all([
+            loadChoices(project), isDraft && listAll(`/projects/${project}/segments`),
+            stored ?? template(project)]);
+        const context = { project, reopen: (next) => draw(next, true), ...choices };
+        return () => (isDraft ? new Editor({ ...context, segments }, stored, content)
+            : broadcastReport(context, stored));
     }
 
     async function draw(id, takesFocus = false) {

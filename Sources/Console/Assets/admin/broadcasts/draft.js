@@ -16,9 +16,10 @@ export const newButton = ({ label, url = null, step = null } = {}) =>
 
 /** The working copy of the API's broadcast, or of `{}`. */
 export function fromDocument(document) {
-    const { name = '', segmentId = '', file, fileId, fileAs, buttons = [], startAt } = document;
+    const { name = '', audience = '', file, fileId, fileAs, buttons = [], startAt } = document;
     return {
-        name, segmentId, text: versions(document.text),
+        name, audience, segmentId: audience === 'segment' ? document.segmentId : '',
+        filter: document.filter ?? {}, text: versions(document.text),
         formatting: { ...document.formatting },
         file: file ? { ...file, id: fileId } : null, fileAs: fileAs ?? 'picture',
         buttons: buttons.map(newButton), unsubscribeLabel: versions(document.unsubscribeLabel),
@@ -29,7 +30,9 @@ export function fromDocument(document) {
 /** The body of a request that saves a working copy. */
 export function toDocument(draft) {
     return {
-        name: draft.name.trim(), segmentId: draft.segmentId, text: plain(draft.text),
+        name: draft.name.trim(), audience: draft.audience, segmentId: draft.segmentId || undefined,
+        filter: draft.audience === 'filter' ? draft.filter : undefined,
+        text: plain(draft.text),
         formatting: formattingOf(draft.text, draft.formatting),
         fileId: draft.file?.id ?? null, fileAs: draft.file ? draft.fileAs : 'picture',
         buttons: draft.buttons.map(({ label, url, step }) =>
@@ -58,12 +61,12 @@ function textFaults(path, text, limit, isRequired) {
 const needsWebURL = (url) => url !== null && !/^tg:/i.test(url);
 
 /** The first value that the server would refuse, as { path, language, text }. */
-export function firstFault(draft, isStarting) {
-    const { name, segmentId, text, file, buttons, unsubscribeLabel, isLater, startAt } = draft;
+export function firstFault(draft, isStarting, audienceFault) {
+    const { name, text, file, buttons, unsubscribeLabel, isLater, startAt } = draft;
     const isPast = isStarting && isLater && Date.parse(startAt) <= Date.now();
     return [
         { path: 'name', text: textError(name.trim(), LIMITS.name) },
-        { path: 'segmentId', text: !segmentId && t('broadcast.error.segmentId') },
+        { path: 'audience', text: audienceFault },
         ...textFaults('text', text, file ? LIMITS.caption : LIMITS.text, !file),
         ...Object.entries(formattingOf(text, draft.formatting)).map(([language, version]) =>
             ({ path: 'text', language, text: formattingError(version) })),

@@ -10,6 +10,7 @@ import { languageName } from '../menus/words.js';
 import { pageHead } from '../page.js';
 import { reject, revalidate } from '../projects/validation.js';
 import { attachmentControl } from './attachment.js';
+import { audienceControl } from './audience.js';
 import { firstFault, fromDocument, textsOf } from './draft.js';
 import { draftForm } from './form.js';
 import { placeholderWarning } from './placeholders.js';
@@ -31,8 +32,9 @@ export class Editor {
     #toolbar;
 
     /**
-     * `context` has the project's ID as `project`, its `segments`, `menuSteps` and customer
-     * `fields`, and `reopen(id)`. `stored` is the saved draft or null; `content` fills the form.
+     * `context` has the project's ID as `project`, its `segments`, `filterChoices` and customer
+     * `fields`, the names of its `menuSteps` by ID, and `reopen(id)`. `stored` is the saved draft or
+     * null; `content` fills the form.
      */
     constructor(context, stored, content) {
         Object.assign(this, context);
@@ -40,8 +42,10 @@ export class Editor {
         this.head = pageHead(stored?.name ?? t('broadcast.new'));
         /** Outlasts a rebuilt form, because an upload may be running. */
         this.attachment = attachmentControl(this);
+        /** Outlasts it too, because the draft does not have incomplete conditions. */
+        this.audience = audienceControl(this);
         this.#languages = languageBar(this);
-        this.#preview = preview(this.project);
+        this.#preview = preview(this);
         this.#toolbar = toolbar(this, stored);
         this.node = h('div.mn-editor.bc-editor', { onkeydown: (event) => this.#pressed(event) },
             this.head, stored && problemNote(stored), this.#toolbar.node, this.#languages,
@@ -94,7 +98,7 @@ export class Editor {
     /** Whether the draft can be saved, or started. If not, its first error is shown. */
     async isReady(isStarting) {
         await Promise.all(this.#uploads);
-        const fault = firstFault(this.draft, isStarting);
+        const fault = firstFault(this.draft, isStarting, this.audience.fault());
         if (fault) this.showFault(fault);
         return !fault;
     }

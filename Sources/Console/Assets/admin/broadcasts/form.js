@@ -2,10 +2,9 @@
 
 import { field, select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
-import { parts, t } from '../../lib/i18n.js';
-import { manages } from '../../state/store.js';
+import { t } from '../../lib/i18n.js';
 import { formattedControl } from '../formatted.js';
-import { buttonList, choiceControl, group, textControl, urlControl } from '../menus/controls.js';
+import { buttonList, group, textControl, urlControl } from '../menus/controls.js';
 import { builtIn } from '../menus/words.js';
 import { fromLocal, toLocal, zoneField } from '../zone.js';
 import { LIMITS, newButton } from './draft.js';
@@ -14,27 +13,13 @@ import { placeholderHint } from './placeholders.js';
 /** Not possible step IDs. */
 const [ANSWER, URL_CHOICE] = [' answer', ' url'];
 
-function segmentField({ draft, segments, project }) {
-    const options = segments.toSorted((a, b) => a.name.localeCompare(b.name)).map((each) =>
-        [each.id, each.problem ? t('broadcast.segment.outdated', each) : each.name]);
-    if (draft.segmentId && !segments.some(({ id }) => id === draft.segmentId)) {
-        options.push([draft.segmentId, t('broadcast.segment.deleted')]);
-    }
-    const page = h('a', { href: `#/admin/customers?project=${project}` }, t('nav.page.customers'));
-    const memberHint = segments.length
-        ? t('broadcast.segment.hintForMember') : t('broadcast.segment.none');
-    return field(t('broadcast.segment.label'),
-        choiceControl(draft, 'segmentId', [['', t('broadcast.segment.choose')], ...options]),
-        manages(project) ? parts('broadcast.segment.hint', { page }) : memberHint);
-}
-
 function actionControl({ menuSteps }, button, path, name) {
-    const gone = button.step && !menuSteps.includes(button.step);
+    const gone = button.step && !menuSteps.has(button.step);
     const url = urlControl(button, `${path}.url`, name);
     const choice = select([
         [URL_CHOICE, t('menu.openURL')], [ANSWER, t('broadcast.button.answer')],
-        ...menuSteps.map((step) => [step, t('broadcast.button.step', { step })]),
-        ...(gone ? [[button.step, t('menu.removedChoice', { name: button.step })]] : []),
+        ...[...menuSteps].map(([id, step]) => [id, t('broadcast.button.step', { step })]),
+        ...(gone ? [[button.step, t('broadcast.button.stepGone')]] : []),
     ], button.url === null ? button.step ?? ANSWER : URL_CHOICE, {
         'aria-label': t('menu.targetOf', { name }), 'data-field': `${path}.step`,
         oninput: ({ target: { value } }) => {
@@ -95,7 +80,8 @@ export function draftForm(editor) {
     });
     return [
         h('div.mn-pair', field(t('common.name'), name, t('broadcast.nameHint')),
-            segmentField(editor)),
+            editor.audience.field),
+        editor.audience.conditions,
         formattedControl(editor, draft.text, draft.formatting, 'text',
             { label: t('menu.step.text'), hint: placeholderHint(editor) }),
         editor.warning, h('div.field', editor.attachment), buttonFields(editor),

@@ -7,10 +7,10 @@ import { listAll } from '../agents/accounts.js';
 import { empty, table } from '../page.js';
 import { refreshing, updateChildren, updateRows } from '../refresh.js';
 import { zone, zoned } from '../zone.js';
-import { addressOf, hasOutcomes, pathOf, revenueLines, segmentName, statePill } from './words.js';
+import { addressOf, audienceName, hasOutcomes, pathOf, revenueLines, statePill } from './words.js';
 
 function row(project, hasRevenue) {
-    const [link, segment] = [h('a', { dir: 'auto' }), h('p.hint', { dir: 'auto' })];
+    const [link, audience] = [h('a', { dir: 'auto' }), h('p.hint', { dir: 'auto' })];
     const [status, start] = [h('td'), h('td')];
     const [sent, answered, revenue] = [h('td.numeric'), h('td.numeric'), h('td.numeric')];
 
@@ -19,7 +19,7 @@ function row(project, hasRevenue) {
         const at = startedAt ?? (state === 'scheduled' && startAt);
         link.href = addressOf(project, id);
         setText(link, name);
-        setText(segment, segmentName(broadcast));
+        setText(audience, audienceName(broadcast));
         updateChildren(status, statePill(broadcast));
         setText(start, at ? zoned(at) : '');
         setText(sent, startedAt ? t('broadcast.sentOf', { sent: report.sent, recipients }) : '');
@@ -28,7 +28,7 @@ function row(project, hasRevenue) {
     }
 
     return {
-        node: h('tr', h('td', link, segment), status, start, sent, answered, hasRevenue && revenue),
+        node: h('tr', h('td', link, audience), status, start, sent, answered, hasRevenue && revenue),
         update,
     };
 }

@@ -20,12 +20,13 @@ function attachment(project, { file, fileAs }) {
 }
 
 /** What pressing a button does. */
-function effect({ url, step }) {
+function effect({ url, step }, menuSteps) {
     if (url !== null) return [t('menu.preview.opens'), { detail: url }];
-    return [step ? t('broadcast.preview.step', { step }) : t('broadcast.preview.answer')];
+    return [menuSteps.has(step) ? t('broadcast.preview.step', { step: menuSteps.get(step) })
+        : t('broadcast.preview.answer')];
 }
 
-function message(draft, language, top) {
+function message(draft, language, top, menuSteps) {
     const lang = language === DEFAULT ? null : language;
     const version = versionIn(draft.text, draft.formatting, language);
     const key = (label, notice, isLink) => h('button',
@@ -37,8 +38,8 @@ function message(draft, language, top) {
                 : !top && h('p.mn-sample', t('menu.preview.noText'))),
         h('div.mn-keys',
             draft.buttons.map((button) => key(
-                textIn(button.label, language) || t('menu.way.unlabelled'), effect(button),
-                button.url !== null)),
+                textIn(button.label, language) || t('menu.way.unlabelled'),
+                effect(button, menuSteps), button.url !== null)),
             key(textIn(draft.unsubscribeLabel, language) || builtIn('unsubscribe', language),
                 [t('broadcast.preview.unsubscribe')])),
         namesIn(version.text).some(isAboutCustomer) && h('figure.bc-nameless',
@@ -48,7 +49,7 @@ function message(draft, language, top) {
 }
 
 /** Returns { node, draw(draft, language) }. `tools` go into its header. */
-export function preview(project, ...tools) {
+export function preview({ project, menuSteps }, ...tools) {
     const { name } = projectOf(project);
     const chat = h('div.mn-chat');
     /** The element of the file, which is kept so that typing does not load a picture again. */
@@ -58,7 +59,7 @@ export function preview(project, ...tools) {
         const stamp = JSON.stringify([draft.file?.id, draft.fileAs]);
         if (stamp !== top.stamp) top = { stamp, node: draft.file && attachment(project, draft) };
         reconcile(chat, [{ key: 'message', stamp: JSON.stringify([draft, language]) }],
-            () => h('div.mn-message', message(draft, language, top.node)));
+            () => h('div.mn-message', message(draft, language, top.node, menuSteps)));
     }
 
     const node = h('section.mn-preview.bc-preview', { 'aria-label': t('menu.preview.title') },

@@ -6,25 +6,47 @@ import { h, set, setText } from '../../lib/dom.js';
 import { labelled, number, percent } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { alertOf } from '../../lib/notice.js';
-import { DEFAULT, languagesOf } from '../menus/model.js';
+import { DEFAULT, languagesOf, textIn } from '../menus/model.js';
 import { languageName } from '../menus/words.js';
 import { pageHead, tiles } from '../page.js';
 import { refreshing, updateChildren } from '../refresh.js';
 import { act, deleteBroadcast } from './actions.js';
+import { fixedConditions } from './audience.js';
 import { fromDocument, textsOf } from './draft.js';
 import { preview } from './preview.js';
+import { countOf, listsHint } from './recipients.js';
 import {
-    addressOf, facts, handled, hasOutcomes, isWaiting, pathOf, problemNote, revenueLines,
-    segmentName, statePill, timeWithZone,
+    addressOf, audienceName, facts, handled, hasOutcomes, isWaiting, pathOf, problemNote,
+    revenueLines, statePill, timeWithZone,
 } from './words.js';
 
 const DELIVERY = ['sent', 'uncertain', 'failed', 'blocked', 'skipped'];
 
+const shareOfSent = ({ report }, count) => report.sent > 0
+    && t('broadcast.shareOfSent', { share: percent(Math.min(count / report.sent, 1)) });
+
+/** The customers who pressed each button. Empty if the broadcast has no buttons of its own. */
+function presses(project, broadcast) {
+    const figure = ({ label, url }, button) => {
+        const [name, count] = [textIn(label, DEFAULT), broadcast.presses[button]];
+        if (count === null) {
+            return [h('bdi', name), '–',
+                url ? t('broadcast.presses.url') : t('broadcast.presses.notCounted')];
+        }
+        return [h('bdi', name), countOf(project, broadcast, count,
+            t('broadcast.presses.of', { name }), { list: 'pressed', button }),
+        shareOfSent(broadcast, count)];
+    };
+    const buttons = fromDocument(broadcast).buttons.map(figure);
+    return buttons.length ? [h('h2', t('broadcast.presses.title')), tiles(buttons)] : [];
+}
+
 function figures(project, broadcast) {
     const { report } = broadcast;
+    const count = (list) =>
+        countOf(project, broadcast, report[list], t(`broadcast.report.${list}`), { list });
     const figure = (name, value, remark) => [t(`broadcast.report.${name}`), value, remark];
-    const share = (name) => figure(name, number(report[name]), report.sent > 0
-        && t('broadcast.shareOfSent', { share: percent(Math.min(report[name] / report.sent, 1)) }));
+    const share = (name) => figure(name, count(name), shareOfSent(broadcast, report[name]));
     const revenue = figure('revenue', report.revenue.length ? revenueLines(broadcast) : '–',
         t('broadcast.meaning.revenue'));
     const meaning = (name) => (name === 'failed' && report.walletBlocked
@@ -32,17 +54,18 @@ function figures(project, broadcast) {
         : t(`broadcast.meaning.${name}`));
     return [
         h('h2', t('broadcast.delivery')),
-        tiles(DELIVERY.map((name) => figure(name, number(report[name]), meaning(name)))),
+        tiles(DELIVERY.map((name) => figure(name, count(name), meaning(name)))),
         h('h2', t('broadcast.response')),
         tiles([share('answered'), share('unsubscribed'),
             ...(hasOutcomes(project) || report.revenue.length ? [revenue] : [])]),
+        ...presses(project, broadcast), h('p.hint', listsHint(project, broadcast)),
     ];
 }
 
 function details(broadcast) {
     const { createdBy, startAt, startedAt, endedAt, recipients } = broadcast;
     return facts([
-        [t('broadcast.segment.label'), segmentName(broadcast)],
+        [t('broadcast.audience.label'), audienceName(broadcast)],
         recipients !== null && [t('broadcast.recipients'), number(recipients)],
         startAt && [t('broadcast.scheduledFor'), timeWithZone(startAt)],
         startedAt && [t('broadcast.startedAt'), timeWithZone(startedAt)],
@@ -55,13 +78,13 @@ const note = (broadcast) => problemNote(broadcast)
     || (isWaiting(broadcast) && h('p.hint', t('broadcast.waitingText')));
 
 /** The message, with a choice among its language versions. */
-function message(project, broadcast) {
+function message(context, broadcast) {
     const content = fromDocument(broadcast);
     const languages = [DEFAULT, ...languagesOf(textsOf(content))];
     const choice = select(languages.map((each) => [each, languageName(each)]), DEFAULT, {
         'aria-label': t('menu.language.label'), onchange: () => view.draw(content, choice.value),
     });
-    const view = preview(project, languages.length > 1 && choice);
+    const view = preview(context, languages.length > 1 && choice);
     view.draw(content, DEFAULT);
     const isFileGone = broadcast.fileId && !broadcast.file;
     if (isFileGone) view.node.append(h('p.hint', t('broadcast.file.gone')));
@@ -69,7 +92,8 @@ function message(project, broadcast) {
 }
 
 /** `first` is the broadcast as it was loaded. Returns { node, stop() }. */
-export function broadcastReport({ project, reopen }, first) {
+export function broadcastReport(context, first) {
+    const { project, reopen, filterChoices } = context;
     let broadcast = first;
     let isBusy = false;
     const button = (spec, name, change) => h(spec, {
@@ -92,8 +116,9 @@ export function broadcastReport({ project, reopen }, first) {
     const content = h('div.mn-editor',
         pageHead(first.name, null, Object.values(buttons), copy),
         h('div.bc-panes',
-            h('div.mn-side', h('section.card.bc-progress', status, bar, count, about), results),
-            message(project, first)));
+            h('div.mn-side', h('section.card.bc-progress', status, bar, count, about,
+                first.filter && fixedConditions(filterChoices, first.filter)), results),
+            message(context, first)));
     const live = refreshing(content, async () => (await get(pathOf(project, first.id))).data, show);
 
     function show(latest) {
@@ -114,7 +139,7 @@ export function broadcastReport({ project, reopen }, first) {
         buttons.remove.hidden = !hasEnded;
         if (focused.hidden) status.focus();
         updateChildren(status, statePill(latest), note(latest));
-        // The segment can grow while the broadcast is sent.
+        // The audience can grow while the broadcast is sent.
         const total = Math.max(recipients, handled(latest));
         set(bar, { max: total || 1, value: handled(latest) });
         bar.hidden = count.hidden = !startedAt || state === 'done';
@@ -122,6 +147,8 @@ export function broadcastReport({ project, reopen }, first) {
         updateChildren(about, details(latest));
         results.hidden = !startedAt;
         updateChildren(results, ...figures(project, latest));
+        const { list } = focused.dataset;
+        if (list && !focused.isConnected) results.querySelector(`[data-list="${list}"]`)?.focus();
     }
 
     /** Not `disabled`, which would take the focus away. */

@@ -25,14 +25,17 @@ const isConflict = ({ status, code }) => [404, 412].includes(status) || code ===
 /** An error about one field, in the form of `firstFault`. */
 function faultOf(problem) {
     const { field, code } = problem;
-    if (code === 'segment_outdated') return { path: 'segmentId', text: explain(problem) };
+    if (code === 'segment_outdated' || field.startsWith('filter')) {
+        return { path: 'audience', text: explain(problem) };
+    }
+    if (field === 'segmentId') return { path: 'audience', text: t('broadcast.error.audience') };
     const text = code === 'text_blocked'
         ? t('broadcast.error.blocked', { rule: ruleName(problem.body.moderation?.rule) })
         : explain(problem, false);
     const [, path, language = DEFAULT] = TEXT_PATH.exec(field) ?? [];
     if (path) return { path, language, text };
     const name = field.split('.').at(-1);
-    const isKnown = ['segmentId', 'startAt', 'step', 'url'].includes(name);
+    const isKnown = ['startAt', 'step', 'url'].includes(name);
     return field && {
         path: field === 'fileAs' ? 'fileId' : field,
         text: isKnown ? t(`broadcast.error.${name}`) : text,

@@ -29,8 +29,9 @@ export function statePill(broadcast) {
 }
 
 /** Why the cluster stopped a broadcast, if it did. One that had not begun is a draft again. */
-export function problemNote({ problem, warning }) {
-    const key = `broadcast.problem.${problem}`;
+export function problemNote({ problem, warning, audience }) {
+    const key = problem === 'segmentOutdated' && audience === 'filter'
+        ? 'broadcast.problem.filterOutdated' : `broadcast.problem.${problem}`;
     if (problem === 'backupRestored') return warning && h('p.alarm', t(key));
     return problem && h('p.alarm', t('broadcast.stopped', { reason: textOr(key, problem) }));
 }
@@ -39,7 +40,8 @@ export function problemNote({ problem, warning }) {
 export const handled = ({ report }) =>
     report.sent + report.uncertain + report.failed + report.blocked;
 
-export const segmentName = (broadcast) => broadcast.segmentName ?? t('broadcast.segment.deleted');
+export const audienceName = ({ audience, segmentName }) => (audience === 'segment'
+    ? segmentName ?? t('broadcast.segment.deleted') : t(`broadcast.audience.${audience}`));
 
 export const timeWithZone = (at) => t('broadcast.timeIn', { time: zoned(at), zone: zone() });
 
