@@ -166,10 +166,14 @@ extension API {
         @Null var next: String?
         /// The steps that a button can open, for members who may not read the menu.
         var menuSteps: [String]
+        /// Their titles, by ID.
+        var menuStepNames: [String: String] = [:]
 
         package init(index: String, menu: Menu?) {
             self.index = index
             menuSteps = menu?.steps.map(\.id.string) ?? []
+            guard let menu else { return }
+            for step in menu.steps { menuStepNames[step.id.string] = menu.title(of: step).string }
         }
     }
 

@@ -392,8 +392,10 @@ package enum API {
         var via: String
         var text: String?
         var field: String?
+        var name: String?
 
         init(_ visit: MenuVisit) {
+            name = visit.name.unlessEmpty
             (step, type, via) = (visit.step.string, visit.kind.word, visit.via.word)
             text = visit.text.unlessEmpty
             field = visit.field.unlessEmpty

@@ -24,6 +24,7 @@ extension Menu {
             case .question(let question):
                 texts += question.retry.outboundTexts("\(path).retry")
                 texts += question.contactLabel.outboundTexts("\(path).contactLabel")
+                texts += question.skipLabel.outboundTexts("\(path).skipLabel")
             case .handover, .end: break
             }
         }

@@ -59,7 +59,7 @@ extension Menu {
     package var buttonProblems: [MenuProblem] {
         var found = TelegramButtons.problems(ofLabel: back, path: "back")
         for (number, step) in steps.enumerated() {
-            let own: [MenuProblem] =
+            var own: [MenuProblem] =
                 switch step.action {
                 case .buttons(let buttons):
                     TelegramButtons.problems(of: buttons, path: "steps[\(number)].buttons")
@@ -68,6 +68,10 @@ extension Menu {
                         ofLabel: question.contactLabel, path: "steps[\(number)].contactLabel")
                 case .question, .handover, .end: []
                 }
+            if let question = step.action.question, question.allowsSkip {
+                own += TelegramButtons.problems(
+                    ofLabel: question.skipLabel, path: "steps[\(number)].skipLabel")
+            }
             found += own.map { MenuProblem(code: $0.code, step: step.id, field: $0.field) }
         }
         return found

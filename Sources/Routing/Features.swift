@@ -469,6 +469,10 @@ extension RoutingState {
 // MARK: Configuration
 
 extension RoutingState {
+    mutating func didChangeCustomerSchema(of project: ProjectID, from old: CustomerSchema) {
+        if level >= .fifth { renameTagsInMenus(of: project, after: old) }
+    }
+
     func featureRefusal(of settings: ProjectSettings, in project: ProjectID) -> Refusal? {
         settings.botProgram.enabled && hasMenu(project) ? .invalid(MenuCommand.conflict) : nil
     }

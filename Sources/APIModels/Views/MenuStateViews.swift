@@ -20,8 +20,11 @@ extension API {
             version = menu.version
             enabled = menu.isEnabled
             hasChanges = menu.draft != menu.published
-            let found = menu.draft.map { state.problems(of: $0, in: project) + $0.buttonProblems }
-            problems = (found ?? []).map(MenuProblemView.init)
+            problems =
+                menu.draft.map {
+                    MenuCheck(state.problems(of: $0, in: project) + $0.buttonProblems, of: $0)
+                        .problems
+                } ?? []
             etag = state.etag(of: Setting(.menu, of: project))
         }
     }
@@ -30,33 +33,42 @@ extension API {
     package struct MenuCheck: Encodable, Sendable {
         var problems: [MenuProblemView]
 
-        package init(_ problems: [MenuProblem]) {
-            self.problems = problems.map(MenuProblemView.init)
+        package init(_ problems: [MenuProblem], of menu: Menu) {
+            self.problems = problems.map { MenuProblemView($0, of: menu) }
         }
     }
 
     struct MenuProblemView: Encodable {
         var code: String
         @Null var step: String?
+        @Null var stepName: String?
         var field: String
         var blocking: Bool
         var text: String
 
-        init(_ problem: MenuProblem) {
+        init(_ problem: MenuProblem, of menu: Menu) {
             code = problem.code.rawValue
             step = problem.step?.string
+            stepName = problem.stepName(in: menu)?.string
             field = problem.field
             blocking = problem.isBlocking
-            text = problem.sentence
+            text = problem.explanation(in: menu)
         }
     }
 }
 
 extension MenuProblem {
+    fileprivate func stepName(in menu: Menu) -> Text? { step.flatMap { menu.title(of: $0) } }
+
+    /// The sentence, followed by the name of the step.
+    fileprivate func explanation(in menu: Menu) -> String {
+        sentence + (stepName(in: menu).map { " See the step “\($0)”." } ?? "")
+    }
+
     var sentence: String {
         let predicate =
             switch code {
-            case .noStart: "is not set, and no command or link starts the menu."
+            case .noStart: "is not set, and no command, link or keyword starts the menu."
             case .missingText: "has no default text."
             case .deadEnd: "leads nowhere."
             case .unknownStep: "names a step that does not exist."
@@ -76,6 +88,10 @@ extension MenuProblem {
             case .invisibleLabel: "has only invisible characters in one of its languages."
             case .buttonsTooLarge:
                 "must have at most \(TelegramButtons.bytes) bytes of labels and URLs together."
+            case .duplicateKeyword: "is also a keyword of an earlier step."
+            case .commandKeyword: "must not begin with a slash. Add a command instead."
+            case .unknownCustomerTag: "must be the name of a customer tag of this project."
+            case .fieldValue: "must be a value that its customer field can hold."
             }
         return "The field \(field) \(predicate)"
     }
@@ -83,16 +99,19 @@ extension MenuProblem {
 
 extension Problem {
     /// The refusal to publish a menu because of one of its problems.
-    package static func menuIncomplete(_ problem: MenuProblem?) -> Problem {
+    package static func menuIncomplete(_ problem: MenuProblem?, of menu: Menu) -> Problem {
         Problem(
             422, "menu_incomplete", "Menu incomplete",
-            detail: problem?.sentence ?? "The project has no draft that can be published.",
+            detail: problem?.explanation(in: menu)
+                ?? "The project has no draft that can be published.",
             hint: "Fix the menu's blocking problems, then publish it again.", rule: .state,
             field: problem?.field)
     }
 
     /// The refusal of a draft whose picture is not in the project's store.
-    package static func unknownPicture(_ problem: MenuProblem) -> Problem {
-        .invalid(problem.sentence, .reference, field: problem.field, hint: "Upload it again.")
+    package static func unknownPicture(_ problem: MenuProblem, of menu: Menu) -> Problem {
+        .invalid(
+            problem.explanation(in: menu), .reference, field: problem.field,
+            hint: "Upload it again.")
     }
 }

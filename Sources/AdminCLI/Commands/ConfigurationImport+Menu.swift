@@ -79,7 +79,10 @@ extension ConfigurationImport {
                 return id
             }
             let pool = try step["pool"].map { try destination("pool", $0, bot: bot) }
-            return step.value.setting("picture", to: picture).setting("pool", to: nil)
+            var named = step.value
+            // Without this key, the node would keep the keywords and effects that the file omits.
+            if named["name"] == nil, found.hasStepNames { named = named.setting("name", to: .null) }
+            return named.setting("picture", to: picture).setting("pool", to: nil)
                 .setting("poolId", to: pool == "" ? nil : pool ?? step.value["poolId"])
         }
         return value.setting("steps", to: .array(steps))
@@ -109,10 +112,17 @@ extension ConfigurationImport {
         }
         let fields = future("customerSchema", "fields")?.elements ?? []
         let tags = future("desk", "tags")?.elements ?? []
+        let customerTags = future("customerSchema", "tags")?.elements ?? []
         for step in menu.list("steps") {
+            let place =
+                "in the step \(TextTable.cell(step["name"]?.value ?? step.value["id"] ?? .null))"
+            for sets in step.list("buttons").compactMap({ $0["sets"] }) {
+                try check(sets["tag"], isAmong: customerTags, by: "name", "customer tag", place)
+                try check(sets["field"], isAmong: fields, by: "key", "customer field", place)
+            }
             for tag in step.list("tags") where !tags.contains(tag.value) {
                 throw unknown(
-                    "the project has no session tag \(TextTable.cell(tag.value))", tag,
+                    "\(place), the project has no session tag \(TextTable.cell(tag.value))", tag,
                     among: tags.compactMap(\.string))
             }
             guard step.text("type") == "question" else { continue }
@@ -121,9 +131,22 @@ extension ConfigurationImport {
                 .compactMap { $0["key"]?.string }
             guard !keys.contains(step.text("field")) else { continue }
             throw unknown(
-                "the field must be the key of a customer field of type "
+                "\(place), the field must be the key of a customer field of type "
                     + types.joined(separator: " or "), step["field"] ?? step, among: keys)
         }
+    }
+
+    /// Checks a name that a button refers to, if it has one.
+    private func check(
+        _ name: Item?, isAmong list: [JSONValue], by key: String, _ kind: String, _ place: String
+    ) throws {
+        let names = list.compactMap { $0[key]?.string }
+        guard let name, let text = name.value.string, !text.isEmpty, !names.contains(text) else {
+            return
+        }
+        throw unknown(
+            "\(place), the project has no \(kind) \(TextTable.cell(name.value))", name, among: names
+        )
     }
 }
 

@@ -8,6 +8,8 @@ struct MenuExport {
     private(set) var published: JSONValue?
     /// The draft, unless it is the same as `published`.
     private(set) var draft: JSONValue?
+    /// Whether the node has a saved draft and knows the names of steps.
+    private(set) var hasStepNames = false
     private var files: [JSONValue] = []
 
     /// The menus of a project that does not exist yet.
@@ -19,6 +21,7 @@ struct MenuExport {
         guard let state = try client.getIfSupported(path) else { return }
         if state["enabled"] == true { published = state["published"] }
         if state["draft"] != .null, state["draft"] != published { draft = state["draft"] }
+        hasStepNames = state["draft"]?["steps"]?.elements?.first?["name"] != nil
         files = try client.items("/api/v1/projects/\(project)/files")
     }
 
@@ -37,6 +40,7 @@ struct MenuExport {
             }
             let steps = (menu["steps"]?.elements ?? []).map { step in
                 step.setting("picture", to: file(of: step)?["name"])
+                    .setting("name", to: step["name"] == .null ? nil : step["name"])
                     .setting("poolId", to: nil)
                     .setting("pool", to: name(step["poolId"], among: pools))
             }

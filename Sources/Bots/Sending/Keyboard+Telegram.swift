@@ -7,9 +7,10 @@ extension Keyboard {
         switch self {
         case .inline(let rows):
             return ["inline_keyboard": .array(rows.map { .array($0.map(Self.inlineButton)) })]
-        case .requestContact(let label):
+        case .requestContact(let label, let others):
             let button: JSONValue = ["text": .text(label), "request_contact": true]
-            return ["keyboard": [[button]], "resize_keyboard": true, "one_time_keyboard": true]
+            let rows: [JSONValue] = [[button]] + others.map { [["text": .text($0)]] }
+            return ["keyboard": .array(rows), "resize_keyboard": true, "one_time_keyboard": true]
         case .forceReply: return ["force_reply": true]
         case .remove: return ["remove_keyboard": true]
         }

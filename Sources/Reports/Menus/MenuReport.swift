@@ -9,6 +9,8 @@ extension API {
     package struct MenuReport: Encodable {
         struct Step: Encodable {
             var step: String
+            /// Nil once neither the published menu nor the draft has the step.
+            @Null var name: String?
             var reached, continued, handedOver, ended, left: Int64
         }
 
@@ -18,13 +20,14 @@ extension API {
         /// The most frequently reached first.
         var steps: [Step]
 
-        package init(_ counts: MenuCounts, in span: Range<Int64>) {
+        package init(_ counts: MenuCounts, in span: Range<Int64>, of menu: ProjectMenu) {
             from = RFC3339.text(milliseconds: span.lowerBound)
             to = RFC3339.text(milliseconds: span.upperBound)
             conversations = counts.conversations
             steps = counts.steps.map { step, outcomes in
-                Step(
-                    step: step.string, reached: outcomes.values.reduce(0, +),
+                let name = menu.published?.title(of: step) ?? menu.draft?.title(of: step)
+                return Step(
+                    step: step.string, name: name?.string, reached: outcomes.values.reduce(0, +),
                     continued: outcomes[.continued] ?? 0, handedOver: outcomes[.handedOver] ?? 0,
                     ended: outcomes[.ended] ?? 0, left: outcomes[.left] ?? 0)
             }

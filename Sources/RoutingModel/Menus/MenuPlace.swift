@@ -89,8 +89,12 @@ package struct MenuPress: Hashable, Sendable {
 
     /// Whether a later press is the second of a double tap.
     package func isRepeated(by other: MenuPress) -> Bool {
-        prompt == other.prompt && choice == other.choice
-            && other.at < at.adding(milliseconds: Self.doubleTapMilliseconds)
+        prompt == other.prompt && choice == other.choice && isRecent(at: other.at)
+    }
+
+    /// Whether a second tap could still follow.
+    package func isRecent(at time: LogTime) -> Bool {
+        time < at.adding(milliseconds: Self.doubleTapMilliseconds)
     }
 }
 

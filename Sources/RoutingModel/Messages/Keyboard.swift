@@ -4,8 +4,9 @@ import Wire
 public enum Keyboard: Hashable, Sendable {
     /// Buttons under the message, row by row. Each has either callback data or a URL.
     case inline([[BotMessage.Button]])
-    /// One button in place of the customer's keyboard, which shares their own phone number.
-    case requestContact(label: Text)
+    /// One button in place of the customer's keyboard, which shares their own phone number. From
+    /// level 5, `others` can follow it, which send their labels as messages.
+    case requestContact(label: Text, others: [Text] = [])
     /// Makes the customer's next message a reply to this one.
     case forceReply
     /// Removes the button of `requestContact`.
@@ -15,7 +16,8 @@ public enum Keyboard: Hashable, Sendable {
     public var buttons: [[BotMessage.Button]] {
         switch self {
         case .inline(let rows): rows
-        case .requestContact(let label): [[BotMessage.Button(text: label)]]
+        case .requestContact(let label, let others):
+            ([label] + others).map { [BotMessage.Button(text: $0)] }
         case .forceReply, .remove: []
         }
     }
@@ -27,6 +29,7 @@ extension Keyboard: Coded {
         case requestContact = 2
         case forceReply = 3
         case remove = 4
+        case requestContactWithOthers = 5
     }
 
     package func encode(into writer: inout ByteWriter) {
@@ -34,9 +37,10 @@ extension Keyboard: Coded {
         case .inline(let rows):
             writer.put(Tag.inline)
             writer.put(rows)
-        case .requestContact(let label):
-            writer.put(Tag.requestContact)
+        case .requestContact(let label, let others):
+            writer.put(others.isEmpty ? Tag.requestContact : Tag.requestContactWithOthers)
             writer.text(label)
+            if !others.isEmpty { writer.put(others) }
         case .forceReply: writer.put(Tag.forceReply)
         case .remove: writer.put(Tag.remove)
         }
@@ -47,6 +51,8 @@ extension Keyboard: Coded {
         switch tag {
         case .inline: self = .inline(try reader.take())
         case .requestContact: self = .requestContact(label: try reader.take())
+        case .requestContactWithOthers:
+            self = .requestContact(label: try reader.take(), others: try reader.take())
         case .forceReply: self = .forceReply
         case .remove: self = .remove
         }

@@ -191,9 +191,10 @@ extension Session {
         return session
     }
 
-    /// Whether it has tags for the customer's next session, or a question that they may answer.
+    /// Whether it has tags or a language for the customer's next session, or a question that they
+    /// may answer.
     package func affectsNextSession(at time: LogTime) -> Bool {
-        !profile.tags.isEmpty || rating.request?.isOpen(at: time) == true
+        !profile.tags.isEmpty || !chosenLanguage.isEmpty || rating.request?.isOpen(at: time) == true
     }
 }
 
@@ -252,7 +253,7 @@ extension Menu.Destination {
 extension ButtonPress {
     /// The same press for the journal, whose menus have each step's hash as its ID.
     var forJournal: ButtonPress {
-        guard feature == .menu, numbers.count == 4 else { return self }
+        guard feature == .menu, (4...5).contains(numbers.count) else { return self }
         let keys = numbers[2...].map { Menu.key(of: Text(String($0, radix: 16))) }
         return ButtonPress(feature, numbers[..<2] + keys)
     }

@@ -26,7 +26,8 @@ extension HistoryItem.What {
             .rewritten(by: agent, of: ordinal, text: "", entities: [])
         case .edited: .edited(HistoryItem.Edited(messageID: 0, text: ""))
         case .bot(let message): .bot(BotMessage(message.action, messageID: 0, kind: message.kind))
-        case .menu(let visit): .menu(MenuVisit(step: visit.step, kind: visit.kind, via: visit.via))
+        case .menu(let visit):
+            .menu(MenuVisit(step: visit.step, kind: visit.kind, via: visit.via, name: visit.name))
         case .broadcast(let item):
             .broadcast(
                 BroadcastItem(event: item.event, broadcast: item.broadcast, agent: item.agent))

@@ -108,6 +108,7 @@ extension Session {
         static let deletedMessages = Extras(rawValue: 1 << 29)
         static let undelivered = Extras(rawValue: 1 << 27)
         static let imported = Extras(rawValue: 1 << 19)
+        static let chosenLanguage = Extras(rawValue: 1 << 22)
         static let staleContactButton = Extras(rawValue: 1 << 30)
     }
 
@@ -122,6 +123,7 @@ extension Session {
         if snooze != nil { extras.insert(.snooze) }
         if wokeAt != nil { extras.insert(.wokeAt) }
         if earlierOwner != nil { extras.insert(.earlierOwner) }
+        if !chosenLanguage.isEmpty { extras.insert(.chosenLanguage) }
         if isBotOnly { extras.insert(.botOnly) }
         if withheldThrough != 0 { extras.insert(.withheldThrough) }
         if hasProfile { extras.insert(.profile) }
@@ -173,6 +175,7 @@ extension Session {
         if writtenIndex != 0 { writer.put(writtenIndex) }
         if !deletedMessages.isEmpty { writer.put(deletedMessages) }
         if !recentBotMessages.isEmpty { writer.put(recentBotMessages) }
+        if !chosenLanguage.isEmpty { writer.text(chosenLanguage) }
     }
 
     private mutating func takeExtras(from reader: inout ByteReader) throws(WireError) {
@@ -203,6 +206,7 @@ extension Session {
         if found.contains(.writtenIndex) { writtenIndex = try reader.zigzag() }
         if found.contains(.deletedMessages) { deletedMessages = try reader.take() }
         if found.contains(.recentBotMessages) { recentBotMessages = try reader.take() }
+        if found.contains(.chosenLanguage) { chosenLanguage = try reader.text() }
         isBotOnly = found.contains(.botOnly)
         isImported = found.contains(.imported)
         isSilentSinceHandover = found.contains(.silentSinceHandover)

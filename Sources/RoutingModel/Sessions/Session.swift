@@ -197,6 +197,9 @@ public struct Session: Hashable, Sendable {
     public package(set) var translatedThrough: Int64 = 0
     /// The language of translated replies; nil until one is detected or chosen (level 5).
     public package(set) var replyLanguage: ReplyLanguage?
+    /// The language that the customer chose with a button, which their later sessions inherit;
+    /// empty if they chose none (level 5).
+    public package(set) var chosenLanguage: Text = ""
     /// The replies that did not arrive and await a decision; nil if there is none (level 5).
     public package(set) var undelivered: UndeliveredReplies?
     /// The log index of the customer's last message or edit; 0 if there was none since level 5.
@@ -226,6 +229,11 @@ public struct Session: Hashable, Sendable {
     /// The customer's own language is about to change: the session's stays.
     package mutating func fixLanguage() {
         if fixedLanguage.isEmpty { fixedLanguage = language.lowercased }
+    }
+
+    /// The customer has chosen a language, in lower case, for this session and the later ones.
+    package mutating func choose(language: Text) {
+        (chosenLanguage, fixedLanguage) = (language, language)
     }
 
     /// A person has taken care of it: what was counted begins anew.

@@ -152,6 +152,9 @@ extension RoutingState {
         if let previous {
             session.flood = previous.flood
             session.hasStaleContactButton = previous.hasStaleContactButton
+            if !previous.chosenLanguage.isEmpty {
+                session.choose(language: previous.chosenLanguage)
+            }
             session.toldClosedAt = previous.toldClosedAt
             session.reportedClickAt = previous.reportedClickAt
             if rooms[roomSlots[session.project]!].project.settings.preferPreviousAgent {
@@ -209,12 +212,13 @@ extension RoutingState {
         session.prefer = isOwn ? link.prefer : MemberRule()
         session.routingTag = nil
         // It was fixed when the session opened: a later link that names none leaves it. No link of
-        // the first level names one.
-        if !link.language.isEmpty { session.fixedLanguage = link.language }
+        // the first level names one. The customer's own choice outranks a link.
+        let takesLanguage = session.chosenLanguage.isEmpty
+        if takesLanguage, !link.language.isEmpty { session.fixedLanguage = link.language }
         guard case .click(_, _, _, let language, let pool, let clicked) = message.start else {
             return
         }
-        if !language.isEmpty { session.fixedLanguage = language }
+        if takesLanguage, !language.isEmpty { session.fixedLanguage = language }
         // What held at the click, if there still is such a pool.
         if let pool, poolRooms[pool].map({ rooms[$0].project.id }) == session.project {
             session.pool = pool

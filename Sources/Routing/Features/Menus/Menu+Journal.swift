@@ -13,7 +13,9 @@ extension Menu {
             },
             links: links.map { LinkStart(link: $0.link, step: $0.step.masked) },
             steps: steps.map {
-                Step(id: $0.id.masked, text: $0.text.shape, action: $0.action.forJournal)
+                var step = Step(id: $0.id.masked, text: $0.text.shape, action: $0.action.forJournal)
+                (step.name, step.keywords) = ($0.name.shape, $0.keywords.map(\.masked))
+                return step
             })
     }
 }
@@ -21,18 +23,37 @@ extension Menu {
 extension Menu.Action {
     fileprivate var forJournal: Menu.Action {
         switch self {
-        case .buttons(let buttons):
-            .buttons(
-                buttons.map {
-                    Menu.Button(
-                        $0.label.shape, step: $0.step.masked, url: $0.url.isEmpty ? "" : "tg://x")
-                })
-        case .question(let question):
-            .question(Menu.Question(question.answer, field: "", next: question.next.masked))
+        case .buttons(let buttons): .buttons(buttons.map(\.forJournal))
+        case .question(let question): .question(question.forJournal)
         case .handover(let to): .handover(to.forJournal)
         case .end: .end
         }
     }
+}
+
+extension Menu.Button {
+    /// A tag and a language affect routing. The label identifies an old button that has an effect.
+    fileprivate var forJournal: Menu.Button {
+        var button = Menu.Button(label.shape, step: step.masked, url: url.isEmpty ? "" : "tg://x")
+        if !effect.isEmpty, !label.isMissing { button.label = Localized(label.standard.masked) }
+        button.effect = Menu.Effect(
+            tag: effect.tag.masked, field: effect.field.shape, value: effect.value.shape,
+            language: effect.language)
+        return button
+    }
+}
+
+extension Menu.Question {
+    fileprivate var forJournal: Menu.Question {
+        var question = Menu.Question(answer, field: "", next: next.masked)
+        (question.allowsBack, question.allowsSkip) = (allowsBack, allowsSkip)
+        question.skipLabel = skipLabel.shape
+        return question
+    }
+}
+
+extension Text {
+    fileprivate var shape: Text { isEmpty ? "" : "x" }
 }
 
 extension Localized {

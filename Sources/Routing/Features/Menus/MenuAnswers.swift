@@ -4,16 +4,21 @@ import Wire
 extension RoutingState {
     /// Takes a message that is not a command at the current step.
     mutating func takeReply(_ arrival: Arrival, _ run: inout MenuRun, _ session: inout Session) {
-        let reply = reply(arrival, to: run.step, in: session)
+        var reply = reply(arrival, to: run.step, in: session)
+        reply.label = run.label(in: arrival.reading)
         // A caption can answer the question, but only a person can look at the file.
         if arrival.reading?.details?.hasFile == true { run.place.hasUnreadMessage = true }
         // Without a reading the message is never valid, and the journal omits its ID.
         guard let receipt = run.place.receipt, arrival.reading != nil else {
+            // A step with buttons has no receipt, so only the time shows a double tap.
+            if run.mayBeSecondTap(reply), run.place.press?.isRecent(at: now.time) == true {
+                return awaitCustomer(&run, &session)
+            }
             return judge(reply, &run, &session)
         }
         if let question = receipt.messageID {
             guard reply.messageID <= question else { return judge(reply, &run, &session) }
-            run.place.hasUnreadMessage = true
+            if !run.mayBeSecondTap(reply) { run.place.hasUnreadMessage = true }
         } else if run.place.delivery == .normal {
             run.place.receipt?.held = receipt.held.suffix(QuestionReceipt.mostHeld - 1) + [reply]
         } else {
@@ -67,14 +72,26 @@ extension RoutingState {
         else { return }
         (run.place.receipt, run.place.delivery) = (QuestionReceipt(messageID: messageID), .normal)
         let later = receipt.held.filter { $0.messageID > messageID }
-        let reply = hasMenu(session.project) ? later.first(where: \.isValid) ?? later.last : nil
-        if receipt.held.count > (reply == nil ? 0 : 1) { run.place.hasUnreadMessage = true }
+        let answer = later.first { $0.isValid || $0.label?.choice != nil }
+        let reply = hasMenu(session.project) ? answer ?? later.last : nil
+        var others = receipt.held
+        if let taken = others.firstIndex(where: { $0 == reply }) { others.remove(at: taken) }
+        if !others.allSatisfy(run.mayBeSecondTap) { run.place.hasUnreadMessage = true }
         guard let reply else { return setMenuPlace(run.place, of: &session) }
         judge(reply, &run, &session)
     }
 
     private mutating func judge(_ reply: MenuReply, _ run: inout MenuRun, _ session: inout Session)
     {
+        if let choice = reply.label?.choice, let move = run.move(for: choice) {
+            let press = MenuPress(prompt: MenuPress.typed, choice: choice, at: now.time)
+            return make(move, by: press, &run, &session)
+        }
+        // A button of an earlier question's keyboard is no answer, unless the customer insists.
+        if reply.label == .outdated, run.place.hasContactButton, !run.place.hadInvalidAnswer {
+            run.place.hadInvalidAnswer = true
+            return ask(&run, &session)
+        }
         let isInDoubt =
             run.place.delivery == .uncertain && run.place.repeats < MenuPlace.mostRepeats
         let question = run.step.action.question
@@ -111,5 +128,12 @@ extension RoutingState {
                 field: question.field, digest: digest(ofField: question.field, in: session))
         }
         enter(question.next, via: .answer, text: text, field: question.field, &run, &session)
+    }
+}
+
+extension MenuRun {
+    /// Whether a message is the label of Back or Skip, and such a message led to the current step.
+    fileprivate func mayBeSecondTap(_ reply: MenuReply) -> Bool {
+        reply.label != nil && place.press?.prompt == MenuPress.typed
     }
 }

@@ -6,11 +6,12 @@ extension RoutingState {
     struct MenuStart {
         var step: Text
         var via: MenuVisit.Via
-        var command: Text = ""
+        /// The command or the keyword.
+        var text: Text = ""
     }
 
-    /// Where a message starts the project's menu; nil if it does not. A link or a command always
-    /// does, and any other message only if `isNew`.
+    /// Where a message starts the project's menu; nil if it does not. A link, a command or a
+    /// keyword always does, and any other message only if `isNew`.
     func menuStart(for arrival: Arrival, in project: ProjectID, isNew: Bool) -> MenuStart? {
         guard let menu = activeMenu(of: project) else { return nil }
         if let choice = arrival.choice {
@@ -23,7 +24,12 @@ extension RoutingState {
             return MenuStart(step: entry.step, via: .link)
         }
         if let entry = menu.commands.first(where: { $0.command == arrival.reading?.command }) {
-            return MenuStart(step: entry.step, via: .command, command: Text("/\(entry.command)"))
+            return MenuStart(step: entry.step, via: .command, text: Text("/\(entry.command)"))
+        }
+        if let keyword = arrival.reading?.details?.keyword, !keyword.isEmpty,
+            let step = menu.steps.first(where: { $0.keywords.contains(keyword) })
+        {
+            return MenuStart(step: step.id, via: .keyword, text: keyword)
         }
         guard isNew || arrival.message.start != nil, !menu.start.isEmpty else { return nil }
         return MenuStart(step: menu.start, via: .start)
@@ -59,12 +65,12 @@ extension RoutingState {
         at start: MenuStart, _ arrival: Arrival?, _ session: inout Session, in slot: Int
     ) {
         var run = newRun(of: features.menus.all[session.project]!.version, for: session, in: slot)
-        if arrival?.hasWords == true {
+        if arrival?.hasWords == true, start.via != .keyword {
             run.place.hasAsked = true
             if level >= .fifth { run.place.hasUnreadMessage = true }
         }
         run.place.album = arrival?.message.extras.album ?? ""
-        enter(start.step, via: start.via, text: start.command, &run, &session)
+        enter(start.step, via: start.via, text: start.text, &run, &session)
     }
 
     /// A run without a path. It keeps what the session's present run still owes the customer.
@@ -88,7 +94,9 @@ extension RoutingState {
         {
             return
         }
-        if let start = menuStart(for: arrival, in: session.project, isNew: session.menuPlace == nil)
+        if let start = menuStart(
+            for: arrival, in: session.project, isNew: session.menuPlace == nil),
+            start.via != .keyword || menuRun(of: session)?.expects(arrival.reading) != true
         {
             return begin(at: start, arrival, &session, in: slot)
         }

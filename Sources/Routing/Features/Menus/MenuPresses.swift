@@ -2,12 +2,13 @@ import Wire
 
 // What a press of a menu's button does. The button's numbers are `MenuPlace.prompt` and the choice.
 // From level 5, the keys of its step and its target follow, so that it works after its prompt.
+// A button that sets something ends with the key of its label.
 extension RoutingState {
     /// Takes a press. Only the presser's own latest session is looked at.
     mutating func pressMenuButton(
         _ numbers: [Int64], from user: TelegramID, _ presser: Presser?, in slot: Int
     ) -> PressResult {
-        guard numbers.count == 2 || (numbers.count == 4 && level >= .fifth) else {
+        guard numbers.count == 2 || ((4...5).contains(numbers.count) && level >= .fifth) else {
             return .outdated
         }
         let chat = Chat(project: rooms[slot].project.id, user: user)
@@ -20,16 +21,24 @@ extension RoutingState {
             return pressOldButton(press, keys: Array(numbers[2...]), chat, known, presser, in: slot)
         }
         if var run = menuRun(of: session) {
-            guard let (step, label) = run.target(of: press.choice) else { return .outdated }
+            guard let move = run.move(for: press.choice) else { return .outdated }
             if level >= .fifth, isFlooding(&session, MessageExtras(), in: slot) { return .limited }
             noteActivity(in: &session, slot)
-            run.place.press = press
-            enter(step, via: press.via, text: label, &run, &session)
+            make(move, by: press, &run, &session)
         } else {
             handOverFromMenu(&session, .disabled)
         }
         store(session)
         return .accepted
+    }
+
+    /// Carries out a button. Its effect comes first, so that the next step can depend on it.
+    mutating func make(
+        _ move: MenuRun.Move, by press: MenuPress, _ run: inout MenuRun, _ session: inout Session
+    ) {
+        run.place.press = press
+        if !move.effect.isEmpty { apply(move.effect, to: &session) }
+        enter(move.step, via: move.via, text: move.label, &run, &session)
     }
 
     /// An old button leads to its step if the menu still has that button, and otherwise starts the
@@ -43,7 +52,9 @@ extension RoutingState {
         }
         let way = stored.way(of: press.choice, keys: keys, from: known?.menuPlace)
         guard !isWithPerson(chat) else {
-            if way?.isHandover == true { noteRequestForPerson(in: chat, recordsPress: true) }
+            if let way, way.isHandover, way.move.via != .skip {
+                noteRequestForPerson(in: chat, recordsPress: true)
+            }
             return .outdated
         }
         // A program has the conversations that ask for no person.
@@ -53,8 +64,8 @@ extension RoutingState {
         var session = sessionInMenu(of: chat, known, presser, in: slot)
         if let way, stored.isEnabled {
             var run = newRun(of: way.version, for: session, in: slot)
-            (run.place.path, run.place.press) = (way.path, press)
-            enter(way.target.id, via: press.via, text: way.label, &run, &session)
+            run.place.path = way.path
+            make(way.move, by: press, &run, &session)
         } else if stored.isEnabled, !published.start.isEmpty {
             var run = newRun(of: stored.version, for: session, in: slot)
             run.place.press = press
@@ -76,7 +87,7 @@ extension RoutingState {
         guard level >= .fifth, case .callback(_, let data) = update.content,
             let press = ButtonPress(data: data), press.feature == .menu
         else { return false }
-        return [2, 4].contains(press.numbers.count)
+        return [2, 4, 5].contains(press.numbers.count)
             && features.menus.all[update.project]?.published != nil
     }
 
@@ -107,7 +118,7 @@ private struct ButtonWay {
     /// The path up to the button's step.
     var path: [UInt32]
     var target: Menu.Step
-    var label: Text
+    var move: MenuRun.Move
 
     var isHandover: Bool { target.action.kind == .handover }
 }
@@ -116,29 +127,49 @@ extension ProjectMenu {
     /// Finds a button in the conversation's version, or else in the latest. A modified client can
     /// send any keys, so they must name a button of the menu, or for Back a step on the path.
     fileprivate func way(of choice: Int64, keys: [Int64], from place: MenuPlace?) -> ButtonWay? {
-        guard keys.count == 2 else { return nil }
+        guard keys.count >= 2 else { return nil }
         for version in [place?.version, version].compactMap({ $0 }) {
             guard let menu = versions[version],
                 let source = menu.steps.firstIndex(where: { Menu.key(of: $0.id) == keys[0] }),
-                let target = menu.steps.firstIndex(where: { Menu.key(of: $0.id) == keys[1] }),
-                case .buttons(let buttons) = menu.steps[source].action
+                let target = menu.steps.firstIndex(where: { Menu.key(of: $0.id) == keys[1] })
             else { continue }
             let (path, step) = (version == place?.version ? place!.path : [], menu.steps[target])
             if choice == MenuPress.back {
-                guard step.action.kind.awaitsCustomer, path.contains(UInt32(target)) else {
-                    continue
-                }
-                return ButtonWay(version: version, path: path, target: step, label: "")
+                guard menu.steps[source].action.hasBack, step.action.kind.awaitsCustomer,
+                    path.contains(UInt32(target))
+                else { continue }
+                let move = MenuRun.Move(step: step.id, via: .back)
+                return ButtonWay(version: version, path: path, target: step, move: move)
             }
-            // The manager may have moved the button, and several buttons may share a target.
-            let fitting = buttons.enumerated().filter { $1.url.isEmpty && $1.step == step.id }
-            guard let button = fitting.first(where: { $0.offset + 1 == choice }) ?? fitting.first
+            let label = keys.dropFirst(2).first
+            guard let move = menu.steps[source].move(for: choice, to: step.id, labelKey: label)
             else { continue }
             let before = path.prefix(path.firstIndex(of: UInt32(source)) ?? 0)
             return ButtonWay(
-                version: version, path: before + [UInt32(source)], target: step,
-                label: button.element.label.standard)
+                version: version, path: before + [UInt32(source)], target: step, move: move)
         }
         return nil
+    }
+}
+
+extension Menu.Step {
+    /// What an old button of this step does now. The manager may have moved the button, and several
+    /// may share a target, as those of a language choice do. So only its label gives it an effect.
+    fileprivate func move(for choice: Int64, to target: Text, labelKey: Int64?) -> MenuRun.Move? {
+        if let question = action.question {
+            let isSkip = question.allowsSkip && choice == MenuPress.skip && labelKey == nil
+            return isSkip && question.next == target ? MenuRun.Move(step: target, via: .skip) : nil
+        }
+        let fitting = action.buttons.enumerated().filter { _, button in
+            guard button.url.isEmpty, button.step == target else { return false }
+            return labelKey == nil
+                || (!button.effect.isEmpty && Menu.key(of: button.label.standard) == labelKey)
+        }
+        guard let found = fitting.first(where: { $0.offset + 1 == choice }) ?? fitting.first else {
+            return nil
+        }
+        var move = MenuRun.Move(found.element)
+        if labelKey == nil { move.effect = Menu.Effect() }
+        return move
     }
 }

@@ -4,7 +4,7 @@ import Wire
 public struct MenuProblem: Hashable, Sendable {
     /// The kinds of problems. The raw values are the API's names.
     public enum Code: String, Hashable, Sendable, CaseIterable {
-        /// No new conversation, command or link starts the menu.
+        /// No new conversation, command, link or keyword starts the menu.
         case noStart
         /// A text, label or description has no default text.
         case missingText
@@ -18,7 +18,7 @@ public struct MenuProblem: Hashable, Sendable {
         case tooDeep
         /// No start leads to the step.
         case unreachable
-        /// A question has no field, or the project has no such field.
+        /// A question or a value has no field, or the project has no such field.
         case unknownField
         /// The field's type cannot hold the answer.
         case fieldType
@@ -38,6 +38,14 @@ public struct MenuProblem: Hashable, Sendable {
         case invisibleLabel
         /// The labels and URLs of one message are too long together.
         case buttonsTooLarge
+        /// An earlier step has the same keyword.
+        case duplicateKeyword
+        /// A keyword begins with a slash, like a command.
+        case commandKeyword
+        /// A button sets a customer tag that the project does not have.
+        case unknownCustomerTag
+        /// A button sets a value that its field cannot hold, or none.
+        case fieldValue
     }
 
     /// What is wrong.
@@ -103,10 +111,33 @@ extension Menu {
         return found
     }
 
+    /// The problems of the keywords. They are not among `problems`, because `apply` cannot compare
+    /// keywords; see `MenuKeyword`.
+    package var keywordProblems: [MenuProblem] {
+        var found: [MenuProblem] = []
+        var taken: Set<MenuKeyword> = []
+        for (number, step) in steps.enumerated() {
+            for (place, keyword) in step.keywords.enumerated() {
+                let isCommand = keyword.utf8.first == UInt8(ascii: "/")
+                guard isCommand || taken.contains(MenuKeyword(keyword)) else { continue }
+                found.append(
+                    MenuProblem(
+                        code: isCommand ? .commandKeyword : .duplicateKeyword, step: step.id,
+                        field: "steps[\(number)].keywords[\(place)]"))
+            }
+            taken.formUnion(step.keywords.map(MenuKeyword.init))
+        }
+        return found
+    }
+
     private var starts: [Edge] {
-        (start.isEmpty ? [] : [(start, "start")])
-            + commands.enumerated().map { ($1.step, "commands[\($0)].step") }
-            + links.enumerated().map { ($1.step, "links[\($0)].step") }
+        var edges: [Edge] = start.isEmpty ? [] : [(start, "start")]
+        edges += commands.enumerated().map { ($1.step, "commands[\($0)].step") }
+        edges += links.enumerated().map { ($1.step, "links[\($0)].step") }
+        for (number, step) in steps.enumerated() where !step.keywords.isEmpty {
+            edges.append((step.id, "steps[\(number)].keywords"))
+        }
+        return edges
     }
 
     private func edges(of number: Int) -> [Edge] {
@@ -166,7 +197,7 @@ extension RoutingState {
     /// The API checks these before it publishes, and `apply` only `Menu.problems`: the routing
     /// journal has no tags, fields or files. A conversation skips a reference that has gone since.
     public func problems(of menu: Menu, in project: ProjectID) -> [MenuProblem] {
-        var found = menu.problems
+        var found = menu.problems + menu.keywordProblems
         for (number, entry) in menu.links.enumerated()
         where lifecycle(of: .link(entry.link)) ?? .deleted == .deleted {
             found.append(MenuProblem(code: .unknownLink, field: "links[\(number)].linkId"))
@@ -192,7 +223,13 @@ extension RoutingState {
                 if !to.whenClosed.isEmpty, self.project(project)?.settings.hours == nil {
                     add(.noHours, "whenClosed")
                 }
-            case .buttons, .end: break
+            case .buttons(let buttons):
+                for (place, button) in buttons.enumerated() {
+                    for (code, part) in customerSchema(of: project).problems(of: button.effect) {
+                        add(code, "buttons[\(place)].sets.\(part)")
+                    }
+                }
+            case .end: break
             }
         }
         return found
@@ -212,5 +249,21 @@ extension RoutingState {
             return .unknownField
         }
         return kind == .text || (kind == .number && question.answer == .number) ? nil : .fieldType
+    }
+}
+
+extension CustomerSchema {
+    /// What is wrong with a button's effect, and in which of its parts.
+    fileprivate func problems(of effect: Menu.Effect) -> [(MenuProblem.Code, part: String)] {
+        var found: [(MenuProblem.Code, part: String)] = []
+        if !effect.tag.isEmpty, tag(effect.tag) == nil {
+            found.append((.unknownCustomerTag, "tag"))
+        }
+        if let field = field(effect.field) {
+            if field.value(of: effect.value) == nil { found.append((.fieldValue, "value")) }
+        } else if !effect.field.isEmpty || !effect.value.isEmpty {
+            found.append((.unknownField, "field"))
+        }
+        return found
     }
 }

@@ -14,7 +14,14 @@ extension RoutingState {
         }
         guard case .message(let message) = update.content else { return nil }
         guard let name = settings.command(in: message) else {
-            if level >= .fifth { return reading(ofAnswer: message, menu, in: update.project) }
+            if level >= .fifth {
+                var reading = reading(ofAnswer: message, menu, in: update.project)
+                // A text that moderation withholds is for a person.
+                if message.kind == "text", update.verdict?.action != .confirm {
+                    readWords(of: message, menu, in: update.project, into: &reading.details!)
+                }
+                return reading
+            }
             return MenuReading(
                 answers: Menu.Answer.allCases.filter { $0.legacyValue(in: message) != nil })
         }
@@ -22,6 +29,30 @@ extension RoutingState {
         guard menu.commands.contains(where: { $0.command == command }) else { return MenuReading() }
         let hasWords = message.text.withoutSurroundingSpace.utf8.contains { $0 <= 0x20 }
         return MenuReading(command: command, answers: hasWords ? [.text] : [])
+    }
+
+    /// Finds a keyword, or the label of a question's Back or Skip.
+    private func readWords(
+        of message: InboundMessage, _ active: Menu, in project: ProjectID,
+        into details: inout MenuReading.Details
+    ) {
+        let chat = Chat(project: project, user: message.user)
+        details.keyword = active.keyword(matching: message.text) ?? ""
+        guard let menu = latest[chat].flatMap({ sessions[$0] }).flatMap(menuRun)?.menu else {
+            return
+        }
+        let text = message.text.withoutSurroundingSpace
+        func isLabel(_ label: Localized, _ builtIn: Localized) -> Bool {
+            !text.isEmpty
+                && (label.texts + builtIn.texts).contains { $0.withoutSurroundingSpace == text }
+        }
+        for step in menu.steps {
+            guard let question = step.action.question else { continue }
+            if question.allowsBack, isLabel(menu.back, MenuRun.backLabel) { details.isBack = true }
+            if question.allowsSkip, isLabel(question.skipLabel, MenuRun.skipLabel) {
+                details.skippedSteps.append(step.id)
+            }
+        }
     }
 
     private func reading(ofAnswer message: InboundMessage, _ active: Menu, in project: ProjectID)

@@ -6,7 +6,17 @@ struct MenuRun {
     var place: MenuPlace
     let slot: Int
 
-    private static let backLabel = Localized("‹ Back", [.init("zh", "‹ 返回")])
+    /// Where a button leads.
+    struct Move {
+        var step: Text
+        var via: MenuVisit.Via
+        /// The default label of one of the manager's buttons.
+        var label: Text = ""
+        var effect = Menu.Effect()
+    }
+
+    static let backLabel = Localized("‹ Back", [.init("zh", "‹ 返回")])
+    static let skipLabel = Localized("Skip", [.init("zh", "跳过")])
     private static let contactLabel = Localized(
         "Share my phone number", [.init("zh", "分享我的手机号")])
 
@@ -18,12 +28,36 @@ struct MenuRun {
         place.path.dropLast().map { menu.steps[Int($0)] }.last { $0.action.kind.awaitsCustomer }
     }
 
-    /// The step and the default label of a button; nil if the current step has no such button.
-    func target(of choice: Int64) -> (step: Text, label: Text)? {
-        guard case .buttons(let buttons) = step.action else { return nil }
-        if choice == MenuPress.back { return previous.map { ($0.id, "") } }
+    /// Where a button leads; nil if the current step has no such button.
+    func move(for choice: Int64) -> Move? {
+        if choice == MenuPress.back {
+            return step.action.hasBack ? previous.map { Move(step: $0.id, via: .back) } : nil
+        }
+        if let question = step.action.question {
+            guard choice == MenuPress.skip, question.allowsSkip else { return nil }
+            return Move(step: question.next, via: .skip)
+        }
+        let buttons = step.action.buttons
         guard choice <= buttons.count, buttons[Int(choice) - 1].url.isEmpty else { return nil }
-        return (buttons[Int(choice) - 1].step, buttons[Int(choice) - 1].label.standard)
+        return Move(buttons[Int(choice) - 1])
+    }
+
+    /// The Back or Skip whose label a message is; nil for other messages.
+    func label(in reading: MenuReading?) -> MenuReply.Label? {
+        guard let details = reading?.details, details.isBack || !details.skippedSteps.isEmpty
+        else { return nil }
+        if details.skippedSteps.contains(step.id), move(for: MenuPress.skip)?.via == .skip {
+            return .skip
+        }
+        // Under inline buttons, the keyboard of a phone question stays on the screen.
+        let takesText = step.action.kind == .question || place.hasContactButton
+        return details.isBack && takesText && move(for: MenuPress.back) != nil ? .back : .outdated
+    }
+
+    /// Whether the current step has a use for a message, which is then not a keyword.
+    func expects(_ reading: MenuReading?) -> Bool {
+        label(in: reading)?.choice != nil
+            || step.action.question.map { reading?.accepts($0.answer, at: step.id) } == true
     }
 
     /// Whether a message is a valid answer, written after the current question arrived.
@@ -54,27 +88,49 @@ struct MenuRun {
     func keyboard(in language: Text, at level: FeatureLevel) -> Keyboard? {
         func button(_ label: Text, _ choice: Int64) -> [BotMessage.Button] {
             var numbers = [place.prompt, choice]
-            if level >= .fifth { numbers += [step.id, target(of: choice)!.step].map(Menu.key) }
+            if level >= .fifth, let move = move(for: choice) {
+                let keys = [step.id, move.step] + (move.effect.isEmpty ? [] : [move.label])
+                numbers += keys.map(Menu.key)
+            }
             return [BotMessage.Button(text: label, data: ButtonPress(.menu, numbers).data)]
         }
+        let own = backAndSkip(in: language)
         switch step.action {
         case .buttons(let buttons):
-            var rows = buttons.enumerated().map { number, each in
+            let rows = buttons.enumerated().map { number, each in
                 let label = each.label.text(for: language, or: Localized(each.label.standard))
                 return each.url.isEmpty
                     ? button(label, Int64(number + 1))
                     : [BotMessage.Button(text: label, url: each.url)]
             }
-            if previous != nil {
-                rows.append(
-                    button(menu.back.text(for: language, or: Self.backLabel), MenuPress.back))
-            }
-            return .inline(rows)
+            return .inline(rows + own.map(button))
         case .question(let question) where question.answer.hasContactButton:
-            return .requestContact(label: Self.contactLabel(of: question, in: language))
+            return .requestContact(
+                label: Self.contactLabel(of: question, in: language), others: own.map(\.label))
+        case .question where !own.isEmpty: return .inline(own.map(button))
         case .question, .handover, .end:
             return place.hasContactButton ? .remove : nil
         }
+    }
+
+    /// The buttons that the menu adds to the current step.
+    private func backAndSkip(in language: Text) -> [(label: Text, choice: Int64)] {
+        var buttons: [(label: Text, choice: Int64)] = []
+        if let question = step.action.question, question.allowsSkip {
+            let label = question.skipLabel.text(for: language, or: Self.skipLabel)
+            buttons.append((label, MenuPress.skip))
+        }
+        if move(for: MenuPress.back) != nil {
+            buttons.append((menu.back.text(for: language, or: Self.backLabel), MenuPress.back))
+        }
+        return buttons
+    }
+}
+
+extension MenuRun.Move {
+    init(_ button: Menu.Button) {
+        self.init(
+            step: button.step, via: .button, label: button.label.standard, effect: button.effect)
     }
 }
 
@@ -92,9 +148,9 @@ extension RoutingState {
         let step = run.step
         if run.place.holdsMessages { run.place.hasUnreadMessage = true }
         run.place.receipt = level >= .fifth && step.action.kind == .question ? .init() : nil
-        record(
-            .menu(MenuVisit(step: id, kind: step.action.kind, via: via, text: text, field: field)),
-            in: &session)
+        var visit = MenuVisit(step: id, kind: step.action.kind, via: via, text: text, field: field)
+        if level >= .fifth { visit.name = run.menu.title(of: step) }
+        record(.menu(visit), in: &session)
         switch step.action {
         case .buttons, .question: ask(&run, &session)
         case .handover(let to):
@@ -137,7 +193,9 @@ extension RoutingState {
         run.place.message = say(prompt, in: &session)
         run.place.delivery = .normal
         // A message with inline buttons cannot also remove the contact button.
-        if let question = run.step.action.question {
+        if let question = run.step.action.question,
+            question.answer.hasContactButton || prompt.keyboard == .remove
+        {
             run.place.hasContactButton = question.answer.hasContactButton
         }
         awaitCustomer(&run, &session)
@@ -197,9 +255,8 @@ extension Menu.Kind {
 }
 
 extension Menu.Action {
-    var question: Menu.Question? {
-        if case .question(let question) = self { question } else { nil }
-    }
+    /// Whether such a step offers Back if there is a step to go back to.
+    var hasBack: Bool { kind == .buttons || question?.allowsBack == true }
 }
 
 extension Localized {

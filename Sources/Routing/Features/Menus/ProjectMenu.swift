@@ -122,7 +122,7 @@ extension RoutingState {
         draft.applied.events.append(.projectChanged(project))
     }
 
-    private mutating func changeMenu(
+    mutating func changeMenu(
         of project: ProjectID, _ change: (inout ProjectMenu.Head) -> Void
     ) {
         change(&features.menus.all[project, default: ProjectMenu()].head)

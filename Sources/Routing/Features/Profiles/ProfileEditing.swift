@@ -122,6 +122,26 @@ extension RoutingState {
         return true
     }
 
+    /// Adds a tag and sets a value that a customer has chosen, in their latest session; the caller
+    /// stores it. What the schema does not have, or has no room for, is left out. A replay has no
+    /// fields, so the tag must not depend on the value.
+    mutating func storeChoice(
+        tag name: Text, value: Text, inField key: Text, of session: inout Session
+    ) {
+        let schema = customerSchema(of: session.project)
+        var tagging = ProfileChange()
+        if let tag = schema.tag(name) { tagging.addTags = [tag.number] }
+        var both = tagging
+        if let field = schema.field(key), !value.isEmpty {
+            both.values = [CustomerProfile.Value(field: field.number, text: value)]
+        }
+        for change in [both, tagging] where change != ProfileChange() {
+            guard let new = try? schema.changed(session.profile, by: change) else { continue }
+            if new != session.profile { setProfile(new, of: &session, by: nil) }
+            return
+        }
+    }
+
     private mutating func setProfile(
         _ profile: CustomerProfile, of session: inout Session, by agent: AgentID?
     ) {

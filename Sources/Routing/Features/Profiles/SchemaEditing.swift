@@ -71,6 +71,7 @@ extension RoutingState {
             features.profiles.schemas[id] = schema
             draft.applied.write(.customerSchema, id.rawValue, as: schema.encodedAlone())
             if level >= .fifth { purgeQueuedEvents(of: id, after: old) }
+            didChangeCustomerSchema(of: id, from: old)
         }
         draft.applied.events.append(.projectChanged(id))
         return .done(id: id.rawValue)
