@@ -25,6 +25,7 @@ from limit_cases import (  # noqa: F401
     broadcasts,
     click_ids,
     conversions,
+    customer_import,
     customer_list,
     intake,
     menus,

@@ -148,6 +148,14 @@ def profile_field(customer, marker):
     admin.patch(f"{customer.path}/profile", {"fields": {"crm": marker}})
 
 
+def imported_field(customer, marker):
+    admin = customer.desk.admin
+    headers = {"Cookie": admin.cookie, "Origin": admin.url, "Content-Type": "text/csv"}
+    file = f"telegramId,fields.imported\n{customer.user},{marker}\n".encode()
+    answer = request(admin.url, "POST", f"{customer.project}/customers/import", headers, file)
+    assert b'"updated":1' in answer.body, answer.body
+
+
 def transaction_id(customer, marker):
     outcomes.enable(customer.desk.admin, customer.desk.id)
     customer.agent("outcomes", type="sale", transactionId=marker)
@@ -260,6 +268,7 @@ STORED = {
     "bot program's streamed answer": streamed_answer,
     "bot program's refused message": refused_bot_message,
     "profile field": profile_field,
+    "imported field": imported_field,
     "transaction ID": transaction_id,
     "refund ID": refund_id,
     "charge ID": lambda c, m: c.sends(successful_payment={

@@ -1,0 +1,201 @@
+"""Importing customers from CSV through the API and the CLI."""
+
+import contextlib
+import http.client
+import json
+import subprocess
+import urllib.parse
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+from desk import Desk, new_update_id
+from driver import telegram
+from driver.api import Api, request
+from driver.processes import Node, binary
+from driver.waiting import wait_until
+from node_control import next_leader
+
+Json = dict[str, Any]
+LIST = (b"User ID;Name;Language;Tags;fields.city;Unsubscribed\n"
+        b"11;=Ida;pt-BR;vip, late;Oslo;no\n12;;;;;\n13;Bo;de;;;yes\n5.84E+08;Lost;;;;\n")
+
+
+def numbered(count: int) -> bytes:
+    return b"telegramId,tags\n" + b"".join(b"%d,vip\n" % (100 + n) for n in range(count))
+
+
+def counts(line: Json) -> list[int]:
+    return [line[name] for name in ("created", "updated", "unchanged", "rejectedCount")]
+
+
+class Shop:
+    """A project that customers are imported into."""
+
+    def __init__(self, desk: Desk) -> None:
+        self.desk, self.admin, self.path = desk, desk.admin, f"/api/v1/projects/{desk.id}"
+
+    def headers(self, api: Api) -> dict[str, str]:
+        return {"Cookie": api.cookie, "Origin": api.url, "Content-Type": "text/csv",
+                "Roundhouse-At-Least": str(self.admin.seen.index)}
+
+    def attempt(self, file: bytes, api: Api | None = None, **query: object) -> Any:
+        api = api or self.admin
+        target = f"{self.path}/customers/import?{urllib.parse.urlencode(query)}"
+        return request(api.url, "POST", target, self.headers(api), file)
+
+    def send(self, file: bytes, **query: object) -> list[Json]:
+        answer = self.attempt(file, **query)
+        assert answer.status == 200, answer.body
+        lines = [json.loads(line) for line in answer.body.splitlines()]
+        assert lines[-1]["done"], lines[-1]
+        return lines
+
+    @contextlib.contextmanager
+    def streaming(self, file: bytes, node: Node) -> Iterator[Iterator[Json]]:
+        """The lines of an import that is under way."""
+        with contextlib.closing(http.client.HTTPConnection(
+                urllib.parse.urlsplit(node.url).netloc, timeout=60)) as connection:
+            connection.request(
+                "POST", f"{self.path}/customers/import", file, self.headers(self.admin.at(node.url)))
+            yield map(json.loads, connection.getresponse())
+
+    def export(self) -> bytes:
+        return bytes(self.admin.send("GET", f"{self.path}/customers?format=csv&bom=1").body)
+
+    def total(self, node: Node) -> int:
+        return int(self.admin.at(node.url).get(f"{self.path}/customers", limit=1)["total"])
+
+    def command(self, file: Path, *options: str, node: Node | None = None) -> subprocess.Popen[str]:
+        cluster = self.desk.cluster
+        return subprocess.Popen(
+            [binary("roundhouse"), "customer", "import", self.desk.id, str(file), *options],
+            env={"ROUNDHOUSE_URL": (node or cluster[1]).url, "ROUNDHOUSE_LOGIN": "admin",
+                 "ROUNDHOUSE_PASSWORD": cluster.admin_password},
+            stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+
+
+@pytest.fixture
+def shop(new_desk: Callable[..., Desk]) -> Shop:
+    return Shop(new_desk("Ana"))
+
+
+def test_a_list_is_previewed_imported_and_repeated(shop: Shop) -> None:
+    preview = shop.attempt(LIST, preview=1).json()
+    assert (preview["valid"], preview["existing"], preview["newTags"]) == (3, 0, ["vip", "late"])
+    assert shop.admin.get(f"{shop.path}/customer-schema")["tags"] == []
+    first, *_, last = shop.send(LIST)
+    assert [(row["line"], row["reason"]) for row in first["rejected"]] == [
+        (5, "id_in_scientific_notation")]
+    assert (counts(last), last["processed"], last["total"]) == ([3, 0, 0, 1], 3, 3)
+    profile = shop.admin.get(f"{shop.path}/customers/11/profile")
+    assert (profile["tags"], profile["fields"]) == (["vip", "late"], {"city": "Oslo"})
+    assert [line["act"] for line in shop.admin.get("/api/v1/audit", project=shop.desk.id)[
+        "items"][:2]] == ["importedCustomers", "changedCustomerSchema"]
+    assert shop.attempt(LIST, preview=1).json()["existing"] == 3
+    assert counts(shop.send(LIST)[-1]) == [0, 0, 3, 1]
+    assert counts(shop.send(LIST, skip=2)[-1]) == [0, 0, 1, 0]
+    assert shop.admin.get(f"{shop.path}/customers/11/profile") == profile
+    for which in ("all", "completed"):
+        assert shop.admin.sessions(which, project=shop.desk.id) == []
+
+
+def test_the_export_imports_back_and_moves_to_another_project(
+        shop: Shop, new_desk: Callable[..., Desk]) -> None:
+    shop.send(LIST)
+    update = telegram.message_update(new_update_id(), 14, "Hello", name="Wei")
+    assert shop.desk.post_update(update).status == 200
+    exported = shop.export()
+    assert counts(shop.send(exported)[-1]) == [0, 0, 4, 0]
+    assert shop.export() == exported
+    other = Shop(new_desk())
+    assert counts(other.send(exported)[-1]) == [4, 0, 0, 0]
+    customers = other.admin.get(f"{other.path}/customers", order="id")["items"]
+    assert [(each["name"], each["unsubscribedBy"]) for each in customers] == [
+        ("=Ida", None), ("", None), ("Bo", "import"), ("Wei", None)]
+
+
+def test_bad_requests_change_nothing(shop: Shop) -> None:
+    assert shop.attempt(LIST, shop.desk.browser("Ana")).status == 403
+    for query, field in [
+            ({"mapping": "[]"}, "mapping"), ({"mapping": '{"#1": "ignore"}'}, "mapping"),
+            ({"skip": "4"}, "skip")]:
+        answer = shop.attempt(LIST, None, **query)
+        assert (answer.status, answer.json()["field"]) == (422, field)
+    assert shop.total(shop.desk.cluster[1]) == 0
+
+
+def test_a_row_that_would_overfill_a_profile_is_rejected(shop: Shop) -> None:
+    def file(keys: str) -> bytes:
+        header = ",".join(f"fields.{key}" for key in keys)
+        return f"telegramId,{header}\n11{(',' + 'x' * 1000) * len(keys)}\n".encode()
+
+    shop.send(file("abcde"))
+    rejected = [row for line in shop.send(file("fghij")) for row in line["rejected"]]
+    assert [(row["line"], row["reason"]) for row in rejected] == [(2, "profile_full")]
+
+
+def test_an_erasure_ends_an_import_that_lists_the_customer(shop: Shop) -> None:
+    shop.send(b"telegramId\n20099\n")
+    with shop.streaming(numbered(20_000), shop.desk.cluster[1]) as lines:
+        next(lines)
+        shop.admin.send("DELETE", f"{shop.path}/customers/20099")
+        *_, last = lines
+    assert last["error"]["code"] == "import_interrupted"
+    assert shop.admin.attempt("GET", f"{shop.path}/customers/20099").status == 404
+
+
+def test_the_command_maps_previews_and_reports(shop: Shop, tmp_path: Path) -> None:
+    file = tmp_path / "list.csv"
+    file.write_bytes(LIST.replace(b"fields.city", b"Town"))
+    mapping = ["--map", "Town=fields.town", "--map", "#3=ignore"]
+    preview = shop.command(file, "--dry-run", *mapping)
+    shown = preview.communicate(timeout=60)[0]
+    assert preview.returncode == 0
+    for part in ("new field: town (text)", "Oslo", "5.84E+08", "4 rows: 3 new customers"):
+        assert part in shown
+    run = shop.command(file, *mapping)
+    assert "3 created, 0 updated, 0 unchanged, 1 rejected" in run.communicate(timeout=60)[0]
+    assert run.returncode == 65
+    assert shop.admin.get(f"{shop.path}/customers/11/profile")["fields"] == {"town": "Oslo"}
+
+
+def test_evicted_customers_are_restored_only_to_be_changed(
+        new_cluster: Callable[..., Any], new_desk: Callable[..., Desk]) -> None:
+    cluster = new_cluster(1, changes={"limits": {"evictionSeconds": 1}})
+    shop, node = Shop(new_desk(on=cluster)), cluster[1]
+
+    def evicted() -> int:
+        metrics = request(node.operations_url, "GET", "/metrics").body.decode()
+        return int(metrics.split("\nroundhouse_sessions_evicted ")[1].split()[0])
+
+    shop.send(numbered(300))
+    cluster.advance_until("the customers are evicted", lambda: evicted() == 300)
+    assert counts(shop.send(numbered(300))[-1]) == [0, 0, 300, 0]
+    assert evicted() == 300
+    assert counts(shop.send(numbered(250).replace(b"vip", b"late"))[-1]) == [0, 250, 0, 0]
+    assert shop.admin.get(f"{shop.path}/customers/349/profile")["tags"] == ["vip", "late"]
+
+
+@pytest.mark.parametrize("through_leader", [True, False])
+def test_the_command_survives_the_leaders_death(
+        new_cluster: Callable[..., Any], new_desk: Callable[..., Desk], tmp_path: Path,
+        through_leader: bool) -> None:
+    cluster, rows = new_cluster(3), 6_000
+    shop, leader = Shop(new_desk(on=cluster)), cluster.wait_leader()
+    follower = next(node for node in cluster.nodes if node is not leader)
+    file, before = tmp_path / "list.csv", leader.status()["applied"]
+    file.write_bytes(numbered(rows))
+    with shop.command(file, "--json", node=leader if through_leader else follower) as run:
+        try:
+            wait_until("the import has begun", lambda: leader.status()["applied"] > before + 400)
+            leader.kill()
+            assert follower.status()["applied"] < before + rows
+            next_leader(cluster)
+            printed, complaints = run.communicate(timeout=120)
+        finally:
+            run.kill()
+    assert run.returncode == 0, complaints
+    assert ("resuming after" in complaints) == through_leader
+    assert sum(counts(json.loads(printed))) == shop.total(follower) == rows
