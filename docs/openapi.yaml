@@ -3850,6 +3850,71 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/projects/{id}/customers/import:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: importCustomers
+      tags: [administration]
+      summary: Import customers from CSV
+      description: |
+        Send a file of up to 64 MiB and 500,000 rows as the raw request body. docs/guides/customers.md describes its
+        columns. Missing tags, fields and choices are created. A repeated import changes nothing, an empty cell deletes
+        nothing, and no customer is subscribed again. The import sends no webhook event, and the file is not stored.
+        Requires the `manage` permission and feature level 5.
+
+        Invalid rows are rejected one by one. A file that cannot be read at all gives 422, with the `field` `file`,
+        `encoding`, `header` or `mapping`. docs/reference/api.md explains how to follow and resume an import.
+      parameters:
+        - name: preview
+          in: query
+          description: '`1` reads the file and changes nothing.'
+          schema: {type: integer, minimum: 0, maximum: 1, default: 0}
+        - name: mapping
+          in: query
+          description: >-
+            A JSON object that gives columns their targets, such as `{"Town":"fields.city","#5":"ignore"}`. A key is a
+            header, or `#` and a column's number. A target is `telegramId`, `name`, `firstName`, `lastName`, `username`,
+            `language`, `tags`, `unsubscribed`, `subscribed`, `ignore`, `fields.KEY` or, for a new field that is not
+            text, `fields.KEY:TYPE`. The other columns are mapped by their headers.
+          schema: {type: string}
+        - name: dateOrder
+          in: query
+          description: Needed if no date in a column shows whether the day or the month comes first.
+          schema: {type: string, enum: [dmy, mdy, ymd]}
+        - name: decimalMark
+          in: query
+          description: Needed for a number such as `1,234`, unless the column's other numbers show the mark.
+          schema: {type: string, enum: [point, comma]}
+        - name: skip
+          in: query
+          description: Resumes an import of the same file. Pass the last `processed` that it reported.
+          schema: {type: integer, minimum: 0, maximum: 500000, default: 0}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      requestBody:
+        required: true
+        content: {'*/*': {schema: {type: string, format: binary}}}
+      responses:
+        '200':
+          description: A preview as JSON, or the progress of the import with one JSON object per line.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/CustomerImportPreview'}}
+            application/x-ndjson: {schema: {$ref: '#/components/schemas/CustomerImportProgress'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '414': {$ref: '#/components/responses/HeadTooLarge'}
+        '415': {$ref: '#/components/responses/NotRaw'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '431': {$ref: '#/components/responses/HeadTooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
   /api/v1/projects/{id}/customers:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -6930,6 +6995,7 @@ components:
             - foreign_webhook
             - head_too_large
             - hook_off
+            - import_interrupted
             - invalid
             - invalid_link
             - invalid_token
@@ -10876,6 +10942,7 @@ components:
             createdBroadcast, changedBroadcast, removedBroadcast, startedBroadcast, pausedBroadcast, resumedBroadcast,
             cancelledBroadcast, sentBroadcastTrial,
             createdSegment, changedSegment, removedSegment, exportedCustomers, exportedConversions,
+            importedCustomers,
             resentConversion,
             endedSignIns, storedFile, deletedFile, changedMenuDraft, publishedMenu, unpublishedMenu,
             changedDesk, createdPool, changedPool, removedPool, createdLink, changedLink, createdToken,
@@ -11052,6 +11119,96 @@ components:
         properties:
           currency: {type: string}
           amount: {type: string}
+    CustomerImportPreview:
+      type: object
+      additionalProperties: false
+      required: [columns, rows, valid, existing, unsubscribed, sample, newTags, newFields, newChoices, rejectedCount,
+        rejected]
+      properties:
+        columns:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [number, header, target, samples]
+            properties:
+              number: {type: integer, description: From 1.}
+              header: {type: string}
+              target: {type: string, description: As in the parameter `mapping`.}
+              samples: {type: array, items: {type: string}, description: The first different values.}
+        rows: {type: integer, description: The sum of `valid` and `rejectedCount`.}
+        valid: {type: integer}
+        existing: {type: integer, description: The valid rows of customers whom the project already has.}
+        unsubscribed: {type: integer, description: The valid rows that unsubscribe their customer.}
+        sample:
+          type: array
+          description: The first 10 valid rows, as they were understood.
+          items:
+            type: object
+            additionalProperties: false
+            required: [line, telegramId, name, username, language, tags, fields, unsubscribed]
+            properties:
+              line: {type: integer}
+              telegramId: {type: string}
+              name: {type: string}
+              username: {type: string}
+              language: {type: string}
+              tags: {type: array, items: {type: string}}
+              fields: {type: object, additionalProperties: {type: [string, number, boolean]}}
+              unsubscribed: {type: boolean}
+        newTags: {type: array, items: {type: string}}
+        newFields:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [key, label, type]
+            properties: {key: {type: string}, label: {type: string}, type: {type: string}}
+        newChoices:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [field, choices]
+            properties: {field: {type: string}, choices: {type: array, items: {type: string}}}
+        rejectedCount: {type: integer}
+        rejected: {type: array, items: {$ref: '#/components/schemas/RejectedRow'}, description: The first 10000.}
+    CustomerImportProgress:
+      type: object
+      description: One line of an import's response. The counts of results cover this request so far.
+      additionalProperties: false
+      required: [total, processed, created, updated, unchanged, rejectedCount, rejected, done]
+      properties:
+        total: {type: integer, description: The file's valid rows.}
+        processed: {type: integer, description: 'The valid rows that are finished, including the skipped ones.'}
+        created: {type: integer}
+        updated: {type: integer}
+        unchanged: {type: integer}
+        rejectedCount: {type: integer}
+        rejected:
+          type: array
+          description: >-
+            The first line has the rejected rows of the preview, unless `skip` is positive. A later line has the rows
+            that do not fit beside their customer's stored values (`profile_full`).
+          items: {$ref: '#/components/schemas/RejectedRow'}
+        done: {type: boolean, description: True in the last line of a complete import.}
+        error: {$ref: '#/components/schemas/Problem'}
+    RejectedRow:
+      type: object
+      additionalProperties: false
+      required: [line, column, value, reason, detail]
+      properties:
+        line: {type: integer}
+        column: {type: string, description: The header of the cell at fault. Empty if the whole row is.}
+        value: {type: string}
+        reason:
+          type: string
+          enum: [missing_id, invalid_id, group_id, id_in_scientific_notation, duplicate_id, extra_cells, too_long,
+            lost_characters, scientific_notation, invalid_username, invalid_language, invalid_boolean, invalid_number,
+            ambiguous_number, invalid_date, ambiguous_date, short_year, invalid_link, invalid_name, too_many_tags,
+            too_many_choices, profile_full]
+        detail: {type: string, description: 'What is wrong, and what to do.'}
+        firstLine: {type: integer, description: 'For `duplicate_id`, the line that is imported.'}
     SpendResult:
       type: object
       description: Only an import has the fields from `sample` on. Each of those lists has at most 20 elements.
