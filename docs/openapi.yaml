@@ -4254,6 +4254,76 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/projects/{id}/broadcast-links:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: listBroadcastLinks
+      tags: [administration]
+      summary: List the links that a broadcast's filter can use
+      description: >-
+        Has only IDs and names, for members who may not read the links. Requires the `broadcast` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Things'}
+        - {$ref: '#/components/parameters/Behind'}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The links that lead to the project and are not deleted, oldest first.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/BroadcastLinks'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/projects/{id}/broadcasts/{broadcast}/customers:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - {$ref: '#/components/parameters/BroadcastID'}
+    get:
+      operationId: listBroadcastCustomers
+      tags: [administration]
+      summary: List the customers behind a count of a broadcast
+      description: >-
+        Unless the broadcast's `hasLists` is true, every list but `unsubscribed` gives `wrong_state`. Requires both the
+        `broadcast` and the `manage` permission.
+      parameters:
+        - name: list
+          in: query
+          required: true
+          description: A count of the broadcast's `report`, or `pressed` for one of its `presses`.
+          schema: {type: string, enum: [sent, uncertain, failed, blocked, skipped, answered, unsubscribed, pressed]}
+        - name: button
+          in: query
+          description: Required with `pressed`. The position in `buttons` of a button without a URL.
+          schema: {type: integer, minimum: 0, maximum: 7}
+        - name: limit
+          in: query
+          description: The maximum number of items to return.
+          schema: {type: integer, minimum: 1, maximum: 200, default: 50}
+        - {$ref: '#/components/parameters/Behind'}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: A page of customers, ascending by Telegram ID.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/BroadcastCustomers'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '429': {$ref: '#/components/responses/AccountLimit'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/projects/{id}/broadcasts/{broadcast}/estimate:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -4263,8 +4333,8 @@ paths:
       tags: [administration]
       summary: Estimate a broadcast's recipients and duration
       description: >-
-        Counts the whole segment as it is now. A segment that no longer fits the project gives `segment_outdated`.
-        Requires the `broadcast` permission.
+        Counts the whole audience as it is now. A segment or filter that no longer fits the project gives
+        `segment_outdated`. Requires the `broadcast` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -8777,7 +8847,16 @@ components:
       type: object
       properties:
         name: {type: string, minLength: 1, maxLength: 100, description: Shown only to the team. Up to 100 bytes.}
-        segmentId: {$ref: '#/components/schemas/ID'}
+        audience:
+          type: string
+          enum: [segment, filter, all]
+          description: >-
+            Who gets it. `segmentId` and `filter` imply their kind, so only `all` must be stated. Fields that contradict
+            each other are refused. `filter` and `all` need feature level 5.
+        segmentId: {type: string, description: 'The ID of a segment. `"0"` is the same as leaving it out.'}
+        filter:
+          oneOf: [{$ref: '#/components/schemas/CustomerFilter'}, {type: 'null'}]
+          description: Needs at least one condition, and may have no unknown field. Null is the same as leaving it out.
         text:
           $ref: '#/components/schemas/LocalizedText'
           description: >-
@@ -8807,7 +8886,8 @@ components:
     NewBroadcast:
       allOf:
         - {$ref: '#/components/schemas/BroadcastChange'}
-        - {required: [name, segmentId]}
+        - {required: [name]}
+        - anyOf: [{required: [segmentId]}, {required: [filter]}, {required: [audience]}]
     Broadcast:
       type: object
       required: [id, name, segmentId, segmentName, text, fileId, file, fileAs, buttons, unsubscribeLabel, startAt, state,
@@ -8815,8 +8895,12 @@ components:
       properties:
         id: {$ref: '#/components/schemas/ID'}
         name: {type: string}
-        segmentId: {$ref: '#/components/schemas/ID'}
-        segmentName: {type: [string, 'null'], description: Null once the segment is deleted.}
+        audience: {type: string, enum: [segment, filter, all]}
+        segmentId: {type: string, description: '`"0"` unless `audience` is `segment`.'}
+        segmentName: {type: [string, 'null'], description: 'Null without a segment, and once the segment is deleted.'}
+        filter:
+          oneOf: [{$ref: '#/components/schemas/CustomerFilter'}, {type: 'null'}]
+          description: Null unless `audience` is `filter`.
         text: {$ref: '#/components/schemas/LocalizedText'}
         fileId: {type: [string, 'null']}
         file:
@@ -8887,6 +8971,17 @@ components:
                 properties:
                   currency: {type: string}
                   amount: {type: string, description: 'A decimal, which can be negative.'}
+        presses:
+          description: >-
+            For each of `buttons`, the number of recipients who pressed it. Null for a URL button, whose presses Telegram
+            does not report, and unless the broadcast has begun at feature level 5.
+          type: array
+          items: {type: [integer, 'null']}
+        hasLists:
+          type: boolean
+          description: >-
+            Whether the customers behind the counts can be listed. It becomes true when the broadcast begins at feature
+            level 5, and false again when the project's newer broadcasts need the space.
         etag: {type: string, description: The version for `If-Match`. Sending does not change it.}
     Broadcasts:
       type: object
@@ -8896,12 +8991,41 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/Broadcast'}}
         next: {$ref: '#/components/schemas/Next'}
         menuSteps: {type: array, items: {type: string}, description: The IDs of the published menu's steps.}
+    BroadcastLinks:
+      type: object
+      required: [index, items, next]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        items: {type: array, items: {$ref: '#/components/schemas/Named'}}
+        next: {$ref: '#/components/schemas/Next'}
+    BroadcastCustomers:
+      type: object
+      required: [index, items, next, total, unlisted]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        items:
+          type: array
+          items:
+            type: object
+            required: [telegramId, name, username, session]
+            properties:
+              telegramId: {type: string}
+              name: {type: string}
+              username: {type: string}
+              session: {type: [string, 'null'], description: The latest session. Null if only an unsubscribe is left.}
+        next: {$ref: '#/components/schemas/Next'}
+        total: {type: integer, description: The customers on all pages.}
+        unlisted:
+          type: integer
+          description: >-
+            The count less `total`: customers who were erased, deleted by retention, or not reached before a
+            cancellation.
     BroadcastEstimate:
       type: object
       required: [recipients, excluded, seconds]
       properties:
         recipients: {type: integer}
-        excluded: {type: integer, description: 'Members of the segment who have unsubscribed, are blocked or cannot be reached.'}
+        excluded: {type: integer, description: 'Members of the audience who have unsubscribed, are blocked or cannot be reached.'}
         seconds: {type: integer, description: The duration if the bot has nothing else to send.}
     BroadcastTrial:
       type: object
@@ -11429,6 +11553,16 @@ components:
           properties:
             broadcast: {$ref: '#/components/schemas/Named'}
             sentAt: {$ref: '#/components/schemas/Time'}
+        broadcasts:
+          type: array
+          description: The broadcasts whose reports list the customer, oldest first; absent if there are none.
+          items:
+            type: object
+            required: [broadcast, lists, pressed]
+            properties:
+              broadcast: {$ref: '#/components/schemas/Named'}
+              lists: {type: array, items: {type: string, enum: [sent, uncertain, failed, blocked, skipped, answered]}}
+              pressed: {type: array, items: {type: string}, description: The default labels of the buttons that they pressed.}
         whole: {type: boolean, description: False if more data follows this response.}
         next:
           type: [string, 'null']

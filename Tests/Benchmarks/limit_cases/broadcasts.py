@@ -64,3 +64,34 @@ def broadcasts(world: World, op: Operation) -> None:
              body={"telegramId": "1"} if op.name == "sendBroadcastTrial" else body)
     if op.name in ("startBroadcast", "resumeBroadcast"):
         world.call("POST", f"{path}/{new}/cancel", {})
+
+
+@case("listBroadcastLinks")
+def links(world: World, op: Operation) -> None:
+    made, _ = project(world)
+    op.over("a page of 1,001", made, query={"limit": 1001})
+    op.worst("the largest page", made, query={"limit": 1000})
+
+
+@case("listBroadcastCustomers")
+def recipients(world: World, op: Operation) -> None:
+    made = customer_list.project(world)
+    path = f"/projects/{made}/broadcasts"
+    for each in world.get(path)["items"]:
+        if each["state"] == "draft":
+            world.call("DELETE", f"{path}/{each['id']}")
+            break
+    # Skipped customers fill a list without any call to Telegram.
+    world.call("POST", f"/projects/{made}/customer-actions",
+               {"action": "unsubscribe", "filter": {}})
+    wait_until("everybody is unsubscribed", lambda: world.get(
+        f"/projects/{made}/customers?unsubscribed=false&limit=1")["total"] == 0, 180)
+    new = world.call("POST", path, {"name": "n", "audience": "all", "text": "t"})["id"]
+    world.call("POST", f"{path}/{new}/start", {})
+    wait_until("it is done", lambda: world.get(f"{path}/{new}")["state"] == "done", 180)
+    op.over("a page of 201", made, new, query={"list": "skipped", "limit": 201})
+    op.worst("200 of 2,000 full profiles", made, new, query={"list": "skipped", "limit": 200})
+    world.call("POST", f"/projects/{made}/customer-actions",
+               {"action": "resubscribe", "filter": {}})
+    wait_until("everybody is subscribed", lambda: world.get(
+        f"/projects/{made}/customers?unsubscribed=true&limit=1")["total"] == 0, 180)

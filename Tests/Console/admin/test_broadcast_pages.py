@@ -83,7 +83,7 @@ def test_a_member_with_only_the_permission_sends_and_an_agent_sees_the_answer(of
     button(page, "Send…").click()
     expect(label(page, "Name")).to_be_focused()
     page.keyboard.type("Spring")
-    label(page, "Segment").select_option(label="Everyone")
+    label(page, "Send to").select_option(label="Everyone")
     label(page, "Message").fill("{customer}, pay {price} to TR7NHqjeKQxGTCi8q8ZY4pL8otSzgjLj6t")
     expect(page.get_by_text("Not a placeholder")).to_contain_text("as typed: {price}")
     button(page, "Save draft").click()
@@ -95,7 +95,7 @@ def test_a_member_with_only_the_permission_sends_and_an_agent_sees_the_answer(of
     expect(page.locator(".mn-chat img")).to_have_js_property("naturalHeight", 48)
     for number, (text, target) in enumerate(
             [("Shop", "Open a URL"), ("Tell me more", "Count as the customer's answer"),
-             ("Questions", "Open the menu step faq")], 1):
+             ("Questions", "Open the menu step “Ask us”")], 1):
         button(page, "Add button").click()
         page.keyboard.type(text)
         label(page, f"Button {number}: target").select_option(label=target)
@@ -153,6 +153,62 @@ def test_a_member_with_only_the_permission_sends_and_an_agent_sees_the_answer(of
         ["Trial of a broadcast · Spring", "Broadcast · Spring"])
     expect(inbox.get_by_role("link", name="Broadcasts")).to_have_count(0)
     expect(figure(page, "Answered")).to_have_text("1")
+    expect(figure(page, "Tell me more")).to_have_text("1")
+    expect(page.locator(".tiles button")).to_have_count(0)
+
+
+def test_a_filter_needs_no_segment_and_a_count_opens_its_customers(office):
+    office.add_agent("Bo", permissions=["broadcast"])
+    path, _, (marta, tom) = prepare(office, [MARTA, "<b>Tom</b> Okafor"])
+    project = f"/api/v1/projects/{office.project}"
+    office.admin.put(f"{project}/customer-schema", {"tags": [{"name": "vip"}]})
+    office.admin.patch(f"{project}/customers/{tom}/profile", {"tags": ["vip"]})
+    office.admin.post("/api/v1/links", {"name": "Poster", "project": office.project, "code": "p"})
+    page = office.page(at="#/admin/broadcasts/new")
+    office.sign_in(page, office.agents["Bo"], f"{office.agents['Bo']}-password")
+    label(page, "Name").fill("Spring")
+    label(page, "Message").fill("Sale")
+    button(page, "Add button").click()
+    page.keyboard.type("More")
+    label(page, "Button 1: target").select_option(label="Count as the customer's answer")
+    button(page, "Send…").click()
+    expect(page.locator(".ps-error")).to_contain_text("Choose all customers")
+    label(page, "Send to").select_option(label="Customers who match a filter")
+    button(page, "Send…").click()
+    expect(page.locator(".ps-error")).to_contain_text("Add a filter below")
+    for name in ("First link", "Tag"):
+        button(page, "Add filter").click()
+        button(page, name).click()
+    page.locator(".customers-conditions select").last.select_option("vip")
+    expect(page.locator(".customers-conditions select").first).to_contain_text("Poster")
+    button(page, "Send…").click()
+    expect(page.locator(".ps-error")).to_contain_text("unfinished filter")
+    check_page(page, "filter")
+    page.locator(".customers-conditions button").first.click()
+    button(page, "Send…").click()
+    button(page, "Send to 1 customer").click()
+    expect(page.locator(".bc-status")).to_have_text("Done", timeout=15_000)
+    assert (received(office, marta), received(office, tom)) == ([], ["Sale"])
+
+    [stored] = office.admin.get(path)["items"]
+    for locale, width, name in [("zh-CN", 390, "已发送：1"), ("en-US", 1280, "Sent: 1")]:
+        page = office.page(width=width, locale=locale, at=f"#/admin/broadcasts/{stored['id']}")
+        office.sign_in(page, office.login, office.password)
+        expect(page.locator(".bc-fixed select").last).to_have_value("vip")
+        check_page(page, f"report-{locale}")
+        page.get_by_role("button", name=name).click()
+        expect(page.get_by_role("dialog").get_by_role("link")).to_have_text(["<b>Tom</b> Okafor"])
+        check_page(page, f"list-{locale}")
+    page.get_by_role("dialog").get_by_role("link").click()
+    expect(page.locator(".sender", has_text="Spring")).to_be_visible()
+
+    page.goto(f'{office.url}/#/admin/customers?filter={{"withoutTags":["vip"]}}')
+    page.get_by_role("link", name="Broadcast to these customers").click()
+    label(page, "Name").fill("Others")
+    label(page, "Message").fill("Join")
+    button(page, "Save draft").click()
+    expect(page.get_by_text("Draft saved")).to_be_visible()
+    assert office.admin.get(path)["items"][0]["filter"] == {"withoutTags": ["vip"]}
 
 
 def test_lost_responses_and_a_second_tab_neither_repeat_nor_lose_a_broadcast(office):
@@ -164,7 +220,7 @@ def test_lost_responses_and_a_second_tab_neither_repeat_nor_lose_a_broadcast(off
         route.abort()
 
     label(page, "Name").fill("Spring")
-    label(page, "Segment").select_option(label="Everyone")
+    label(page, "Send to").select_option(label="Everyone")
     label(page, "Message").fill("First")
     page.route(f"**{path}", lose, times=1)
     button(page, "Save draft").click()

@@ -280,9 +280,8 @@ class Workload:
     def manager_broadcasts(self, project: str, _user: int) -> None:
         path = f"/api/v1/projects/{project}"
         name = f"Offer {next(self.office.numbers)}"
-        segment = self.admin.post(f"{path}/segments", {"name": name, "filter": {}})["id"]
         broadcast = self.admin.post(f"{path}/broadcasts", {
-            "name": name, "segmentId": segment, "text": "Sale", "buttons": [{"label": "Yes"}]})
+            "name": name, "audience": "all", "text": "Sale", "buttons": [{"label": "Yes"}]})
         self.admin.post(f"{path}/broadcasts/{broadcast['id']}/start")
         # A customer without a session answers, so the history gets a copy of the broadcast.
         self._press(project, next(self.office.numbers), f"roundhouse:b:{broadcast['id']}:0")

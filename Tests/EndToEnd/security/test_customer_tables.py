@@ -28,6 +28,9 @@ KEPT_BY_RETENTION = {"unsubscribed", "customer"}
 # These have rows only after an eviction; test_eviction.py, test_damaged_sessions.py and
 # EvictedRecipientTests.swift cover them.
 EVICTED = {"evictedSession", "evictedTags", "evictedByCustomer", "evictedResults", "parkedUpdate"}
+# These have rows only after a broadcast; test_broadcast_lists.py and RecipientListTests.swift cover
+# them.
+BROADCAST = {"broadcastRecipients"}
 
 
 def declared_tables():
@@ -133,7 +136,7 @@ def scenario(new_cluster, standin, receiver):
             assert not kinds, f"Declare the table {table} with `customerData: true`."
         elif table in WITHOUT_TEXT:
             assert rows, f"The table {table} has no row of the customer. Add one in `Scenario`."
-        elif table not in EVICTED:
+        elif table not in EVICTED | BROADCAST:
             assert kinds - {"user ID"}, (
                 f"No row of the table {table} has a marker. Add its kinds of data to `STORED`, "
                 "or the table to `WITHOUT_TEXT` if it holds no text.")

@@ -1,0 +1,104 @@
+"""A broadcast's audience without a segment, and the customers behind its counts."""
+
+from typing import Any
+
+import pytest
+from desk import Desk, new_user
+from driver.waiting import wait_until
+from test_broadcasts import Shop
+
+
+@pytest.fixture(scope="module")
+def node(module_cluster: Any, standin: Any) -> Any:
+    return module_cluster(nodes=1, telegram=standin.url)
+
+
+@pytest.fixture
+def shop(node: Any, standin: Any) -> Shop:
+    made = Shop(Desk(node, standin, ["Ana"], project={"intake": "polling", "reopenSeconds": 0}))
+    standin.configure(made.desk.bot, rate_limited=False)
+    made.admin.put(f"{made.project}/customer-schema", {"tags": [{"name": "vip"}]})
+    return made
+
+
+def listed(shop: Shop, path: str, **query: object) -> list[int]:
+    page = shop.admin.get(f"{path}/customers", **query)
+    return [int(each["telegramId"]) for each in page["items"]]
+
+
+def test_only_an_explicit_audience_selects_everybody(shop: Shop) -> None:
+    for field, audience in [
+            ("segmentId", {}), ("segmentId", {"filter": None, "segmentId": "0"}),
+            ("filter", {"filter": {}}), ("filter", {"filter": {"tags": []}}),
+            ("filter", {"audience": "filter"}), ("audience", {"audience": ""}),
+            ("filter.tag", {"filter": {"language": "en", "tag": ["vip"]}}),
+            ("filter.tags[0]", {"filter": {"tags": ["gone"]}}),
+            ("audience", {"audience": "all", "segmentId": shop.segment}),
+            ("audience", {"audience": "all", "filter": {"tags": ["vip"]}})]:
+        body = {"name": "Sale", "text": "Sale", **audience}
+        assert shop.refusal("POST", shop.list, body)[::2] == (422, field), audience
+
+    path = shop.draft(segmentId=None, filter={"tags": ["vip"]})
+    kept = shop.admin.put(path, {"text": "Other", "segmentId": "0"})
+    assert (kept["audience"], kept["filter"]) == ("filter", {"tags": ["vip"]})
+    assert shop.admin.put(path, {"audience": "all"})["filter"] is None
+    assert shop.refusal("PUT", path, {"audience": "filter"})[::2] == (422, "filter")
+    assert shop.admin.put(path, {"segmentId": shop.segment})["audience"] == "segment"
+
+
+def test_a_filter_whose_tag_is_removed_stops_the_broadcast(shop: Shop) -> None:
+    user = shop.customer()
+    paths = [shop.draft(segmentId=None, filter={"withoutTags": ["vip"]}) for _ in range(2)]
+    shop.desk.standin.post(f"/standin/bots/{shop.desk.bot}/faults", {
+        "method": "sendMessage", "effect": "fail", "code": 429, "retry_after": 600})
+    # The first broadcast cannot end, which keeps the scheduled one waiting.
+    first = shop.draft()
+    shop.admin.post(f"{first}/start")
+    shop.admin.post(f"{paths[0]}/start")
+    shop.admin.put(f"{shop.project}/customer-schema", {"tags": []})
+    shop.admin.post(f"{first}/cancel")
+    wait_until("it stops", lambda: shop.admin.get(paths[0])["problem"] == "segmentOutdated")
+    assert shop.refusal("POST", f"{paths[1]}/start") == (
+        409, "segment_outdated", "filter.withoutTags[0]")
+    assert shop.admin.get(paths[0])["startedAt"] is None
+    assert [each["text"] for each in shop.desk.standin.chat(shop.desk.bot, user)] == ["/start"]
+
+
+def test_imported_customers_are_recipients_and_lists_follow_erasure(shop: Shop) -> None:
+    standin, bot = shop.desk.standin, shop.desk.bot
+    writer, imported = shop.customer(), new_user()
+    standin.set_language(imported, "en")
+    standin.customer_opens(bot, imported)
+    file = f"telegramId\n{imported}\n".encode()
+    assert shop.admin.attempt("POST", f"{shop.project}/customers/import", file,
+                              {"Content-Type": "text/csv"}).status == 200
+    path = shop.draft(segmentId=None, audience="all", buttons=[
+        {"label": "Shop", "url": "https://shop.example.com/"}, {"label": "Yes"}])
+    assert shop.refusal("GET", f"{path}/customers?list=sent")[:2] == (409, "wrong_state")
+    assert shop.admin.get(f"{path}/estimate")["recipients"] == 2
+    shop.send(path)
+    standin.press(bot, writer, "Yes")
+    wait_until("the press counts", lambda: shop.admin.get(path)["presses"] == [None, 1])
+
+    first = shop.admin.get(f"{path}/customers", list="sent", limit=1)
+    assert (first["total"], first["unlisted"]) == (2, 0)
+    rest = listed(shop, path, list="sent", cursor=first["next"])
+    assert [int(first["items"][0]["telegramId"]), *rest] == sorted([writer, imported])
+    [presser] = shop.admin.get(f"{path}/customers", list="pressed", button=1)["items"]
+    session = shop.session(writer)
+    assert (presser["session"], presser["name"]) == (session["id"], session["customer"]["name"])
+    for query in ["", "list=revenue", "list=pressed", "list=pressed&button=0",
+                  "list=pressed&button=-1", "list=pressed&button=99"]:
+        assert shop.admin.attempt("GET", f"{path}/customers?{query}").status == 422, query
+
+    ana = shop.desk.browser("Ana")
+    for permissions, status in [(["broadcast"], 403), (["view", "manage"], 403),
+                                (["view", "manage", "broadcast"], 200)]:
+        shop.grant("Ana", *permissions)
+        assert ana.attempt("GET", f"{path}/customers?list=sent").status == status
+
+    [listing] = shop.admin.get(f"{shop.project}/customers/{writer}")["broadcasts"]
+    assert (listing["lists"], listing["pressed"]) == (["sent", "answered"], ["Yes"])
+    shop.admin.send("DELETE", f"{shop.project}/customers/{writer}")
+    assert listed(shop, path, list="sent") == [imported]
+    assert shop.admin.get(f"{path}/customers", list="pressed", button=1)["unlisted"] == 1
