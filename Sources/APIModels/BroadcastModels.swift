@@ -10,6 +10,7 @@ extension API {
         /// The first member of `filter` that is not a condition.
         var unknownCondition: String?
         var text, unsubscribeLabel: LocalizedText?
+        var formatting: Formatting?
         var buttons: [MenuBody.Button]?
         /// Empty if the request has null, which removes the value.
         var fileId, startAt: String?
@@ -86,6 +87,7 @@ extension API {
         @Null var filter: FilterBody?
         @Null var segmentName: String?
         var text: LocalizedText
+        var formatting: Formatting?
         @Null var fileId: String?
         @Null var file: File?
         var fileAs: String
@@ -117,6 +119,7 @@ extension API {
                     state.customerSchema(of: broadcast.project))
             }
             text = LocalizedText(content.text)
+            formatting = Formatting(content.text)
             fileId = content.file.map { "\($0)" }
             file = content.file.flatMap { state.storedFile($0, of: broadcast.project) }
                 .map { File(name: $0.name.string, size: $0.size) }
@@ -189,7 +192,7 @@ extension API {
 extension API.BroadcastBody: Decodable {
     private enum CodingKeys: CodingKey {
         case name, audience, segmentId, filter, text, fileId, fileAs, buttons, unsubscribeLabel,
-            startAt
+            startAt, formatting
     }
 
     package init(from decoder: any Decoder) throws {
@@ -202,7 +205,7 @@ extension API.BroadcastBody: Decodable {
         }
         (name, segmentId, fileAs) = (try read(.name), try read(.segmentId), try read(.fileAs))
         (text, unsubscribeLabel) = (try read(.text), try read(.unsubscribeLabel))
-        buttons = try read(.buttons)
+        (buttons, formatting) = (try read(.buttons), try read(.formatting))
         (audience, filter) = (try read(.audience), try read(.filter))
         if filter != nil {
             unknownCondition = try fields.nestedContainer(keyedBy: FieldKey.self, forKey: .filter)
@@ -221,7 +224,9 @@ extension API.BroadcastBody: Decodable {
         let (segment, filter) = try checkedAudience(replacing: old)
         var content = old ?? BroadcastContent(name: name, segment: segment, text: "")
         (content.name, content.segment, content.filter) = (name, segment, filter)
+        let formatting = formatting ?? API.Formatting(content.text)
         if text != nil { content.text = try text.checked("text") }
+        content.text = try content.text.with(formatting, "formatting")
         if let fileId { content.file = try optionalIdentifier(fileId, "fileId") }
         if let fileAs {
             content.isDocument = try API.choice(fileAs, "fileAs", [false, true]) {

@@ -82,6 +82,8 @@ extension API {
         var nobodyAvailable: String
         var outOfHours: String
         var translations: TranslationsView
+        /// Absent if no message is formatted.
+        var formatting: DeskFormatting?
         /// The median of the last 50 sessions that had to wait.
         @Null var expectedWaitSeconds: Int64?
         var etag: String?
@@ -97,6 +99,7 @@ extension API {
             nobodyAvailable = book.nobodyAvailable.string
             outOfHours = book.outOfHours.string
             translations = TranslationsView(book: book)
+            formatting = DeskFormatting(book)
             expectedWaitSeconds = waitMilliseconds.map { $0 / 1000 }
             self.etag = etag
         }
@@ -153,6 +156,30 @@ extension API {
         }
     }
 
+    /// The formatting of all automatic messages. A message that is absent has none.
+    struct DeskFormatting: Codable {
+        var welcome, privacyNotice, nobodyAvailable, outOfHours: Formatting?
+
+        init?(_ book: DeskBook) {
+            guard AutomaticMessage.allCases.contains(where: { book[$0].isFormatted }) else {
+                return nil
+            }
+            welcome = Formatting(book[.welcome])
+            privacyNotice = Formatting(book[.privacyNotice])
+            nobodyAvailable = Formatting(book[.nobodyAvailable])
+            outOfHours = Formatting(book[.outOfHours])
+        }
+
+        func of(_ message: AutomaticMessage) -> Formatting? {
+            switch message {
+            case .welcome: welcome
+            case .privacyNotice: privacyNotice
+            case .nobodyAvailable: nobodyAvailable
+            case .outOfHours: outOfHours
+            }
+        }
+    }
+
     /// Fields to set; absent ones stay.
     package struct DeskBody: Decodable {
         var tags: [String]?
@@ -162,6 +189,7 @@ extension API {
         var nobodyAvailable: String?
         var outOfHours: String?
         var translations: Translations?
+        var formatting: DeskFormatting?
 
         package func apply(to book: inout DeskBook, canUse: (StoredFileID) -> Bool) throws(Problem)
         {
@@ -191,12 +219,17 @@ extension API {
                 guard let typed else { return nil }
                 return try LocalizedText.text(typed, field, maxBytes: DeskBook.Limits.text)
             }
+            let formatting = formatting ?? DeskFormatting(book)
             book.welcome = try message(welcome, "welcome") ?? book.welcome
             book.privacyNotice = try message(privacyNotice, "privacyNotice") ?? book.privacyNotice
             book.nobodyAvailable =
                 try message(nobodyAvailable, "nobodyAvailable") ?? book.nobodyAvailable
             book.outOfHours = try message(outOfHours, "outOfHours") ?? book.outOfHours
             try translations?.apply(to: &book)
+            for each in AutomaticMessage.allCases {
+                book[each] = try book[each].with(
+                    formatting?.of(each), "formatting.\(each.rawValue)")
+            }
         }
     }
 }

@@ -10,6 +10,8 @@ extension API.MenuBody.Step {
         keywords = keywords ?? old.keywords
         (allowBack, allowSkip) = (allowBack ?? old.allowBack, allowSkip ?? old.allowSkip)
         skipLabel = skipLabel ?? old.skipLabel
+        formatting = formatting ?? old.formatting
+        retryFormatting = retryFormatting ?? old.retryFormatting
         guard var new = buttons else { return }
         let before = saved.action.buttons
         let labels = new.map { (try? $0.label.checked(""))?.standard }

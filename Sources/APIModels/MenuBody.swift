@@ -43,6 +43,7 @@ extension API {
             var keywords: [String]?
             /// Whether the request has the key `name`, which older clients do not know.
             var knowsNames = true
+            var formatting, retryFormatting: Formatting?
             var buttons: [StepButton]?
             var answer, field, next: String?
             var retry, contactLabel, skipLabel: LocalizedText?
@@ -119,7 +120,7 @@ extension API.MenuBody.Step: Codable {
     private enum CodingKeys: CodingKey {
         case id, type, text, picture, buttons, answer, field, next, retry, contactLabel
         case poolId, tags, language, whenClosed
-        case name, keywords, allowBack, allowSkip, skipLabel
+        case name, keywords, allowBack, allowSkip, skipLabel, formatting, retryFormatting
     }
 
     init(_ step: Menu.Step) {
@@ -127,6 +128,7 @@ extension API.MenuBody.Step: Codable {
             id: step.id.string, type: step.action.kind.word, text: API.LocalizedText(step.text),
             picture: step.picture.map { "\($0)" })
         name = step.name.unlessEmpty
+        formatting = API.Formatting(step.text)
         keywords = step.keywords.isEmpty ? nil : step.keywords.map(\.string)
         switch step.action {
         case .buttons(let list):
@@ -135,6 +137,7 @@ extension API.MenuBody.Step: Codable {
             (answer, field) = (question.answer.word, question.field.unlessEmpty)
             (next, retry) = (question.next.unlessEmpty, question.retry.unlessEmpty)
             contactLabel = question.contactLabel.unlessEmpty
+            retryFormatting = API.Formatting(question.retry)
             allowBack = question.allowsBack ? true : nil
             allowSkip = question.allowsSkip ? true : nil
             skipLabel = question.skipLabel.unlessEmpty
@@ -158,6 +161,7 @@ extension API.MenuBody.Step: Codable {
             id: try fields.decode(String.self, forKey: .id), type: word, text: try read(.text),
             picture: try read(.picture))
         (name, keywords) = (try read(.name), try read(.keywords))
+        formatting = try read(.formatting)
         knowsNames = fields.contains(.name)
         switch Menu.Kind.allCases.first(where: { $0.word == word }) {
         case .buttons: buttons = try read(.buttons)
@@ -165,7 +169,7 @@ extension API.MenuBody.Step: Codable {
             (answer, field, next) = (try read(.answer), try read(.field), try read(.next))
             (retry, contactLabel) = (try read(.retry), try read(.contactLabel))
             (allowBack, allowSkip) = (try read(.allowBack), try read(.allowSkip))
-            skipLabel = try read(.skipLabel)
+            (skipLabel, retryFormatting) = (try read(.skipLabel), try read(.retryFormatting))
         case .handover:
             (poolId, tags) = (try read(.poolId), try read(.tags))
             (language, whenClosed) = (try read(.language), try read(.whenClosed))
@@ -183,12 +187,14 @@ extension API.MenuBody.Step: Codable {
         try fields.encode(name, forKey: .name)
         try fields.encodeIfPresent(keywords, forKey: .keywords)
         try fields.encode(text, forKey: .text)
+        try fields.encodeIfPresent(formatting, forKey: .formatting)
         try fields.encode(picture, forKey: .picture)
         try fields.encodeIfPresent(buttons, forKey: .buttons)
         try fields.encodeIfPresent(answer, forKey: .answer)
         try fields.encodeIfPresent(field, forKey: .field)
         try fields.encodeIfPresent(next, forKey: .next)
         try fields.encodeIfPresent(retry, forKey: .retry)
+        try fields.encodeIfPresent(retryFormatting, forKey: .retryFormatting)
         try fields.encodeIfPresent(contactLabel, forKey: .contactLabel)
         try fields.encodeIfPresent(allowBack, forKey: .allowBack)
         try fields.encodeIfPresent(allowSkip, forKey: .allowSkip)
@@ -201,7 +207,8 @@ extension API.MenuBody.Step: Codable {
 
     fileprivate func checked(_ path: String) throws(Problem) -> Menu.Step {
         var step = Menu.Step(
-            id: Text(id), text: try text.checked("\(path).text"),
+            id: Text(id),
+            text: try text.checked("\(path).text").with(formatting, "\(path).formatting"),
             picture: try optionalIdentifier(picture, "\(path).picture"), action: try action(path))
         step.name = Text(name?.unpadded ?? "")
         step.keywords = (keywords ?? []).map { Text($0.unpadded) }
@@ -221,7 +228,8 @@ extension API.MenuBody.Step: Codable {
                 try API.choice(
                     answer ?? "text", "\(path).answer", Menu.Answer.allCases, \.word),
                 field: Text(field ?? ""), next: Text(next ?? ""),
-                retry: try retry.checked("\(path).retry"),
+                retry: try retry.checked("\(path).retry")
+                    .with(retryFormatting, "\(path).retryFormatting"),
                 contactLabel: try contactLabel.checked("\(path).contactLabel"))
             (question.allowsBack, question.allowsSkip) = (allowBack ?? false, allowSkip ?? false)
             question.skipLabel = try skipLabel.checked("\(path).skipLabel")

@@ -4,7 +4,7 @@ import Wire
 
 extension API {
     /// How a stretch of a text looks: a MessageEntity of the Bot API, counted in UTF-16 units.
-    package struct Entity: Codable {
+    package struct Entity: Codable, Sendable {
         var type: String
         var offset: Int
         var length: Int

@@ -44,18 +44,41 @@ extension Menu {
 extension DeskBook {
     /// The texts of the automatic messages that are new, so that an old one hinders no other edit.
     package func outboundTexts(notIn old: DeskBook) -> [(field: String, text: Text)] {
-        AutomaticMessage.allCases.flatMap { message in
-            self[message].outboundTexts(message.rawValue, versionsIn: "translations.")
-                .filter { !old[message].texts.contains($0.text) }
+        AutomaticMessage.allCases.flatMap { message -> [(field: String, text: Text)] in
+            let known = Set(old[message].outboundTexts("").map(\.text))
+            return self[message].outboundTexts(message.rawValue, versionsIn: "translations.")
+                .filter { !known.contains($0.text) }
         }
     }
 }
 
 extension Localized {
+    /// Includes what formatting hides or sets apart, such as the targets of links.
     fileprivate func outboundTexts(_ field: String, versionsIn prefix: String = "")
         -> [(field: String, text: Text)]
     {
-        let others = versions.map { (field: "\(prefix)\(field).\($0.language)", text: $0.text) }
-        return ([(field: field, text: standard)] + others).filter { !$0.text.isEmpty }
+        formattedTexts.flatMap { language, version -> [(field: String, text: Text)] in
+            let name = language == Self.defaultKey ? field : "\(prefix)\(field).\(language)"
+            var texts = [version.text] + version.entities.map(\.value)
+            if !version.entities.isEmpty {
+                texts.append(version.text.spaced(atEdgesOf: version.entities))
+            }
+            return texts.filter { !$0.isEmpty }.map { (name, $0) }
+        }
+    }
+}
+
+extension Text {
+    /// The text with a space wherever formatting begins or ends. Formatting can set an Ethereum
+    /// address apart from further digits that make it look like a transaction hash.
+    package func spaced(atEdgesOf entities: [TextEntity]) -> Text {
+        let edges = Set(entities.flatMap { [Int($0.offset), Int($0.offset) + Int($0.length)] })
+        var (spaced, offset) = ("", 0)
+        for scalar in string.unicodeScalars {
+            if edges.contains(offset) { spaced += " " }
+            spaced.unicodeScalars.append(scalar)
+            offset += scalar.utf16.count
+        }
+        return Text(spaced)
     }
 }

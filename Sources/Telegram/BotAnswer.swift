@@ -134,6 +134,11 @@ public struct BotFailure: Hashable, Sendable {
             || description.contains("not a forum") || description.contains("FORUM_MISSING")
     }
 
+    /// Whether Telegram refuses the formatting of a text.
+    public var isAboutEntities: Bool {
+        code == 400 && description.lowercased.contains("entit")
+    }
+
     /// Whether Telegram does not know, or no longer accepts, a file ID.
     public var isUnknownFile: Bool {
         description.contains("file identifier") || description.contains("FILE_REFERENCE")

@@ -10,10 +10,12 @@ public enum BotMethod: Hashable, Sendable {
         topic: Int64 = 0, markup: JSONValue? = nil)
     /// A picture that Telegram already has; the caption may be empty.
     case sendPhoto(
-        chat: Int64, fileID: Text, caption: Text, topic: Int64 = 0, markup: JSONValue? = nil)
+        chat: Int64, fileID: Text, caption: Text, entities: [MessageEntity] = [], topic: Int64 = 0,
+        markup: JSONValue? = nil)
     /// The same for a file that is sent as a document.
     case sendDocument(
-        chat: Int64, fileID: Text, caption: Text, topic: Int64 = 0, markup: JSONValue? = nil)
+        chat: Int64, fileID: Text, caption: Text, entities: [MessageEntity] = [], topic: Int64 = 0,
+        markup: JSONValue? = nil)
     /// Replaces the bot's commands in private chats for a two-letter language, or (empty) for all
     /// others. Commands of the default scope, as BotFather sets them, are hidden but not changed.
     case setMyCommands([BotCommandInfo], language: Text)
@@ -97,8 +99,8 @@ public enum BotMethod: Hashable, Sendable {
                 json.endObject()
             }
             Self.write(markup, into: &json)
-        case .sendPhoto(let chat, let fileID, let caption, let topic, let markup),
-            .sendDocument(let chat, let fileID, let caption, let topic, let markup):
+        case .sendPhoto(let chat, let fileID, let caption, let entities, let topic, let markup),
+            .sendDocument(let chat, let fileID, let caption, let entities, let topic, let markup):
             json.field("chat_id", chat)
             if topic != 0 { json.field("message_thread_id", topic) }
             if case .sendPhoto = self {
@@ -107,6 +109,7 @@ public enum BotMethod: Hashable, Sendable {
                 json.field("document", fileID)
             }
             if !caption.isEmpty { json.field("caption", caption) }
+            Self.write(entities, as: "caption_entities", into: &json)
             Self.write(markup, into: &json)
         case .setMyCommands(let commands, let language):
             json.key("commands")

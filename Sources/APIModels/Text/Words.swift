@@ -200,22 +200,6 @@ extension Candidate {
 }
 
 extension TextEntity.Kind {
-    /// The Bot API's word, which is also this API's.
-    package var word: Text {
-        switch self {
-        case .bold: "bold"
-        case .italic: "italic"
-        case .underline: "underline"
-        case .strikethrough: "strikethrough"
-        case .spoiler: "spoiler"
-        case .code: "code"
-        case .pre: "pre"
-        case .blockquote: "blockquote"
-        case .textLink: "text_link"
-        case .url: "url"
-        }
-    }
-
     /// The kind of a word of the Bot API, if it is one that is kept.
     package init?(word: Text) {
         if word == "expandable_blockquote" {

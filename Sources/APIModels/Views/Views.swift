@@ -250,6 +250,7 @@ extension RoutingState {
             view.menu = API.MenuDetails(visit)
         case .broadcast(let item):
             (view.kind, view.text) = ("broadcast", item.text.unlessEmpty)
+            view.entities = Array(shown: item.entities)
             view.broadcast = details(of: item.broadcast, event: item.event.word)
             view.agent = item.agent.map { named($0) }
         case .returnedToBot(let agent):

@@ -110,7 +110,8 @@ struct ConfigurationExport {
         let desk = try client.get("/api/v1/projects/\(id)/desk")
         let deskMembers = ConfigurationExport.deskFields.map { withoutFiles(desk.member($0)) }
         let translations = desk.member("translations", none: [:])
-        members.append(.init("desk", .object(deskMembers + [translations])))
+        let formatting = desk["formatting"] == nil ? [] : [desk.member("formatting")]
+        members.append(.init("desk", .object(deskMembers + [translations] + formatting)))
         let moderation = try client.get("/api/v1/projects/\(id)/moderation")
         let wallets = moderation["wallets"] == nil ? [] : [moderation.member("wallets")]
         members.append(.init("moderation", .object([moderation.member("rules")] + wallets)))

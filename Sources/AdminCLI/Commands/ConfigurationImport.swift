@@ -203,10 +203,11 @@ final class ConfigurationImport {
             guard let written = wanted[name] else { continue }
             var part = written
             if name == "desk" { part.value = withoutLostReplies(part.value, found?[name], bot) }
-            // `says` overlooks a translation that the document removes.
-            let removesTranslation =
-                part.value["translations"]?.says(found?[name]?["translations"] ?? [:]) == false
-            guard removesTranslation || found?[name]?.says(part.value) != true else { continue }
+            // `says` overlooks a language that the document removes.
+            let removesLanguage = ["translations", "formatting"].contains {
+                part.value[$0]?.says(found?[name]?[$0] ?? [:]) == false
+            }
+            guard removesLanguage || found?[name]?.says(part.value) != true else { continue }
             try step(what, bot, "changed", part) {
                 do {
                     try send(.put, path(name), part.value)

@@ -323,7 +323,8 @@ package final class FileSender: Job {
     }
 
     static func rejectsPhoto(_ failure: BotFailure) -> Bool {
-        guard failure.code == 400 else { return false }
+        // The refusal of a link quotes its URL, which can have any word.
+        guard failure.code == 400, !failure.isAboutEntities else { return false }
         let description = failure.description.string.lowercased()
         return photoErrors.contains { description.contains($0) }
     }

@@ -30,8 +30,8 @@ package final class Delivery: Job {
         static let refusalPause: Int64 = 500_000_000
         /// Pause before a result that was not committed is put to the cluster again.
         static let recordAgain: Duration = .milliseconds(500)
-        /// Messages remembered in `topicless`. One that is forgotten only costs another call.
-        static let topicless = 4096
+        /// Messages in `topicless` or `unformatted`. One that is forgotten only costs another call.
+        static let remembered = 4096
     }
 
     private unowned let node: any BotContext
@@ -41,6 +41,8 @@ package final class Delivery: Job {
     private var unwritten: [OutboxID: (message: OutboxMessage, epoch: UInt64)] = [:]
     /// Messages whose topic Telegram refused; their next call names none.
     private var topicless: Set<OutboxID> = []
+    /// Automatic messages whose entities Telegram refused; their next call has none.
+    private var unformatted: Set<OutboxID> = []
     private var isPoked = false
     /// Set before a planned change of leader, which would make calls in progress `uncertain`.
     package var isPaused = false { didSet { poke() } }
@@ -179,13 +181,15 @@ package final class Delivery: Job {
             finish(message, epoch, result(of: answer, for: message))
         }
         let topic = topic(of: message)
+        var sent = message
+        if unformatted.contains(message.id) { sent.entities = [] }
         guard let picture = message.picture else {
-            let method = message.method(topic: topic)
+            let method = sent.method(topic: topic)
             return client.call(method, token: token, begin: begin, completion: completion)
         }
         files.send(
             StoredFileSender.Attempt(
-                message: message, picture: picture, topic: topic, token: token, begin: begin,
+                message: sent, picture: picture, topic: topic, token: token, begin: begin,
                 completion: completion))
     }
 
@@ -216,8 +220,21 @@ package final class Delivery: Job {
     }
 
     private func retryWithoutTopic(_ message: OutboxMessage, _ reason: Text) -> DeliveryResult {
-        if topicless.count >= Limits.topicless { topicless = [] }
+        if topicless.count >= Limits.remembered { topicless = [] }
         topicless.insert(message.id)
+        return retry(after: 0, reason)
+    }
+
+    /// Nobody could correct a menu's or an automatic message while its customer waits. An agent
+    /// can, and a broadcast must not go to everyone without its links.
+    private func mayDropEntities(of message: OutboxMessage) -> Bool {
+        message.agent == .automatic && message.origin == nil && !message.entities.isEmpty
+            && !unformatted.contains(message.id)
+    }
+
+    private func retryUnformatted(_ message: OutboxMessage, _ reason: Text) -> DeliveryResult {
+        if unformatted.count >= Limits.remembered { unformatted = [] }
+        unformatted.insert(message.id)
         return retry(after: 0, reason)
     }
 
@@ -244,6 +261,8 @@ package final class Delivery: Job {
                 held(message, seconds: Int64(seconds), reason)
             case .failed(let failure) where failure.isTopicGone && topic(of: message) != 0:
                 retryWithoutTopic(message, failure.description)
+            case .failed(let failure) where failure.isAboutEntities && mayDropEntities(of: message):
+                retryUnformatted(message, failure.description)
             case .failed(let failure):
                 if let target = message.act.target, failure.isDoneAlready {
                     .sent(messageID: target.messageID)
@@ -276,6 +295,7 @@ package final class Delivery: Job {
         -> DeliveryResult
     {
         topicless.remove(message.id)
+        unformatted.remove(message.id)
         if sent.count > 1 {
             return .sentAlbum(
                 zip(sent, result.elements ?? []).compactMap { id, each in

@@ -41,6 +41,7 @@ final class StoredFileSender {
 
         fileprivate var key: Key { Key(file: picture, isDocument: message.isDocument) }
         fileprivate var mayOmitFile: Bool { message.origin == nil }
+        fileprivate var entities: [MessageEntity] { message.entities.map(MessageEntity.init) }
     }
 
     /// Replaces a picture that has no caption, because a message cannot be empty.
@@ -88,7 +89,8 @@ final class StoredFileSender {
         let message = attempt.message
         let call = message.isDocument ? BotMethod.sendDocument : BotMethod.sendPhoto
         let method = call(
-            message.chat.rawValue, fileID, message.text, attempt.topic, message.keyboard?.markup)
+            message.chat.rawValue, fileID, message.text, attempt.entities, attempt.topic,
+            message.keyboard?.markup)
         client.call(method, token: attempt.token, begin: attempt.begin) { [weak self] answer in
             guard let self else { return }
             if case .failed(let failure)? = BotAnswer(answer), failure.isUnknownFile {
@@ -109,7 +111,7 @@ final class StoredFileSender {
         let item = BotUpload.Item(
             kind: message.isDocument ? .document : .photo,
             fileName: BotUpload.Item.nameForTelegram(file.name), mimeType: file.mimeType,
-            caption: message.text)
+            caption: message.text, entities: attempt.entities)
         var upload = BotUpload(chat: message.chat.rawValue, [item], topic: attempt.topic)
         upload.markup = message.keyboard?.markup
         let boundary = BotUpload.boundary(SecureRandom.uint64(), SecureRandom.uint64())
@@ -152,7 +154,8 @@ final class StoredFileSender {
         let message = attempt.message
         let method = BotMethod.sendMessage(
             chat: message.chat.rawValue,
-            text: message.text.isEmpty ? Self.substitute : message.text, topic: attempt.topic,
+            text: message.text.isEmpty ? Self.substitute : message.text, entities: attempt.entities,
+            topic: attempt.topic,
             markup: message.keyboard?.markup)
         client.call(
             method, token: attempt.token, begin: attempt.begin, completion: attempt.completion)

@@ -1,3 +1,4 @@
+import APIModels
 import Base
 import Routing
 import Wire
@@ -45,20 +46,5 @@ package struct WalletCheck: Sendable {
         guard !entities.isEmpty else { return [] }
         // Telegram shows the language of a code block as its title.
         return entities.filter { $0.kind == .pre }.map(\.value) + [text.spaced(atEdgesOf: entities)]
-    }
-}
-
-extension Text {
-    /// The text with a space wherever formatting begins or ends. Formatting can set an Ethereum
-    /// address apart from further digits that make it look like a transaction hash.
-    fileprivate func spaced(atEdgesOf entities: [TextEntity]) -> Text {
-        let edges = Set(entities.flatMap { [Int($0.offset), Int($0.offset) + Int($0.length)] })
-        var (spaced, offset) = ("", 0)
-        for scalar in string.unicodeScalars {
-            if edges.contains(offset) { spaced += " " }
-            spaced.unicodeScalars.append(scalar)
-            offset += scalar.utf16.count
-        }
-        return Text(spaced)
     }
 }

@@ -105,6 +105,18 @@ extension AuditFacts {
             for version in book[message].versions {
                 add(Text("\(message.rawValue) \(version.language)"), version.text)
             }
+            add(formattingOf: book[message], as: Text("\(message.rawValue)Formatting"))
+        }
+    }
+
+    /// A fact for each formatted version. Link targets come first, because long values are cut.
+    package mutating func add(formattingOf text: Localized, as field: Text) {
+        for (language, version) in text.formattedTexts {
+            let ranges = version.entities.map { "\($0.kind.word) \($0.offset)+\($0.length)" }
+            let values = version.entities.map(\.value.string).filter { !$0.isEmpty }
+            add(
+                language == Localized.defaultKey ? field : Text("\(field) \(language)"),
+                Text((values + ranges).joined(", ")))
         }
     }
 

@@ -29,6 +29,8 @@ public struct BroadcastItem: Hashable, Sendable {
     public var agent: AgentID?
     /// The text that is answered; otherwise empty.
     public var text: Text = ""
+    /// The formatting of `text`, from level 5.
+    public var entities: [TextEntity] = []
 
     package init(event: Event, broadcast: BroadcastID, text: Text = "", agent: AgentID? = nil) {
         (self.event, self.broadcast, self.text, self.agent) = (event, broadcast, text, agent)
@@ -38,11 +40,17 @@ public struct BroadcastItem: Hashable, Sendable {
 extension BroadcastItem: Coded {
     /// An `agent` follows, and then the event.
     private static let agentTag: UInt8 = 128
+    /// The `entities` follow, and then the event.
+    private static let entitiesTag: UInt8 = 129
 
     package func encode(into writer: inout ByteWriter) {
         if let agent {
             writer.u8(Self.agentTag)
             writer.put(agent)
+        }
+        if !entities.isEmpty {
+            writer.u8(Self.entitiesTag)
+            writer.put(entities)
         }
         writer.put(event)
         writer.put(broadcast)
@@ -55,9 +63,17 @@ extension BroadcastItem: Coded {
             agent = try AgentID(from: &ahead)
             reader = ahead
         }
+        var entities: [TextEntity] = []
+        ahead = reader
+        if try ahead.u8() == Self.entitiesTag {
+            entities = try ahead.take()
+            if entities.isEmpty { throw WireError(.badValue("entities"), offset: reader.offset) }
+            reader = ahead
+        }
         self.init(
             event: try reader.takeCase(), broadcast: try reader.take(), text: try reader.take(),
             agent: agent)
+        self.entities = entities
     }
 }
 

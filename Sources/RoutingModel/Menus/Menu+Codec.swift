@@ -52,6 +52,7 @@ extension Menu.Step: Coded {
     /// Whether level 4 cannot store the step.
     package var needsLevel5: Bool {
         !Self.extras.areDefault(in: self) || action.question?.answer == .anyPhone
+            || text.isFormatted || question.retry.isFormatted
     }
 
     /// One for each button, or none if no button sets anything.

@@ -19,11 +19,15 @@ public struct Localized: Hashable, Sendable {
     public static let maxVersions = 20
     /// The JSON key of the default text.
     public static let defaultKey: Text = "default"
+    /// The most bytes that the link targets and code languages of one text have together.
+    public static let maxEntityBytes = 8 << 10
 
     /// The text for every language that has no version.
     public var standard: Text
     /// Ascending by language.
     public let versions: [Version]
+    /// The entities of each of `texts`; empty if none has any. They need level 5.
+    package private(set) var entities: [[TextEntity]] = []
 
     /// Sorts the versions and drops the empty ones.
     public init(_ standard: Text = "", _ versions: [Version] = []) {
@@ -37,29 +41,62 @@ public struct Localized: Hashable, Sendable {
     public var texts: [Text] { [standard] + versions.map(\.text) }
 
     /// The closest version: for `zh-hant-tw` that is itself, `zh-hant`, `zh`, then the default.
-    public func text(for language: Text) -> Text {
-        guard !versions.isEmpty else { return standard }
+    public func text(for language: Text) -> Text { formatted(for: language).text }
+
+    /// The same with its entities.
+    public func formatted(for language: Text) -> FormattedText {
+        guard !versions.isEmpty else { return formatted(at: 0) }
         var tag = language.lowercased.utf8[...]
         while !tag.isEmpty {
-            if let found = versions.first(where: { $0.language.utf8[...] == tag }) {
-                return found.text
+            if let found = versions.firstIndex(where: { $0.language.utf8[...] == tag }) {
+                return formatted(at: found + 1)
             }
             tag = tag[..<(tag.lastIndex(of: UInt8(ascii: "-")) ?? tag.startIndex)]
         }
-        return standard
+        return formatted(at: 0)
     }
 
-    /// Applies a function to every text.
+    /// Whether any version has entities.
+    public var isFormatted: Bool { !entities.isEmpty }
+
+    /// Each of `texts` with its entities. The first one's language is `defaultKey`.
+    package var formattedTexts: [(language: Text, text: FormattedText)] {
+        ([Self.defaultKey] + versions.map(\.language)).enumerated().map { ($1, formatted(at: $0)) }
+    }
+
+    /// The same texts with other entities, one list for each of `texts`.
+    package func with(entities: [[TextEntity]]) -> Localized {
+        var result = self
+        result.entities = entities.allSatisfy(\.isEmpty) ? [] : entities
+        return result
+    }
+
+    private func formatted(at place: Int) -> FormattedText {
+        FormattedText(
+            place == 0 ? standard : versions[place - 1].text,
+            place < entities.count ? entities[place] : [])
+    }
+
+    /// Applies a function to every text, and drops the entities.
     public func map(_ transform: (Text) -> Text) -> Localized {
         Localized(transform(standard), versions.map { Version($0.language, transform($0.text)) })
     }
 
     /// Whether the versions are few enough and have distinct, valid languages, and no text has
-    /// more than `maxBytes`.
+    /// more than `maxBytes` or an entity that cannot be sent.
     public func isValid(maxBytes: Int) -> Bool {
         versions.count <= Self.maxVersions && texts.allSatisfy { $0.utf8.count <= maxBytes }
             && versions.allSatisfy { Self.isLanguage($0.language) }
             && zip(versions, versions.dropFirst()).allSatisfy { $0.language < $1.language }
+            && hasValidEntities
+    }
+
+    private var hasValidEntities: Bool {
+        guard isFormatted else { return true }
+        return entities.count == versions.count + 1
+            && zip(entities, texts).allSatisfy { list, text in
+                list.objection(in: text) == nil && list.valueBytes <= Self.maxEntityBytes
+            }
     }
 
     /// Whether a version may have this language.
@@ -105,16 +142,22 @@ extension Localized {
 }
 
 extension Localized: Coded {
+    /// No real version is empty. As the first one, this says that entities follow the versions.
+    private static let entitiesMark = Version("", "")
+
     package func encode(into writer: inout ByteWriter) {
         writer.text(standard)
-        writer.put(versions)
+        guard isFormatted else { return writer.put(versions) }
+        writer.put([Self.entitiesMark] + versions)
+        writer.put(entities)
     }
 
     package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
-        let (standard, versions): (Text, [Version]) = (try reader.take(), try reader.take())
-        self.init(standard, versions)
-        guard self.versions == versions else {
+        let (standard, stored): (Text, [Version]) = (try reader.take(), try reader.take())
+        self.init(standard, stored)
+        if stored.first == Self.entitiesMark { self = with(entities: try reader.take()) }
+        guard (isFormatted ? [Self.entitiesMark] : []) + versions == stored else {
             throw WireError(.badValue("language versions"), offset: start)
         }
     }

@@ -70,7 +70,7 @@ extension Text {
     private static let shortestParts = [4, 7, 8].map { OutboxMessage.codePointLimit / 8 * $0 }
 
     /// Whether there is nothing but ASCII white space.
-    private var isBlank: Bool {
+    var isBlank: Bool {
         utf8.allSatisfy { $0 == 0x20 || (0x09...0x0d).contains($0) }
     }
 

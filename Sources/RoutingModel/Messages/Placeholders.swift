@@ -1,6 +1,7 @@
 import Wire
 
 /// A name in braces within a text, such as `{customer}`, and what stands there in the end.
+/// From level 5, a fallback after a bar replaces a blank value: `{customer|there}`.
 public struct Placeholder: Hashable, Sendable {
     /// The name, without the braces.
     public var name: Text
@@ -24,60 +25,95 @@ extension Text {
     /// filled in is not looked at again. Values are truncated once they have added
     /// `Placeholder.maxAddedBytes`; the template's own words are always kept.
     public func filled(_ placeholders: [Placeholder]) -> Text {
+        filled(placeholders, at: .newest) { _, _, _ in }
+    }
+
+    /// The same, and reports each literal run, the placeholder after it, and its value.
+    func filled(
+        _ placeholders: [Placeholder], at level: FeatureLevel,
+        report: (ArraySlice<UInt8>, ArraySlice<UInt8>, Text) -> Void
+    ) -> Text {
         var filled: [UInt8] = []
         var budget = Placeholder.maxAddedBytes
-        forEachPiece(placeholders) { literal, value in
+        forEachPiece(placeholders, at: level) { literal, typed, value in
             let kept = value.characterPrefix(bytes: budget)
             budget = kept.utf8.count < value.utf8.count ? 0 : budget - kept.utf8.count
             filled += literal
             filled += kept.utf8
+            report(literal, typed, kept)
         }
         return Text(filled)
     }
 
     /// The pieces that make up the text when it is filled in without any limit. They share their
     /// storage with the template and the values.
-    package func pieces(_ placeholders: [Placeholder]) -> [ArraySlice<UInt8>] {
+    package func pieces(_ placeholders: [Placeholder], at level: FeatureLevel = .newest)
+        -> [ArraySlice<UInt8>]
+    {
         var pieces: [ArraySlice<UInt8>] = []
-        forEachPiece(placeholders) { literal, value in pieces += [literal, value.utf8[...]] }
+        forEachPiece(placeholders, at: level) { literal, _, value in
+            pieces += [literal, value.utf8[...]]
+        }
         return pieces
     }
 
-    /// Visits each run of literal text with the value that follows it; the last value is empty.
+    /// Whether one of these placeholders has a fallback.
+    package func hasFallback(for placeholders: [Placeholder]) -> Bool {
+        pieces(placeholders).count > pieces(placeholders, at: .fourth).count
+    }
+
+    /// Visits each run of literal text with the placeholder that follows it and its value. The
+    /// last run has neither.
     private func forEachPiece(
-        _ placeholders: [Placeholder], _ visit: (ArraySlice<UInt8>, Text) -> Void
+        _ placeholders: [Placeholder], at level: FeatureLevel,
+        _ visit: (ArraySlice<UInt8>, ArraySlice<UInt8>, Text) -> Void
     ) {
         var start = 0
         var place = 0
         while place < utf8.count {
             guard utf8[place] == UInt8(ascii: "{"),
-                let found = placeholders.first(where: { stands($0, at: place) })
+                let (end, value) = match(placeholders, at: place, withFallback: level >= .fifth)
             else {
                 place += 1
                 continue
             }
-            visit(utf8[start..<place], found.value)
-            place += found.name.utf8.count + 2
-            start = place
+            visit(utf8[start..<place], utf8[place..<end], value)
+            (start, place) = (end, end)
         }
-        visit(utf8[start...], "")
+        visit(utf8[start...], [], "")
     }
 
-    /// The text without the lines in which a placeholder stands.
+    /// The end and the value of the placeholder whose opening brace is at `place`.
+    private func match(_ placeholders: [Placeholder], at place: Int, withFallback: Bool)
+        -> (end: Int, value: Text)?
+    {
+        if let found = placeholders.first(where: { stands($0.name, at: place) }) {
+            return (place + found.name.utf8.count + 2, found.value)
+        }
+        guard withFallback,
+            let found = placeholders.first(where: { stands($0.name, at: place, before: "|") })
+        else { return nil }
+        let start = place + found.name.utf8.count + 2
+        guard let end = utf8[start...].firstIndex(where: { "{}\n".utf8.contains($0) }),
+            utf8[end] == UInt8(ascii: "}")
+        else { return nil }
+        return (end + 1, found.value.isBlank ? Text(Array(utf8[start..<end])) : found.value)
+    }
+
+    /// The text without the lines in which a placeholder stands without a fallback.
     public func withoutLines(of name: Text) -> Text {
         let lines = utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-        let wanted = Placeholder(name, "")
-        let kept = lines.filter { line in
-            let text = Text(Array(line))
-            return !text.utf8.indices.contains { text.stands(wanted, at: $0) }
-        }
+        let kept = lines.filter { !Text(Array($0)).hasPlaceholder(name) }
         return Text(Array(kept.joined(separator: [UInt8(ascii: "\n")])))
     }
 
-    private func stands(_ placeholder: Placeholder, at place: Int) -> Bool {
+    /// Whether a placeholder stands in the text without a fallback.
+    func hasPlaceholder(_ name: Text) -> Bool { utf8.indices.contains { stands(name, at: $0) } }
+
+    private func stands(_ name: Text, at place: Int, before mark: Unicode.Scalar = "}") -> Bool {
         guard utf8[place] == UInt8(ascii: "{") else { return false }
-        let end = place + placeholder.name.utf8.count + 1
-        return end < utf8.count && utf8[end] == UInt8(ascii: "}")
-            && utf8[(place + 1)..<end].elementsEqual(placeholder.name.utf8)
+        let end = place + name.utf8.count + 1
+        return end < utf8.count && utf8[end] == UInt8(ascii: mark)
+            && utf8[(place + 1)..<end].elementsEqual(name.utf8)
     }
 }

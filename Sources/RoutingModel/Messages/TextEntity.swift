@@ -65,6 +65,24 @@ public struct TextEntity: Hashable, Sendable {
     }
 }
 
+extension TextEntity.Kind {
+    /// The Bot API's word, which is also this API's.
+    package var word: Text {
+        switch self {
+        case .bold: "bold"
+        case .italic: "italic"
+        case .underline: "underline"
+        case .strikethrough: "strikethrough"
+        case .spoiler: "spoiler"
+        case .code: "code"
+        case .pre: "pre"
+        case .blockquote: "blockquote"
+        case .textLink: "text_link"
+        case .url: "url"
+        }
+    }
+}
+
 extension [TextEntity] {
     /// What speaks against sending a text with these; nil: nothing.
     package func objection(in text: Text) -> Text? {
@@ -77,6 +95,9 @@ extension [TextEntity] {
         }
         return nil
     }
+
+    /// The size of all link targets and code languages.
+    package var valueBytes: Int { reduce(0) { $0 + $1.value.utf8.count } }
 
     /// Those of a part of the text, counted from where the part begins; what reaches over an end
     /// of the part is cut there.

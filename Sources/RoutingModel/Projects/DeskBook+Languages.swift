@@ -18,32 +18,44 @@ public enum AutomaticMessage: String, Hashable, Sendable, CaseIterable {
 }
 
 extension DeskBook {
-    /// An automatic message with its versions by language, which need level 4.
+    /// An automatic message with its versions by language, which need level 4, and their entities.
     public subscript(message: AutomaticMessage) -> Localized {
-        get { Localized(self[keyPath: message.standard], versions(of: message)) }
+        get {
+            Localized(self[keyPath: message.standard], versions(of: message))
+                .with(entities: entities(of: message))
+        }
         set {
             self[keyPath: message.standard] = newValue.standard
             let all = AutomaticMessage.allCases.map {
                 $0 == message ? newValue.versions : versions(of: $0)
             }
             translations = all.allSatisfy(\.isEmpty) ? [] : all
+            let lists = AutomaticMessage.allCases.map {
+                $0 == message ? newValue.entities : entities(of: $0)
+            }
+            formatting = lists.allSatisfy(\.isEmpty) ? [] : lists
         }
     }
 
     /// An automatic message in a session's language; empty if none is to be sent.
-    package func text(_ message: AutomaticMessage, for session: Session) -> Text {
-        translations.isEmpty
-            ? self[keyPath: message.standard] : self[message].text(for: session.spokenLanguage)
+    package func text(_ message: AutomaticMessage, for session: Session) -> FormattedText {
+        translations.isEmpty && formatting.isEmpty
+            ? FormattedText(self[keyPath: message.standard])
+            : self[message].formatted(for: session.spokenLanguage)
     }
 
-    /// Whether the translations are within their limits and in the form that the subscript gives.
+    /// Whether the translations and entities are valid and in the form that the subscript gives.
     var hasValidTranslations: Bool {
         var rebuilt = DeskBook()
         for message in AutomaticMessage.allCases {
             guard self[message].isValid(maxBytes: Limits.text) else { return false }
             rebuilt[message] = self[message]
         }
-        return rebuilt.translations == translations
+        return rebuilt.translations == translations && rebuilt.formatting == formatting
+    }
+
+    private func entities(of message: AutomaticMessage) -> [[TextEntity]] {
+        message.place < formatting.count ? formatting[message.place] : []
     }
 
     private func versions(of message: AutomaticMessage) -> [Localized.Version] {

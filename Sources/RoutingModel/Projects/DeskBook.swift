@@ -17,6 +17,8 @@ public struct DeskBook: Hashable, Sendable {
     public var outOfHours: Text = ""
     /// The versions of each `AutomaticMessage`; empty if none has any. Set by the subscript.
     var translations: [[Localized.Version]] = []
+    /// The `entities` of each `AutomaticMessage`; empty if none has any. Set by the subscript.
+    var formatting: [[[TextEntity]]] = []
 
     /// What the project says by itself.
     private var automatic: [Text] { [welcome, privacyNotice, nobodyAvailable, outOfHours] }
@@ -58,12 +60,16 @@ public struct DeskBook: Hashable, Sendable {
         return writer.bytes
     }
 
-    /// The fields of level 4, which follow the older encoding.
+    /// The fields of levels 4 and 5, which follow the older encoding.
     package static let extras = ExtraFields<DeskBook>([
         .init(1, \.cannedFiles, default: []), .init(2, \.translations, default: []),
+        .init(3, \.formatting, default: []),
     ])
 
     package var hasExtras: Bool { !Self.extras.areDefault(in: self) }
+
+    /// The lowest level that can store the book.
+    package var level: FeatureLevel { !formatting.isEmpty ? .fifth : hasExtras ? .fourth : .second }
 
     /// The files of each canned reply; empty if none has any.
     private var cannedFiles: [[StoredFileID]] {

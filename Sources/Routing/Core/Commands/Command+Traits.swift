@@ -72,7 +72,7 @@ extension Command {
                 audit: (.changedMembers, .project(id)), on: .setting(Setting(.members, of: id)))
         case .setDeskBook(let id, let by, let book):
             Traits(
-                book.hasExtras ? .fourth : .second, by: by, audit: (.changedDesk, .project(id)),
+                book.level, by: by, audit: (.changedDesk, .project(id)),
                 on: .setting(Setting(.desk, of: id)))
         case .pointWebhook(let id, let point):
             Traits(.second, by: point.by, audit: (.changedWebhook, .project(id)))

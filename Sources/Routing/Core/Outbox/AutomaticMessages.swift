@@ -11,7 +11,7 @@ extension RoutingState {
     /// ends, or go to somebody who is not there, they are told then.
     mutating func greet(_ session: inout Session, isNew: Bool, _ decision: Decision) {
         guard let book = records.books[session.project] else { return }
-        var texts: [Text] = []
+        var texts: [FormattedText] = []
         if isNew { texts += [.welcome, .privacyNotice].map { book.text($0, for: session) } }
         if decision.way == .behindQueue {
             noteUntold(&session)
@@ -36,7 +36,7 @@ extension RoutingState {
             let slot = roomSlots[session.project]!
             let isServed = session.owner.map { isReceiving(deskSlots[$0]!, in: slot) } ?? false
             let book = isServed || session.isOutOfReach ? nil : records.books[session.project]
-            let text = book.map { waitingText(of: $0, for: &session) } ?? ""
+            let text = book.map { waitingText(of: $0, for: &session) } ?? FormattedText("")
             let parts = automatic(text, for: session)
             guard usedParts == 0 || parts.count <= freeParts else { return }
             forgetUntold(&session)
@@ -61,32 +61,33 @@ extension RoutingState {
     /// A customer wrote in an open session. After closing time they get the out-of-hours message.
     mutating func tellIfClosed(_ session: inout Session) {
         guard level >= .fourth, openTimes(of: session.project)?.isOpen(at: now.time) == false,
-            let book = records.books[session.project], !book.text(.outOfHours, for: session).isEmpty
+            let book = records.books[session.project],
+            !book.text(.outOfHours, for: session).text.isEmpty
         else { return }
         let text = waitingText(of: book, for: &session)
-        if !text.isEmpty { say(automatic(text, for: session), in: &session) }
+        if !text.text.isEmpty { say(automatic(text, for: session), in: &session) }
     }
 
     /// What is said to who has to wait; may be empty. From level 4 on, a customer gets the
     /// out-of-hours message once per closed period.
-    private func waitingText(of book: DeskBook, for session: inout Session) -> Text {
+    private func waitingText(of book: DeskBook, for session: inout Session) -> FormattedText {
         let opens = openTimes(of: session.project)?.opens(after: now.time)
         let outOfHours = book.text(.outOfHours, for: session)
-        guard opens != nil, !outOfHours.isEmpty else {
+        guard opens != nil, !outOfHours.text.isEmpty else {
             return book.text(.nobodyAvailable, for: session)
         }
         guard level >= .fourth else { return outOfHours }
         let period = rooms[roomSlots[session.project]!].businessTime(at: now.time)
         defer { session.toldClosedAt = period }
-        return session.toldClosedAt == period ? "" : outOfHours
+        return session.toldClosedAt == period ? FormattedText("") : outOfHours
     }
 
     /// Queues parts of texts, of which an entry has `partsPerReply` at most.
-    private mutating func say(_ parts: [Text], in session: inout Session) {
+    private mutating func say(_ parts: [FormattedText], in session: inout Session) {
         let chat = Chat(project: session.project, user: session.user)
         for part in parts.prefix(freeParts) {
             guard !outgoing.isFull(chat) else { return }
-            queue(part, number: usedParts, by: .automatic, in: &session)
+            queue(part.text, part.entities, number: usedParts, by: .automatic, in: &session)
         }
     }
 
@@ -100,8 +101,8 @@ extension RoutingState {
 
     /// The messages of an automatic text with its placeholders filled in: `{customer}`,
     /// `{project}`, and `{minutes}` for the expected wait. While that is unknown, the lines that
-    /// name it are left out.
-    func automatic(_ text: Text, for session: Session) -> [Text] {
+    /// name it without a fallback are left out.
+    func automatic(_ text: FormattedText, for session: Session) -> [FormattedText] {
         var text = text
         var placeholders = [
             Placeholder("customer", session.name),
@@ -113,9 +114,11 @@ extension RoutingState {
             placeholders.append(Placeholder("minutes", Text("\(minutes)")))
         } else {
             text = text.withoutLines(of: "minutes")
+            if level >= .fifth { placeholders.append(Placeholder("minutes", "")) }
         }
-        if level >= .third { return text.filled(placeholders).messageParts }
+        if level >= .third { return text.filled(placeholders, at: level).messageParts }
         // Level 2 has no limit, and its log may hold a name of a megabyte.
-        return Text.leadingMessageParts(of: text.pieces(placeholders))
+        return Text.leadingMessageParts(of: text.text.pieces(placeholders, at: level))
+            .map { FormattedText($0) }
     }
 }

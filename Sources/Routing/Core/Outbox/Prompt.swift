@@ -4,6 +4,7 @@ import Wire
 struct Prompt {
     /// The text in the customer's language, with its placeholders.
     var text: Text
+    var entities: [TextEntity] = []
     var keyboard: Keyboard?
     /// A stored file to show with the text.
     var picture: StoredFileID?
@@ -12,6 +13,11 @@ struct Prompt {
     /// Whether its last message takes the entry's last outbox ID. A replay of the journal, whose
     /// texts are shorter, then gives that message the same ID and sees its delivery.
     var endsEntry = false
+
+    var formatted: FormattedText {
+        get { FormattedText(text, entities) }
+        set { (text, entities) = (newValue.text, newValue.entities) }
+    }
 }
 
 extension RoutingState {
@@ -37,12 +43,12 @@ extension RoutingState {
     /// A command numbers its own messages from 0, so a deadline that fires before the command must
     /// not call this. It leaves the prompt to the end of an `advance`, as `tellUntold` does.
     @discardableResult mutating func say(_ prompt: Prompt, in session: inout Session) -> OutboxID? {
-        var parts = automatic(prompt.text, for: session)
+        var parts = automatic(prompt.formatted, for: session)
         if prompt.picture != nil {
-            let fitsCaption = parts.count == 1 && parts[0].captionObjection == nil
-            if !fitsCaption { parts.insert("", at: 0) }
+            let fitsCaption = parts.count == 1 && parts[0].text.captionObjection == nil
+            if !fitsCaption { parts.insert(FormattedText(""), at: 0) }
         } else if parts.isEmpty, prompt.keyboard?.buttons.isEmpty == false {
-            parts = [Self.blankPrompt]
+            parts = [FormattedText(Self.blankPrompt)]
         }
         let chat = Chat(project: session.project, user: session.user)
         guard !parts.isEmpty, parts.count <= freeParts, !outgoing.isFull(chat) else { return nil }
@@ -50,7 +56,8 @@ extension RoutingState {
         for (place, part) in parts.enumerated() {
             let endsEntry = prompt.endsEntry && place == parts.count - 1
             let number = endsEntry ? OutboxMessage.partsPerReply - 1 : usedParts
-            var message = newMessage(part, number: number, by: .automatic, in: session)
+            var message = newMessage(part.text, number: number, by: .automatic, in: session)
+            message.entities = part.entities
             if place == 0 { message.picture = prompt.picture }
             if place == parts.count - 1 {
                 (message.keyboard, message.feature) = (prompt.keyboard, prompt.feature)

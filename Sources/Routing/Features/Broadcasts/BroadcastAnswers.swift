@@ -74,9 +74,10 @@ extension RoutingState {
         if level >= .fifth,
             let file = broadcast.content.file.flatMap({ storedFile($0, of: broadcast.project) })
         {
-            words.utf8 = Array("📎 \(file.name)\n".utf8) + words.utf8
+            words = words.preceded(by: Text("📎 \(file.name)\n"))
         }
-        let copy = BroadcastItem(event: .answered, broadcast: broadcast.id, text: words)
+        var copy = BroadcastItem(event: .answered, broadcast: broadcast.id, text: words.text)
+        copy.entities = words.entities
         record(.broadcast(copy), in: &session)
     }
 }

@@ -64,7 +64,7 @@ extension BroadcastCommand: CommandFamily {
         switch self {
         case .save(let id, _, let by, let content):
             var traits = audited(id == nil ? .createdBroadcast : .changedBroadcast, id, by)
-            if content.filter != nil { traits.level = .fifth }
+            if content.filter != nil || content.text.isFormatted { traits.level = .fifth }
             return traits
         case .remove(let id, let by): return audited(.removedBroadcast, id, by)
         case .start(let id, let by): return audited(.startedBroadcast, id, by)
@@ -194,6 +194,7 @@ extension AuditSubject {
                 facts.add("segmentId", content.segment.rawValue)
             }
             facts.add("text", content.text.auditText)
+            facts.add(formattingOf: content.text, as: "textFormatting")
             if let file = content.file {
                 facts.add("fileId", file.rawValue)
                 facts.add("fileAs", content.isDocument ? "document" : "picture")

@@ -54,13 +54,14 @@ extension RoutingState {
     }
 
     /// The text of a broadcast for a customer. It is cut if its placeholders make it too long.
-    func text(of broadcast: Broadcast, for session: Session) -> Text {
-        let own = broadcast.content.text.text(for: session.spokenLanguage)
-        let text = automatic(own, for: session).first ?? ""
-        guard broadcast.content.file != nil else { return text.isEmpty ? Self.blankPrompt : text }
-        let starts = text.utf8.indices.filter { text.utf8[$0] & 0xc0 != 0x80 }
-        guard starts.count > Menu.Limits.caption else { return text }
-        return text.characterPrefix(bytes: starts[Menu.Limits.caption])
+    func text(of broadcast: Broadcast, for session: Session) -> FormattedText {
+        let own = broadcast.content.text.formatted(for: session.spokenLanguage)
+        let first = automatic(own, for: session).first
+        guard broadcast.content.file != nil else { return first ?? FormattedText(Self.blankPrompt) }
+        let caption = first ?? FormattedText("")
+        let starts = caption.text.utf8.indices.filter { caption.text.utf8[$0] & 0xc0 != 0x80 }
+        guard starts.count > Menu.Limits.caption else { return caption }
+        return caption.characterPrefix(bytes: starts[Menu.Limits.caption])
     }
 
     /// Returns the session that has the message, or nil if the customer is skipped.
@@ -93,8 +94,9 @@ extension RoutingState {
     private func outboxMessage(of broadcast: Broadcast, in session: Session, isTrial: Bool)
         -> OutboxMessage
     {
-        var message = newMessage(
-            text(of: broadcast, for: session), number: usedParts, by: .automatic, in: session)
+        let own = text(of: broadcast, for: session)
+        var message = newMessage(own.text, number: usedParts, by: .automatic, in: session)
+        message.entities = own.entities
         message.origin = BroadcastOrigin(id: broadcast.id, isTrial: isTrial)
         message.keyboard = broadcast.content.keyboard(of: broadcast.id, in: session.spokenLanguage)
         message.picture = broadcast.content.file

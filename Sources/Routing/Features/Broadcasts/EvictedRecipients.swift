@@ -96,7 +96,7 @@ extension RoutingState {
     private func excerpt(_ session: Session, _ broadcast: Broadcast) -> [UInt8] {
         guard session.unreachable == nil, !session.isKnownOnlyFromBot else { return [] }
         let template = broadcast.content.text.text(for: session.spokenLanguage)
-        let pieces = template.utf8.split { $0 == UInt8(ascii: "{") || $0 == UInt8(ascii: "}") }
+        let pieces = template.utf8.split { "{|}".utf8.contains($0) }
         let (names, zero) = (pieces.map { Text(Array($0)) }, LogTime(milliseconds: 0))
         var part = Session(
             id: session.id, project: session.project, user: session.user, name: "", username: "",

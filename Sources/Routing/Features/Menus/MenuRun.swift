@@ -182,13 +182,15 @@ extension RoutingState {
     ) {
         var prompt = prompt(of: run, for: session)
         if let invalid, let retry = run.step.action.question?.retry {
-            prompt.text = retry.text(for: session.spokenLanguage, or: Localized(prompt.text))
+            prompt.formatted = retry.visible(for: session.spokenLanguage) ?? prompt.formatted
             prompt.picture = nil
             if level >= .fifth, let hint = run.hint(after: invalid, in: session.spokenLanguage) {
-                prompt.text = Text("\(hint)\n\n\(prompt.text)")
+                prompt.formatted = prompt.formatted.preceded(by: Text("\(hint)\n\n"))
             }
         }
-        if automatic(prompt.text, for: session).isEmpty { prompt.text = Self.blankPrompt }
+        if automatic(prompt.formatted, for: session).isEmpty {
+            prompt.formatted = FormattedText(Self.blankPrompt)
+        }
         (prompt.feature, prompt.endsEntry) = (.menu, true)
         run.place.message = say(prompt, in: &session)
         run.place.delivery = .normal
@@ -219,8 +221,9 @@ extension RoutingState {
 
     private func prompt(of run: MenuRun, for session: Session) -> Prompt {
         let (step, language) = (run.step, session.spokenLanguage)
+        let own = step.text.visible(for: language) ?? step.text.formatted(for: "")
         return Prompt(
-            text: step.text.text(for: language, or: Localized(step.text.standard)),
+            text: own.text, entities: own.entities,
             keyboard: run.keyboard(in: language, at: level), picture: step.picture)
     }
 
@@ -262,7 +265,12 @@ extension Menu.Action {
 extension Localized {
     /// The text for a language, or the fallback's if Telegram would show nothing of it.
     fileprivate func text(for language: Text, or fallback: Localized) -> Text {
-        let own = text(for: language)
-        return own.messageParts.isEmpty ? fallback.text(for: language) : own
+        visible(for: language)?.text ?? fallback.text(for: language)
+    }
+
+    /// The version for a language; nil if Telegram would show nothing of it.
+    fileprivate func visible(for language: Text) -> FormattedText? {
+        let own = formatted(for: language)
+        return own.text.messageParts.isEmpty ? nil : own
     }
 }

@@ -93,7 +93,7 @@ extension RoutingState {
     func ratingText(_ path: KeyPath<RatingSettings, Localized>, for session: Session) -> Text {
         let settings = rooms[roomSlots[session.project]!].project.settings.ratings
         let own = settings[keyPath: path].text(for: session.spokenLanguage)
-        guard automatic(own, for: session).isEmpty else { return own }
+        guard automatic(FormattedText(own), for: session).isEmpty else { return own }
         return RatingSettings.builtIn[keyPath: path].text(for: session.spokenLanguage)
     }
 

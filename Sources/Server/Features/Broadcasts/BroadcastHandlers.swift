@@ -86,6 +86,7 @@ struct BroadcastHandlers: Handlers {
         } completion: { given throws(Problem) in
             let content = try resolvingAudience(of: given, in: project)
             try checkFileAndSteps(of: content, in: project)
+            try state.checkFallbacks(in: content.outboundTexts, of: project)
             moderate(content, in: project, call) {
                 call.submit(
                     .broadcast(.save(old?.id, in: project, by: call.caller.agent, content)),

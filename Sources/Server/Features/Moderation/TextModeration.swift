@@ -108,12 +108,10 @@ final class TextModeration {
         _ texts: [(field: String, text: Text)], in project: ProjectID, _ call: APICall,
         by refusal: @escaping @Sendable (Text) -> Verdict?, then accepted: @escaping () -> Void
     ) {
-        let blanks =
-            [Placeholder("customer", "")]
-            + node.state.customerSchema(of: project).placeholders(of: CustomerProfile())
+        let blanks = node.state.emptyPlaceholders(of: project)
         call.offLoop { () -> (field: String, verdict: Verdict)? in
             for (field, text) in texts {
-                // A placeholder without a value joins the parts of an address or a word.
+                // An empty placeholder, or its fallback, joins the parts of an address or a word.
                 let joined = text.withoutLines(of: "minutes").filled(blanks)
                 let forms = joined == text ? [text] : [text, joined]
                 if let verdict = forms.lazy.compactMap(refusal).first {
