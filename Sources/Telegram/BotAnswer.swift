@@ -136,7 +136,7 @@ public struct BotFailure: Hashable, Sendable {
 
     /// Whether Telegram refuses the formatting of a text.
     public var isAboutEntities: Bool {
-        code == 400 && description.lowercased.contains("entit")
+        code == 400 && description.string.lowercased().contains("entit")
     }
 
     /// Whether Telegram does not know, or no longer accepts, a file ID.

@@ -74,7 +74,7 @@ extension RoutingState {
         if level >= .fifth,
             let file = broadcast.content.file.flatMap({ storedFile($0, of: broadcast.project) })
         {
-            words = words.preceded(by: Text("📎 \(file.name)\n"))
+            words = words.preceded(by: .init("📎 \(file.name)\n"))
         }
         var copy = BroadcastItem(event: .answered, broadcast: broadcast.id, text: words.text)
         copy.entities = words.entities
