@@ -131,6 +131,8 @@ package enum API {
         var unreachable: String?
         /// Whether the desk blocked them.
         var isBarred: Bool
+        /// True if they are unsubscribed from broadcasts, otherwise absent.
+        var isUnsubscribed: Bool?
         /// An `Unsubscriber.word`; absent if they get broadcasts.
         var unsubscribedBy: String?
         /// The first and last links that led them to the project, over their sessions up to this.

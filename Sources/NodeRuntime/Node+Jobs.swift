@@ -19,6 +19,7 @@ extension Node {
             SessionRebuilder(node: self),
             Forgetting(node: self),
             ProfilePurge(node: self),
+            CustomerActionJob(node: self),
             ErasureWatch(node: self, snapshots: snapshots),
             PrivacySweep(node: self, compaction: compaction, snapshots: snapshots),
             ClockWatch(node: self),

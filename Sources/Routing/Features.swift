@@ -17,11 +17,12 @@ struct Features: Equatable, Sendable {
     var profiles = ProfileFeature()
     var translation = TranslationFeature()
     var moderation = ModerationFeature()
+    var customerActions = CustomerActionFeature()
 
     static let all: [any Feature.Type] = [
         ProgramFeature.self, BroadcastFeature.self, MenuFeature.self, PushFeature.self,
         RatingFeature.self, WebhookFeature.self, RevenueFeature.self, ProfileFeature.self,
-        TranslationFeature.self, ModerationFeature.self,
+        TranslationFeature.self, ModerationFeature.self, CustomerActionFeature.self,
     ]
 
     static func definition(of table: RowTable) -> TableDefinition {

@@ -89,6 +89,8 @@ package final class APIServer: NodeDelegate {
             DryRunHandlers(context: context, routes: routes),
             BroadcastHandlers(
                 context: context, moderation: moderation, audiences: services.audiences),
+            SubscriptionHandlers(context: context, profiles: profiles),
+            CustomerActionHandlers(context: context, segments: segments),
             ConversionHandlers(context: context),
             HookHandlers(context: context),
             LinkReportHandlers(context: context),

@@ -18,6 +18,7 @@ import Testing
     /// Each feature's folder, its property in `Features`, and the words that name it.
     static let features: [String: (property: String, words: [String])] = [
         "Broadcasts": ("broadcasts", ["broadcast"]),
+        "CustomerActions": ("customerActions", ["customerAction"]),
         "Menus": ("menus", ["menu"]),
         "Moderation": ("moderation", ["moderat"]),
         "Profiles": ("profiles", ["profile", "segment", "schema"]),

@@ -96,6 +96,7 @@ extension RoutingState {
                 username: session.username.string, language: session.language.string,
                 isBlocked: session.isBlocked, unreachable: session.unreachable?.word,
                 isBarred: isBarred(session.user, of: session.project),
+                isUnsubscribed: isUnsubscribed(session.user, of: session.project) ? true : nil,
                 unsubscribedBy: unsubscriber(of: session.chat)?.word,
                 firstSource: session.customersFirstTouch.map { source($0) },
                 lastSource: session.customersLastTouch.map { source($0) }),

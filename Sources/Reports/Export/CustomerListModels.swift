@@ -30,8 +30,13 @@ extension API {
         var session: String
         var tags: [String]
         var fields: FieldValues
+        /// Absent if the customer gets broadcasts.
+        var unsubscribedBy: String?
 
-        package init(_ record: CustomerRecord, _ schema: CustomerSchema, link: Named?, zone: Zone) {
+        package init(
+            _ record: CustomerRecord, _ schema: CustomerSchema, link: Named?,
+            unsubscriber: Unsubscriber?, zone: Zone
+        ) {
             telegramId = "\(record.user)"
             (name, username) = (record.name.string, record.username.string)
             language = record.language.string
@@ -39,6 +44,7 @@ extension API {
             tags = schema.tags(of: record.profile).map(\.name.string)
             fields = FieldValues(record.profile, schema)
             self.link = link
+            unsubscribedBy = unsubscriber?.word
             lastActiveAt = record.activeAt == 0 ? nil : zone.text(record.activeAt)
         }
     }

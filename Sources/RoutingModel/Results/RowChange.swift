@@ -190,6 +190,8 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case parkedUpdate = 211
     /// Pages of what broadcasts have added to evicted sessions: (list, first session).
     case evictedResults = 212
+    /// Actions on the customers of a filter: (action).
+    case customerAction = 217
     /// Pages of a broadcast's recipients and their results: (broadcast, first customer).
     case broadcastRecipients = 219
 }

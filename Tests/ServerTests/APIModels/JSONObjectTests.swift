@@ -21,7 +21,8 @@ import Wire
         text: "a\nb", kind: "text", at: "at", from: "customer", summary: true, forwarded: false)
     private static let customer = API.Customer(
         id: "6", name: "客户", username: "user", language: "zh", isBlocked: true,
-        unreachable: "blockedBot", isBarred: false, isUnsubscribed: true, firstSource: source,
+        unreachable: "blockedBot", isBarred: false, isUnsubscribed: true, unsubscribedBy: "staff",
+        firstSource: source,
         lastSource: source)
 
     /// Expects one key for each stored property, in order, with the property's value. A property

@@ -75,7 +75,8 @@ extension RoutingState {
         return new == old || new == schema.purged(old) ? nil : new
     }
 
-    private mutating func replaceProfile(
+    /// Sends no webhook event; the caller stores the session.
+    mutating func replaceProfile(
         of session: inout Session, with profile: CustomerProfile, in slot: Int
     ) {
         let (schema, old) = (customerSchema(of: session.project), session.profile)

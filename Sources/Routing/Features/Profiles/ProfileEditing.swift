@@ -105,6 +105,22 @@ extension RoutingState {
         return .done(id: session.id.rawValue)
     }
 
+    /// Adds or removes a tag of one among many customers, so it sends no webhook event. Returns
+    /// whether the profile changed.
+    mutating func setTag(_ tag: UInt32, of chat: Chat, isSet: Bool) -> Bool {
+        guard var session = latest[chat].flatMap({ sessions[$0] }),
+            session.profile.tags.contains(tag) != isSet
+        else { return false }
+        var change = ProfileChange()
+        if isSet { change.addTags = [tag] } else { change.removeTags = [tag] }
+        // The only refusal is of a tag that was removed in the meantime.
+        guard let new = try? customerSchema(of: chat.project).changed(session.profile, by: change)
+        else { return false }
+        replaceProfile(of: &session, with: new, in: roomSlots[chat.project]!)
+        store(session)
+        return true
+    }
+
     /// Stores a customer's answer in a field. `session` is their latest; the caller stores it. A
     /// long text is truncated. Returns false, and changes nothing, if the field is gone, the answer
     /// is not of its type or the profile is full. A replay has no fields, so routing must not

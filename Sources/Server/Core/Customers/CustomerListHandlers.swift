@@ -32,8 +32,9 @@ struct CustomerListHandlers: Handlers {
         let text = call.parameter("text")?.unpadded ?? ""
         try SearchHandlers.checkLength(of: text)
         let (schema, zone) = (state.customerSchema(of: project), try call.zone)
-        let query = CustomerQuery(
-            of: project, schema, filter: filter, text: Text(text), at: logTime)
+        let selected = CustomerSelection(
+            filter, text: Text(text), isUnsubscribed: try call.unsubscribed)
+        let query = CustomerQuery(selected, of: project, in: state, at: logTime)
         if let form = try call.csv {
             let export = CustomerExport(
                 query: query, table: CustomerCSV(schema, zone: zone),
@@ -55,7 +56,10 @@ struct CustomerListHandlers: Handlers {
                 index: "\(appliedIndex)", next: last.map { order.continued(after: $0).cursor },
                 total: found.total)
             call.respond(page, with: Array(found.records.prefix(limit))) { record in
-                API.ListedCustomer(record, schema, link: record.link.map(state.named), zone: zone)
+                API.ListedCustomer(
+                    record, schema, link: record.link.map(state.named),
+                    unsubscriber: state.unsubscriber(of: Chat(project: project, user: record.user)),
+                    zone: zone)
             }
         }
     }
@@ -155,6 +159,16 @@ extension APICall {
                 return try body.checked()
             }
             return try API.within("filter", decoded())
+        }
+    }
+
+    fileprivate var unsubscribed: Bool? {
+        get throws(Problem) {
+            guard let word = parameter("unsubscribed") else { return nil }
+            guard let flag = Bool(word) else {
+                throw .invalidParameter("unsubscribed", .choice, "must be true or false.")
+            }
+            return flag
         }
     }
 

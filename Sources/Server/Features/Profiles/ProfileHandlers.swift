@@ -68,12 +68,18 @@ struct ProfileHandlers: Handlers {
             .prefix(Self.maxSessionsForAccess).contains { state.canSee(agent, $0) }
     }
 
-    private func changeProfile(_ chat: Chat, _ call: APICall) throws(Problem) {
+    /// Refuses a caller who may not change a customer that `withCustomer` has let them see.
+    func requireChanging(_ chat: Chat, _ call: APICall) throws(Problem) {
         let permissions = state.permissions(of: call.caller.agent, in: chat.project)
         let isKnown = state.latestSession(project: chat.project, user: chat.user) != nil
         guard permissions.contains(.manage) || (permissions.contains(.reply) && isKnown) else {
             throw .forbidden
         }
+    }
+
+    private func changeProfile(_ chat: Chat, _ call: APICall) throws(Problem) {
+        try requireChanging(chat, call)
+        let permissions = state.permissions(of: call.caller.agent, in: chat.project)
         let schema = state.customerSchema(of: chat.project)
         let change = try call.body(API.ProfileBody.self).change(in: schema)
         // The journal has no values, so a replay would accept the tags of a refused change.

@@ -24,6 +24,8 @@ public struct CustomerQuery: Sendable {
     private let filter: CustomerFilter
     private let text: Text
     private let now: LogTime
+    /// A condition on what reports.db does not have. `count` and pages of `records` obey it.
+    private var isWanted: (@Sendable (TelegramID) -> Bool)?
 
     /// `filter` must be resolved, without a mismatch, in the state that `schema` is from.
     public init(
@@ -34,12 +36,26 @@ public struct CustomerQuery: Sendable {
         (self.text, self.now) = (text, now)
     }
 
+    /// The customers of a selection whose filter is resolved in `state`, without a mismatch.
+    public init(
+        _ selection: CustomerSelection, of project: ProjectID, in state: RoutingState,
+        at now: LogTime
+    ) {
+        self.init(
+            of: project, state.customerSchema(of: project), filter: selection.filter,
+            text: selection.text, at: now)
+        guard let wanted = selection.isUnsubscribed else { return }
+        let unsubscribed = state.unsubscribedCustomers(of: project)
+        isWanted = { (unsubscribed[$0] != nil) == wanted }
+    }
+
     /// The number of customers.
     public func count(in store: ReportStore) throws(StorageError) -> Int64 {
         // This index visits the table's pages roughly in order.
         let source = source(index: "customers_by_activity", conditions)
         return try store.read(CustomerTables.self) { tables throws(StorageError) in
-            try tables.count(from: source)
+            guard let isWanted else { return try tables.count(from: source) }
+            return try tables.count(from: source, where: isWanted)
         }
     }
 
@@ -59,7 +75,8 @@ public struct CustomerQuery: Sendable {
                     + " ORDER BY user"
             }
         return try store.read(CustomerTables.self) { tables throws(StorageError) in
-            try tables.records(from: "\(source) LIMIT \(limit)")
+            guard let isWanted else { return try tables.records(from: "\(source) LIMIT \(limit)") }
+            return try tables.records(from: source, limit: limit, where: isWanted)
         }
     }
 

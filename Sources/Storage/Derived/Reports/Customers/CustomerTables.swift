@@ -143,11 +143,13 @@ struct CustomerTables: ReportAggregate {
 
     // MARK: Reading. `source` is the SQL after FROM.
 
-    func records(from source: String) throws(StorageError) -> [CustomerRecord] {
+    func records(
+        from source: String, limit: Int = .max, where isWanted: (TelegramID) -> Bool = { _ in true }
+    ) throws(StorageError) -> [CustomerRecord] {
         var records: [CustomerRecord] = []
         try database.query("SELECT \(Self.columns) FROM \(source)", named: "list customers") {
-            records.append(CustomerRecord($0))
-            return true
+            if isWanted(TelegramID($0.integer(1))) { records.append(CustomerRecord($0)) }
+            return records.count < limit
         }
         for place in records.indices {
             records[place].profile = try profile(of: records[place].session)
@@ -170,6 +172,17 @@ struct CustomerTables: ReportAggregate {
         try database.query("SELECT count(*) FROM \(source)", named: "count customers") {
             count = $0.integer(0)
             return false
+        }
+        return count
+    }
+
+    func count(from source: String, where isWanted: (TelegramID) -> Bool) throws(StorageError)
+        -> Int64
+    {
+        var count: Int64 = 0
+        try database.query("SELECT user FROM \(source)", named: "count customers") {
+            if isWanted(TelegramID($0.integer(0))) { count += 1 }
+            return true
         }
         return count
     }
