@@ -97,7 +97,7 @@ extension RoutingState {
                 isBlocked: session.isBlocked, unreachable: session.unreachable?.word,
                 isBarred: isBarred(session.user, of: session.project),
                 isUnsubscribed: isUnsubscribed(session.user, of: session.project) ? true : nil,
-                unsubscribedBy: unsubscriber(of: session.chat)?.word,
+                unsubscribedBy: unsubscribedCustomers(of: session.project)[session.user]?.word,
                 firstSource: session.customersFirstTouch.map { source($0) },
                 lastSource: session.customersLastTouch.map { source($0) }),
             source: session.touches.last.map { source($0) },

@@ -1,5 +1,3 @@
-import Wire
-
 /// A customer's `/stop`. The ingress recognises it, because the routing journal keeps no text.
 public enum StopRequest: UInt8, Hashable, Sendable, CaseIterable {
     /// The message is only the command.
@@ -7,8 +5,6 @@ public enum StopRequest: UInt8, Hashable, Sendable, CaseIterable {
     /// More text follows the command, which somebody must read.
     case withWords = 1
 }
-
-extension StopRequest: Coded {}
 
 /// A `/stop` that has unsubscribed its customer and is yet to be confirmed.
 package struct StopReceipt {

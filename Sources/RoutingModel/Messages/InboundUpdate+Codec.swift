@@ -104,7 +104,7 @@ extension InboundUpdate: Coded {
         }
         var stop: StopRequest?
         if tag == Self.stopTag {
-            stop = try StopRequest(from: &reader)
+            stop = try reader.takeCase() as StopRequest
             tag = try reader.u8()
         }
         let content: Content

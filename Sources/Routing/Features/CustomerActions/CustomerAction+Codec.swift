@@ -1,8 +1,5 @@
 import Wire
 
-extension CustomerAction.Kind: Coded {}
-extension CustomerAction.State: Coded {}
-
 extension CustomerSelection: Coded {
     package func encode(into writer: inout ByteWriter) {
         writer.put(text)
@@ -24,7 +21,7 @@ extension CustomerAction.Change: Coded {
     }
 
     package init(from reader: inout ByteReader) throws(WireError) {
-        self.init(try reader.take(), tag: try reader.take())
+        self.init(try reader.takeCase(), tag: try reader.take())
     }
 }
 
@@ -44,7 +41,8 @@ extension CustomerAction: Coded {
     package init(from r: inout ByteReader) throws(WireError) {
         self.init(
             id: try r.take(), project: try r.take(), by: try r.take(), startedAt: try r.take(),
-            change: try r.take(), total: try r.take(), selection: try r.take(), state: try r.take(),
+            change: try r.take(), total: try r.take(), selection: try r.take(),
+            state: try r.takeCase(),
             cursor: try r.take(), examined: try r.take(), changed: try r.take())
     }
 }

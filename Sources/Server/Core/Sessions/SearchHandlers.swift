@@ -12,7 +12,7 @@ struct SearchHandlers: Handlers {
 
     /// Bounds of the work of one request; what is left follows with the next page. Only what the
     /// caller may see counts towards a page: a short page or a cursor would reveal the rest.
-    private enum SearchLimits {
+    enum SearchLimits {
         /// Visible texts that the loop looks at in one step,
         static let hits = 500
         /// and in one request.

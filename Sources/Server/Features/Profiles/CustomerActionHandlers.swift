@@ -40,9 +40,10 @@ struct CustomerActionHandlers: Handlers {
         if let problem = unknown.problem { throw problem }
         let change = try body.change(in: state.customerSchema(of: project))
         let text = body.text?.unpadded ?? ""
-        guard text.utf8.count <= SearchLimits.textBytes else {
+        let limit = SearchHandlers.SearchLimits.textBytes
+        guard text.utf8.count <= limit else {
             throw .invalidField(
-                "text", .length, "must be at most \(SearchLimits.textBytes) bytes long.")
+                "text", .length, "must be at most \(limit) bytes long.")
         }
         let selection = CustomerSelection(
             try filter(of: body, in: project), text: Text(text), isUnsubscribed: body.unsubscribed)
