@@ -18,6 +18,9 @@ extension Workload {
         case 0..<80: try submit(.broadcast(progress(of: broadcast, in: state, at: node)))
         // Only a leader's view can send.
         case 80..<170: for _ in 0..<(cluster.ids.count + 1) / 2 { try send() }
+        case 170..<173 where senderLevel >= .fifth: try unsubscribe(from: project, state)
+        case 173..<177 where senderLevel >= .fifth:
+            try submit(actingOnCustomers(of: project, state))
         case 170..<184: try pressButton(of: cluster.chance.pick(all))
         case 184..<188: try submit(.broadcast(.trial(id, by: by, to: user)))
         case 188..<193: try submit(.broadcast(.pause(id, by: by)))
@@ -91,6 +94,9 @@ extension Workload {
                 InboundMessage(
                     user: user, name: "Customer", messageID: messageID, text: "Yes"))
             update.repliedButton = press.data
+        }
+        if case .callback = update.content, senderLevel >= .fifth {
+            update.presser = .customer(name: "Presser", username: "", language: "de")
         }
         try receive(update)
     }

@@ -263,6 +263,7 @@ import Wire
             .createdSegment, .changedSegment, .removedSegment, .exportedCustomers,
             .importedCustomers,
             .exportedConversions, .resentConversion,
+            .startedCustomerAction, .cancelledCustomerAction, .changedSubscription,
             .raisedLevel, .rotatedKey, .storedFile, .deletedFile,
             .createdDestination, .changedDestination, .removedDestination,
             .correctedOutcome, .changedPushDevices, .changedSpend,

@@ -21,6 +21,9 @@ extension RandomWorld {
         let users = Set(world.state.sessions.sortedKeys.map { world.state.sessions[$0]!.user })
             .filter(\.isOfTelegram).sorted()
         guard !users.isEmpty else { return .advance }
+        if world.state.level >= .fifth, world.index % 7 == 2 {
+            return unsubscribing(Chat(project: project, user: dice.pick(users)))
+        }
         switch dice.roll(1...16) {
         case 1...4: return pressing(broadcast, by: dice.pick(users))
         case 5: return .broadcast(.trial(id, by: nil, to: dice.pick(users)))
@@ -62,6 +65,8 @@ extension RandomWorld {
             update.content = .message(
                 InboundMessage(user: user, name: "n", messageID: world.index, text: "Yes"))
             update.repliedButton = data
+        } else if world.state.level >= .fifth {
+            update.presser = .customer(name: "Presser", username: "", language: "pt")
         }
         return hasBots ? forBot(update) : .update(update)
     }

@@ -23,6 +23,9 @@ extension RandomWorld {
             wanted.tags.append(CustomerTag(name: dice.pick(["new", "late"]), prefer: prefer))
             return .profile(.setSchema(project, by: nil, wanted))
         }
+        if world.state.level >= .fifth, world.index % 4 == 1 {
+            return actingOnCustomers(of: project)
+        }
         var change = ProfileChange()
         change.replacesTags = dice.once(in: 3)
         if !dice.once(in: 4) { change.addTags = [dice.pick(schema.tags).number] }
