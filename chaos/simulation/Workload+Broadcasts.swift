@@ -37,6 +37,7 @@ extension Workload {
         content.buttons = [Menu.Button("Tell me more")]
         if senderLevel >= .fifth, nextMessageID.isMultiple(of: 2) {
             (content.segment, content.filter) = (BroadcastContent.noSegment, CustomerFilter())
+            content.text = content.text.with(entities: [[TextEntity(.bold, 3, 10)]])
         }
         try evict(project)
         // Storms are short, so most drafts go on to their first batch at once.

@@ -549,6 +549,10 @@ final class Workload {
             book.tags = ["vip"]
             book.welcome = "Welcome, {customer}"
             book.nobodyAvailable = "About {minutes} minutes"
+            if senderLevel >= .fifth {
+                book[.welcome] = Localized("Welcome, {customer|friend}")
+                    .with(entities: [[TextEntity(.bold, 9, 17)]])
+            }
             return try submit(.setDeskBook(project, by: agents[0], book))
         }
         let command = cluster.chance.pick([

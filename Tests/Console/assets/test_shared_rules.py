@@ -13,7 +13,22 @@ APPLY = """async (inputs) => {
             'lib/richtext/entities', 'inbox/highlight',
         ].map((name) => import(`/assets/${name}.js`)));
     const answers = await import('/assets/admin/menus/answers.js');
+    const { filled } = await import('/assets/admin/placeholders.js');
+    const values = {
+        customer: '', 'customer.blank': ' ', 'customer.city': '😀{project}', project: 'Shop',
+    };
     const functions = {
+        // Square brackets mark a bold range.
+        placeholders: (marked) => {
+            const [before, bold, after] = marked.split(/[[\\]]/);
+            const { text, entities: [moved] } = filled({
+                text: [before, bold, after].join(''),
+                entities: bold ? [{ offset: before.length, length: bold.length }] : [],
+            }, (name) => values[name]);
+            if (!moved) return text;
+            const [start, end] = [moved.offset, moved.offset + moved.length];
+            return `${text.slice(0, start)}[${text.slice(start, end)}]${text.slice(end)}`;
+        },
         csvCell: rules.csvCell,
         numberAnswer: (text) => answers.answerIn(text, 'number', 'number'),
         numberForTextField: (text) => answers.answerIn(text, 'number', 'text') !== null,

@@ -99,6 +99,15 @@ extension Mailing {
         #expect(m.texts(1) == ["In Oslo"])
     }
 
+    @Test func `An evicted customer gets their name and not the fallback`() {
+        var m = Mailing()
+        var content = m.content
+        content.text = "Hi {customer|there}"
+        m.apply(.save(m.id, in: m.project, by: nil, content))
+        m.queueForEvicted()
+        #expect(m.texts(1) == ["Hi Customer"])
+    }
+
     @Test(arguments: [false, true])
     func `An answer counts, and has the broadcast above it`(isInSameSession: Bool) throws {
         var m = Mailing { $0.reopenMilliseconds = isInSameSession ? 60_000 : 0 }

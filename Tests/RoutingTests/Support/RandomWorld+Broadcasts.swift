@@ -13,6 +13,7 @@ extension RandomWorld {
             content.buttons = [.init("Yes"), .init("Orders", step: "orders")]
             if world.state.level >= .fifth, world.index.isMultiple(of: 2) {
                 (content.segment, content.filter) = (BroadcastContent.noSegment, CustomerFilter())
+                content.text = content.text.with(entities: [[TextEntity(.italic, 0, 10)]])
             }
             return .broadcast(.save(nil, in: project, by: nil, content))
         }

@@ -449,6 +449,10 @@ struct RandomWorld {
         if isNewest, world.index % 4 == 2 {
             book[.welcome] = Localized(book.welcome, [.init("de", "Hallo"), .init("zh", "你好")])
         }
+        if world.state.level >= .fifth, world.index % 5 == 1 {
+            book[.nobodyAvailable] = Localized("{customer|You}\nAbout {minutes} minutes")
+                .with(entities: [[TextEntity(.bold, 0, 20)]])
+        }
         if isNewest, world.index % 7 == 1 { return segmenting(in: project) }
         if isNewest, world.index % 3 == 0 { return storing(in: project, book) }
         let sessions = world.state.sessions(in: project, limit: 12)

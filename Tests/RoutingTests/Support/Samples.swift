@@ -127,9 +127,21 @@ enum Samples {
             seenConditions, adSpend,
             [.profile(.purge([SessionID(40)])), menuAnswer],
             customerImport, customerActions,
+            formattedTexts,
             [.conversions(.resend(ConversionDestinationID(9), sequence: 3, by: AgentID(2)))],
         ]
         return parts.flatMap { $0 }
+    }
+
+    private static var formattedTexts: [Command] {
+        let text = Localized("t").with(entities: [[TextEntity(.bold, 0, 1)]])
+        var book = DeskBook()
+        book[.welcome] = text
+        let content = BroadcastContent(name: "a", segment: SegmentID(3), text: text)
+        return [
+            .setDeskBook(ProjectID(8), by: nil, book),
+            .broadcast(.save(nil, in: ProjectID(8), by: nil, content)),
+        ]
     }
 
     private static var clickIDs: [Command] {

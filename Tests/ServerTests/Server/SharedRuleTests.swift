@@ -81,9 +81,28 @@ import Testing
         case "unsubscribeLabel":
             let texts = SubscriptionTexts.all[SubscriptionTexts.position(of: text)]
             return .text(texts.unsubscribe.string)
+        case "placeholders": return .text(filled(input))
         case "searchFolding": return .text(folded(text))
         default: return nil
         }
+    }
+
+    /// Fills in a text whose bold range is written in square brackets.
+    private func filled(_ marked: String) -> String {
+        let parts = marked.components(separatedBy: CharacterSet(charactersIn: "[]"))
+        let units = parts.map { UInt32($0.utf16.count) }
+        let bold = parts.count == 3 ? [TextEntity(.bold, units[0], units[1])] : []
+        let values = [
+            Placeholder("customer", ""), Placeholder("customer.blank", " "),
+            Placeholder("customer.city", "😀{project}"), Placeholder("project", "Shop"),
+        ]
+        let result = FormattedText(Text(parts.joined()), bold).filled(values, at: .newest)
+        var shown = Array(result.text.string.utf16)
+        for entity in result.entities {
+            shown.insert(contentsOf: "]".utf16, at: Int(entity.offset + entity.length))
+            shown.insert(contentsOf: "[".utf16, at: Int(entity.offset))
+        }
+        return String(decoding: shown, as: UTF16.self)
     }
 
     private func folded(_ text: Text) -> String {
