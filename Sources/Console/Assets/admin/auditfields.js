@@ -88,6 +88,11 @@ function label(name, item, names) {
     if (name === 'holiday' && item.endsWith(' yearly')) {
         return t('audit.yearlyHoliday', { item: item.split(' ')[0] });
     }
+    const [, formatted] = /^(.+)Formatting$/.exec(name) ?? [];
+    if (formatted) {
+        const field = t('audit.formattingOf', { field: label(formatted, '', names) });
+        return item ? t('audit.inLanguage', { field, language: languageName(item) }) : field;
+    }
     if (!has(`audit.field.${name}`)) return `${name} ${item}`.trim();
     if (item && TRANSLATED.includes(name)) {
         return t('audit.inLanguage',

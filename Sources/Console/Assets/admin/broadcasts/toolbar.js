@@ -32,7 +32,8 @@ function faultOf(problem) {
     const text = code === 'text_blocked'
         ? t('broadcast.error.blocked', { rule: ruleName(problem.body.moderation?.rule) })
         : explain(problem, false);
-    const [, path, language = DEFAULT] = TEXT_PATH.exec(field) ?? [];
+    const [, path, language = DEFAULT] = TEXT_PATH.exec(
+        field?.replace(/^formatting(\.[^.]+).*/, 'text$1')) ?? [];
     if (path) return { path, language, text };
     const name = field.split('.').at(-1);
     const isKnown = ['startAt', 'step', 'url'].includes(name);
