@@ -8715,7 +8715,8 @@ components:
           maxLength: 4096
           description: >-
             A template of up to 4,096 bytes. The placeholders `{customer}`, `{agent}` and `{project}` are replaced with
-            the corresponding names, and `{customer.KEY}` with a customer field. It can be empty only if the reply has
+            the corresponding names, and `{customer.KEY}` with a customer field. A placeholder can name a fallback, as in
+            `{customer|there}`. The text can be empty only if the reply has
             files.
         files:
           type: array
@@ -8862,6 +8863,9 @@ components:
           description: >-
             Up to 4,096 characters, or 1,024 as the caption of a file, which may be empty. It can have the placeholders
             of automatic messages, and is cut if they make it too long.
+        formatting:
+          $ref: '#/components/schemas/Formatting'
+          description: The formatting of `text`. If it is omitted, the versions whose text is unchanged keep theirs.
         fileId: {type: [string, 'null'], description: A stored file of the project. Null removes it.}
         fileAs: {type: string, enum: [picture, document], default: picture, description: 'A picture is JPEG, PNG or WebP.'}
         buttons:
@@ -8902,6 +8906,7 @@ components:
           oneOf: [{$ref: '#/components/schemas/CustomerFilter'}, {type: 'null'}]
           description: Null unless `audience` is `filter`.
         text: {$ref: '#/components/schemas/LocalizedText'}
+        formatting: {$ref: '#/components/schemas/Formatting'}
         fileId: {type: [string, 'null']}
         file:
           description: Null without a file, and once an ended broadcast's file has expired.
@@ -9113,6 +9118,37 @@ components:
         session in `pt-br` gets the version `pt-br`, otherwise `pt`, otherwise the default.
       type: [string, object]
       additionalProperties: {type: string}
+    Formatting:
+      description: >-
+        The formatted versions of a text, by language code or `default`. Texts are never parsed as markup. Responses omit
+        this field if no version is formatted, and `{}` removes all formatting. Entities need feature level 5. Their
+        offsets refer to the text with its placeholders, and move when those are filled in. A value is formatted like
+        the first letter of its placeholder's name. Placeholders in a `url` are not filled in.
+      type: object
+      maxProperties: 21
+      additionalProperties:
+        type: object
+        required: [entities]
+        properties:
+          text:
+            type: string
+            description: >-
+              The text that the entities belong to. Responses always have it. In a request it is optional, and an entry
+              whose `text` differs from the version's text is ignored. A client that changes a text and sends back the
+              old formatting therefore gets a plain text.
+          entities:
+            $ref: '#/components/schemas/Entities'
+            description: Their URLs and languages can have 8 KiB together.
+    DeskFormatting:
+      description: >-
+        The formatting of the automatic messages. A request replaces that of all messages. If the field is omitted, the
+        versions whose text is unchanged keep theirs.
+      type: object
+      properties:
+        welcome: {$ref: '#/components/schemas/Formatting'}
+        privacyNotice: {$ref: '#/components/schemas/Formatting'}
+        nobodyAvailable: {$ref: '#/components/schemas/Formatting'}
+        outOfHours: {$ref: '#/components/schemas/Formatting'}
     MenuTarget:
       description: The `id` of a step. In a draft it may be unset, which a request can also say with null or `""`.
       type: [string, 'null']
@@ -9174,6 +9210,14 @@ components:
         text:
           $ref: '#/components/schemas/LocalizedText'
           description: At most 4,096 characters, or 1,024 with a picture. A `handover` step needs none.
+        formatting:
+          $ref: '#/components/schemas/Formatting'
+          description: >-
+            The formatting of `text`. If a step has neither this field nor `name`, the versions whose text is unchanged
+            keep the formatting that they have in the saved draft.
+        retryFormatting:
+          $ref: '#/components/schemas/Formatting'
+          description: For `question`, the same for `retry`.
         picture: {type: [string, 'null'], description: 'The ID of a JPEG, PNG or WebP file that is stored in the project.'}
         buttons:
           description: For `buttons`. Back is added if there is a step to go back to.
@@ -9321,7 +9365,7 @@ components:
             text: {type: string}
             data: {type: string, description: The callback data.}
             url: {type: string}
-    Translations:
+    DeskTranslations:
       description: >-
         The versions of the automatic messages by language. A session gets the closest version for its language: for
         `pt-br` that is `pt-br`, then `pt`, then the message's own field. A request replaces the versions of all
@@ -9343,7 +9387,8 @@ components:
         bytes each. An empty message is not sent. Automatic messages support the placeholders `{customer}`,
         `{customer.KEY}` for a customer field, `{project}`
         and `{minutes}`, which is the expected wait. Lines that contain `{minutes}` are omitted while the expected wait
-        is unknown.
+        is unknown. From feature level 5, a placeholder can name a fallback for an empty value, as in `{customer|there}`.
+        A fallback has no braces or line breaks, and keeps a line with `{minutes|a few}`.
       type: object
       properties:
         tags:
@@ -9366,7 +9411,8 @@ components:
           description: >-
             Sent instead of `nobodyAvailable` outside business hours. If this message is empty, `nobodyAvailable` is
             sent. From feature level 4, it is also sent in open sessions, and only once per customer and closed period.
-        translations: {$ref: '#/components/schemas/Translations'}
+        translations: {$ref: '#/components/schemas/DeskTranslations'}
+        formatting: {$ref: '#/components/schemas/DeskFormatting'}
     Desk:
       description: >-
         A project's session tags, canned replies and automatic messages. See `DeskChange` for the writable fields.
@@ -9380,7 +9426,8 @@ components:
         privacyNotice: {type: string}
         nobodyAvailable: {type: string}
         outOfHours: {type: string}
-        translations: {$ref: '#/components/schemas/Translations'}
+        translations: {$ref: '#/components/schemas/DeskTranslations'}
+        formatting: {$ref: '#/components/schemas/DeskFormatting'}
         expectedWaitSeconds:
           type: [integer, 'null']
           minimum: 0
