@@ -252,7 +252,7 @@ def test_lost_responses_and_a_second_tab_neither_repeat_nor_lose_a_broadcast(off
     label(other, "Now").check()
     # The first tab has confirmed a text that is no longer the draft's.
     button(page, "Send to 1 customer").click()
-    expect(label(page, "Message")).to_have_value("Third")
+    expect(label(page, "Message")).to_have_text("Third")
     label(page, "Message").fill("Fourth")
 
     button(other, "Send…").click()
@@ -315,7 +315,7 @@ def test_on_a_phone_a_draft_outlasts_its_node_and_is_paused_and_cancelled(new_of
     arrived = wait_until("a message", lambda: sum(len(received(office, user)) for user in users))
     assert arrived < len(users)
     page.get_by_role("link", name="创建副本").click()
-    expect(label(page, "消息")).to_have_value("春季特价")
+    expect(label(page, "消息")).to_have_text("春季特价")
 
 
 def test_a_broadcast_that_a_recovery_has_held_is_resumed_only_after_a_warning(new_office):
