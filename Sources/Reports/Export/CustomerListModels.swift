@@ -30,8 +30,7 @@ extension API {
         var session: String
         var tags: [String]
         var fields: FieldValues
-        /// Absent if the customer gets broadcasts.
-        var unsubscribedBy: String?
+        @Null var unsubscribedBy: String?
 
         package init(
             _ record: CustomerRecord, _ schema: CustomerSchema, link: Named?,

@@ -143,11 +143,11 @@ def test_a_member_with_only_the_permission_sends_and_an_agent_sees_the_answer(of
     expect(inbox.locator(".event", has_text="answers a broadcast · Spring")).to_contain_text(text)
     press(office, marta, "Unsubscribe")
     expect(inbox.locator(".event", has_text="unsubscribed from broadcasts")).to_be_visible()
-    expect(inbox.get_by_text("Unsubscribed", exact=True)).to_be_visible()
+    expect(inbox.get_by_text("Unsubscribed by the customer")).to_be_visible()
     if folder := os.environ.get("SCREENSHOTS"):
         inbox.screenshot(path=f"{folder}/broadcast-inbox.png")
     press(office, marta, "Subscribe again")
-    expect(inbox.get_by_text("Unsubscribed", exact=True)).to_be_hidden()
+    expect(inbox.get_by_text("Unsubscribed by the customer")).to_be_hidden()
     open_session(inbox, "Tom Okafor")
     expect(inbox.locator(".sender", has_text="Spring")).to_have_text(
         ["Trial of a broadcast · Spring", "Broadcast · Spring"])

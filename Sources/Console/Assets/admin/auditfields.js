@@ -57,6 +57,7 @@ const FORMATS = new Map([
         'claim', 'open', 'addresses', 'holiday', 'closure', 'status', 'twoFactor',
         'twoFactorRequired', 'includeContent', 'botProgram', 'duringHandover', 'ratings',
         'askComment', 'fileAs', 'trial', 'type', 'sendContactDetails']],
+    [word, ['customerAction', 'subscription', 'sessionSubscription']],
     [seconds, ['assignOffline']],
     [moment, ['ends', 'expires', 'startAt']],
     [(value) => seconds(value === 'never' ? 'unlimited' : value), ['sessionRetentionSeconds']],

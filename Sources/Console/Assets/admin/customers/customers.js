@@ -1,7 +1,7 @@
 // The Customers page. Its address holds the project, the segment, the filter and the search text.
 
 import { get } from '../../lib/api.js';
-import { field } from '../../lib/dialog.js';
+import { field, select } from '../../lib/dialog.js';
 import { h, icon, loadStyles } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { inform, loadingNote, trouble } from '../../lib/notice.js';
@@ -78,6 +78,9 @@ function showCustomers(project, { actions, controls, content, reopen }) {
         placeholder: t('customers.searchHint'), oninput: () => edited(true),
     });
     const chooser = h('select', { onchange: () => choose(chooser.value) });
+    const subscription = select([['', t('customers.anySubscription')],
+        ['false', t('customers.subscribed')], ['true', t('customers.unsubscribed')]],
+    ['true', 'false'].find((each) => each === parameter('unsubscribed')) ?? '', { onchange: update });
     const segment = () => byID.get(chooser.value);
     const dialogs = segmentActions(`/projects/${id}/segments`, {
         saved: (saved) => {
@@ -134,19 +137,19 @@ function showCustomers(project, { actions, controls, content, reopen }) {
     function update() {
         clearTimeout(timer);
         const { filter, error } = editor.read();
-        const text = search.value.trim();
+        const [text, unsubscribed] = [search.value.trim(), subscription.value];
         const isChanged = !error && filterStamp(filter) !== filterStamp(segment()?.filter ?? {});
         buttons.create.hidden = !isChanged || !Object.keys(filter).length;
         for (const each of [buttons.update, buttons.revert]) each.hidden = !segment() || !isChanged;
         for (const each of [buttons.rename, buttons.remove]) each.hidden = !segment() || isChanged;
-        setParameters({ project: id, segment: chooser.value, text });
+        setParameters({ project: id, segment: chooser.value, text, unsubscribed });
         // With an error, the address keeps the last filter that had all of its conditions.
         if (!error) setParameters({ filter: isChanged && JSON.stringify(filter) });
-        const wanted = JSON.stringify([error ?? filterStamp(filter), text]);
+        const wanted = JSON.stringify([error ?? filterStamp(filter), text, unsubscribed]);
         if (wanted === shown) return;
         shown = wanted;
         if (error) results.refuse(error);
-        else results.show(filter, text);
+        else results.show(filter, text, unsubscribed);
     }
 
     offer(parameter('segment'));
@@ -158,7 +161,8 @@ function showCustomers(project, { actions, controls, content, reopen }) {
     actions.replaceChildren(h('a.button', { href: `#/admin/projects/${id}/customers` },
         icon('tools'), t('customers.settings')), results.download);
     controls.replaceChildren(field(t('customers.segment.label'), chooser),
-        field(t('customers.search'), search), h('div.customers-segment', Object.values(buttons)));
+        field(t('customers.search'), search), field(t('nav.page.broadcasts'), subscription),
+        h('div.customers-segment', Object.values(buttons)));
     content.replaceChildren(editor.node, results.node);
     update();
     return () => clearTimeout(timer);

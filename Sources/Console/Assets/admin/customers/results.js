@@ -8,6 +8,7 @@ import { isWebURL } from '../../lib/rules.js';
 import { pill } from '../page.js';
 import { pagedTable } from '../paged.js';
 import { zone } from '../zone.js';
+import { customerActions } from './actions.js';
 
 await loadTexts('customers');
 
@@ -21,11 +22,12 @@ function shownFields({ fields }, filter) {
     return fields.filter((each) => shown.includes(each));
 }
 
-function person({ telegramId, name, username, session }) {
+function person({ telegramId, name, username, session, unsubscribedBy }) {
     const title = name || t('privacy.user', { id: telegramId });
     return h('div.customers-person', face(name, telegramId), h('div',
         h('a', { href: `#/all/${session}`, dir: 'auto' }, title),
-        h('p.hint', username ? `@${username}` : name && telegramId)));
+        h('p.hint', username ? `@${username}` : name && telegramId),
+        unsubscribedBy && pill(t('customers.unsubscribed'))));
 }
 
 function fieldCell(field, customer) {
@@ -52,16 +54,23 @@ function columnsOf(schema, filter) {
     ].filter(Boolean);
 }
 
-/** Returns { node, download, show(filter, text), refuse(error) }. */
+/** Returns { node, download, show(filter, text, unsubscribed), refuse(error) }. */
 export function customerResults(project, schema) {
     const count = h('p.customers-count', { role: 'status' });
     const body = h('div.customers-table');
     const download = h('div');
-    const node = h('section.customers-results', count, body);
+    const actions = customerActions(project, schema, () => asked && show(...asked));
+    const act = h('button', { type: 'button', hidden: true }, t('customers.action.open'));
+    const node = h('section.customers-results', actions.node, h('div.customers-bar', count, act),
+        body);
+    let asked = null;
     let newest = null;
 
     /** The old rows stay until the new ones have arrived, so that typing does not flicker. */
-    async function show(filter, text) {
+    async function show(filter, text, unsubscribed) {
+        asked = [filter, text, unsubscribed];
+        // Until the count has arrived, the button would act on other customers than those shown.
+        act.onclick = null;
         const columns = columnsOf(schema, filter);
         const isFiltered = Object.keys(filter).length > 0;
         let total = null;
@@ -72,13 +81,14 @@ export function customerResults(project, schema) {
                 const content = cell(customer);
                 return content && [h('span.customers-label', name), content];
             })],
-            whenEmpty: isFiltered || text ? [t('customers.noMatch'), t('customers.noMatchHint')]
+            whenEmpty: isFiltered || text || unsubscribed
+                ? [t('customers.noMatch'), t('customers.noMatchHint')]
                 : [t('customers.none'), t('customers.noneHint')],
             source: () => ({
                 path: `/projects/${project}/customers`,
                 query: new URLSearchParams({
                     zone: zone(), ...(isFiltered && { filter: JSON.stringify(filter) }),
-                    ...(text && { text }),
+                    ...(text && { text }), ...(unsubscribed && { unsubscribed }),
                 }),
             }),
             loaded: (page) => {
@@ -93,6 +103,9 @@ export function customerResults(project, schema) {
         await table.reload();
         if (newest !== table) return;
         if (total === null) setText(count, '');
+        act.hidden = !total;
+        act.onclick = () => actions.open(
+            { filter, text, ...(unsubscribed && { unsubscribed: unsubscribed === 'true' }) }, total);
         body.replaceChildren(table.node);
         set(node, { 'aria-busy': null });
     }
@@ -100,6 +113,8 @@ export function customerResults(project, schema) {
     /** A list without the faulty condition would have more customers than were asked for. */
     function refuse(error) {
         newest = null;
+        asked = null;
+        act.hidden = true;
         set(node, { 'aria-busy': null });
         setText(count, '');
         download.replaceChildren();

@@ -18,7 +18,10 @@ export function nameOf(agent) {
 }
 
 /** What an item has to do with a broadcast, whose name is null once it is deleted. */
-export function broadcastLabel({ broadcast: { event, name } }) {
+export function broadcastLabel({ agent, broadcast: { event, name } }) {
+    if (agent && event.endsWith('subscribed')) {
+        return t(`event.subscription.${event}`, { agent: nameOf(agent) });
+    }
     const label = t(`event.broadcast.${event}`);
     return name ? t('event.broadcastNamed', { label, name }) : label;
 }

@@ -12,6 +12,7 @@ import { reachOf, said } from '../../lib/words.js';
 import { loadTalk } from '../../state/load.js';
 import { isErased, isMine, isWritable, manages, project } from '../../state/store.js';
 import { isStillWanted } from '../actions.js';
+import { mayChangeSubscription, subscriptionFact } from './subscription.js';
 
 const UTM = ['source', 'medium', 'campaign', 'term', 'content'];
 
@@ -40,7 +41,7 @@ export function customerCards(redraw) {
             profile: {
                 key: 'customer', part: () => profile(each, context?.utm),
                 stamp: JSON.stringify([each.customer, each.source, context?.utm,
-                    project(each.project).name]),
+                    project(each.project).name, mayChangeSubscription(each)]),
             },
             earlier: (hasFailed || context?.earlier.length > 0) && {
                 key: 'earlier', stamp: JSON.stringify(context),
@@ -70,7 +71,7 @@ function profile(each, utm) {
         h('dl.panel-facts',
             fact(t('privacy.telegramID'), !isErased(each) && id),
             fact(t('panel.language'), language && languageName(language)),
-            fact(t('nav.page.broadcasts'), each.customer.isUnsubscribed && t('panel.unsubscribed')),
+            fact(t('nav.page.broadcasts'), subscriptionFact(each)),
             fact(t('panel.source'), sourceText(each.source)),
             utm && UTM.map((part) => fact(t(`panel.utm.${part}`), utm[part])),
             fact(t('panel.firstSource'), isOtherFirst && sourceText(firstSource)),
