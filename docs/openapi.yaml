@@ -2474,6 +2474,67 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/projects/{id}/customers/{user}/subscription:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - name: user
+        in: path
+        required: true
+        description: The customer's Telegram user ID.
+        schema: {$ref: '#/components/schemas/ID'}
+    get:
+      operationId: getSubscription
+      tags: [sessions]
+      summary: Retrieve a customer's subscription
+      description: >-
+        Shows whether the customer gets broadcasts. Requires the same access as the customer's profile. An unknown
+        customer is subscribed.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The subscription.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Subscription'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: setSubscription
+      tags: [sessions]
+      summary: Unsubscribe a customer, or undo that
+      description: >-
+        Requires the same access as a change to the profile, and feature level 5. The customer is not told. A change
+        withdraws the customer's queued broadcasts, and is recorded in their latest session and in the audit log.
+        Undoing the customer's own choice fails with 409 `unsubscribed_by_customer`.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/SubscriptionChange'}}}
+      responses:
+        '200':
+          description: The subscription.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Subscription'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
   /api/v1/projects/{id}/customer-schema:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -3937,6 +3998,10 @@ paths:
           in: query
           description: Words in the name, username, Telegram ID, tags or values, matched as in a search. Up to 200 bytes.
           schema: {type: string, maxLength: 200}
+        - name: unsubscribed
+          in: query
+          description: Return only the customers who are unsubscribed from broadcasts, or only the others.
+          schema: {type: boolean}
         - name: order
           in: query
           description: >-
@@ -3973,6 +4038,128 @@ paths:
         '413': {$ref: '#/components/responses/TooLarge'}
         '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/projects/{id}/customer-actions:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: listCustomerActions
+      tags: [administration]
+      summary: List actions on customers
+      description: >-
+        Returns the project's last 10 actions. Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The actions, newest first.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/CustomerActions'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: startCustomerAction
+      tags: [administration]
+      summary: Tag, untag or unsubscribe the customers of a filter
+      description: >-
+        The cluster goes through the customers in the order of their Telegram IDs, and tests each against the filter
+        when their turn comes. It continues after a failover. Repeating an action changes only the customers who still
+        need it. An action writes one audit entry and sends no webhook events. While another action runs in the project,
+        the request fails with 409 `action_running`. An unknown field in the body is an error. Requires the `manage`
+        permission and feature level 5.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewCustomerAction'}}}
+      responses:
+        '202':
+          description: The action has started.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/CustomerAction'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/customer-actions/{action}:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - name: action
+        in: path
+        required: true
+        description: The action's ID.
+        schema: {$ref: '#/components/schemas/ID'}
+    get:
+      operationId: getCustomerAction
+      tags: [administration]
+      summary: Retrieve an action on customers
+      description: >-
+        Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The action.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/CustomerAction'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/projects/{id}/customer-actions/{action}/cancel:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - name: action
+        in: path
+        required: true
+        description: The action's ID.
+        schema: {$ref: '#/components/schemas/ID'}
+    post:
+      operationId: cancelCustomerAction
+      tags: [administration]
+      summary: Cancel an action on customers
+      description: >-
+        The customers who were changed stay changed, and one more batch of up to 200 may follow. An action that has
+        ended stays as it is. Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses:
+        '200':
+          description: The action.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/CustomerAction'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
 
   /api/v1/projects/{id}/segments:
     parameters:
@@ -7046,6 +7233,7 @@ components:
           type: string
           enum:
             - account_limit
+            - action_running
             - already_exists
             - archived
             - behind
@@ -7116,6 +7304,7 @@ components:
             - translation_off
             - two_factor_required
             - unknown_outcome
+            - unsubscribed_by_customer
             - upgrade_required
             - version_conflict
             - version_missing
@@ -7947,7 +8136,11 @@ components:
             isBarred: {type: boolean, description: Whether the team has blocked the customer.}
             isUnsubscribed:
               type: boolean
-              description: True if the customer has unsubscribed from broadcasts, otherwise absent.
+              description: True if the customer is unsubscribed from broadcasts, otherwise absent.
+            unsubscribedBy:
+              type: string
+              enum: [customer, staff, import]
+              description: Who unsubscribed the customer; absent if the customer is subscribed.
             firstSource:
               $ref: '#/components/schemas/Source'
               description: The customer's first link across this session and all earlier ones.
@@ -8529,7 +8722,9 @@ components:
             event:
               type: string
               enum: [sent, trial, answered, unsubscribed, resubscribed]
-              description: '`answered` precedes an answer to a message in another session, and has a copy in `text`.'
+              description: >-
+                `answered` precedes an answer to a message in another session, and has a copy in `text`. A change of the
+                subscription has an `agent` if staff made it, and the broadcast ID 0 if it concerns no broadcast.
         outcome: {$ref: '#/components/schemas/OutcomeDetails'}
         translation: {$ref: '#/components/schemas/TranslationDetails'}
         original: {$ref: '#/components/schemas/Original'}
@@ -8791,10 +8986,10 @@ components:
           type: array
           items:
             type: object
-            required: [telegramId, name, username, language, link, lastActiveAt, session, tags, fields]
+            required: [telegramId, name, username, language, link, lastActiveAt, session, tags, fields, unsubscribedBy]
             properties:
               telegramId: {type: string}
-              name: {type: string, description: Empty if the customer has never written.}
+              name: {type: string, description: Empty if neither Telegram nor an import has given one.}
               username: {type: string}
               language: {type: string}
               link:
@@ -8807,6 +9002,61 @@ components:
               session: {$ref: '#/components/schemas/ID', description: The customer's latest session.}
               tags: {type: array, items: {type: string}}
               fields: {type: object, additionalProperties: {type: [string, number, boolean]}}
+              unsubscribedBy: {$ref: '#/components/schemas/Unsubscriber'}
+    Unsubscriber:
+      type: [string, 'null']
+      enum: [customer, staff, import, null]
+      description: Who unsubscribed the customer from broadcasts; null if the customer is subscribed.
+    Subscription:
+      type: object
+      required: [telegramId, isUnsubscribed, unsubscribedBy]
+      properties:
+        telegramId: {$ref: '#/components/schemas/ID'}
+        isUnsubscribed: {type: boolean}
+        unsubscribedBy: {$ref: '#/components/schemas/Unsubscriber'}
+    SubscriptionChange:
+      type: object
+      required: [isUnsubscribed]
+      properties:
+        isUnsubscribed: {type: boolean}
+    NewCustomerAction:
+      type: object
+      description: Needs either `filter` or `segment`. The filter `{}` selects all customers.
+      required: [action]
+      properties:
+        action:
+          type: string
+          enum: [addTag, removeTag, unsubscribe, resubscribe]
+          description: '`resubscribe` changes only the customers whose `unsubscribedBy` is `staff`.'
+        tag: {type: string, description: 'The name of a customer tag, for `addTag` and `removeTag`.'}
+        filter: {$ref: '#/components/schemas/CustomerFilter'}
+        segment: {$ref: '#/components/schemas/ID', description: Use the filter that this segment has now.}
+        text: {type: string, maxLength: 200, description: 'Words to search for, as in the list of customers.'}
+        unsubscribed: {type: boolean, description: 'Select only the unsubscribed customers, or only the others.'}
+    CustomerAction:
+      type: object
+      required: [id, action, tag, state, total, examined, changed, by, startedAt]
+      properties:
+        id: {$ref: '#/components/schemas/ID'}
+        action: {type: string, enum: [addTag, removeTag, unsubscribe, resubscribe]}
+        tag: {type: [string, 'null'], description: "The tag's present name; null if there is none, or it was removed."}
+        state:
+          type: string
+          enum: [running, done, cancelled, interrupted]
+          description: >-
+            `interrupted` means that the tag or a part of the filter was removed, the project was archived, or a backup
+            was restored.
+        total: {type: integer, description: How many customers were selected at the start.}
+        examined: {type: integer, description: How many selected customers have had their turn.}
+        changed: {type: integer, description: How many of those needed the change.}
+        by: {$ref: '#/components/schemas/Named'}
+        startedAt: {$ref: '#/components/schemas/Time'}
+    CustomerActions:
+      type: object
+      required: [index, items]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        items: {type: array, items: {$ref: '#/components/schemas/CustomerAction'}}
     SegmentChange:
       type: object
       properties:
@@ -11114,7 +11364,7 @@ components:
             cancelledBroadcast, sentBroadcastTrial,
             createdSegment, changedSegment, removedSegment, exportedCustomers, exportedConversions,
             importedCustomers,
-            resentConversion,
+            resentConversion, startedCustomerAction, cancelledCustomerAction, changedSubscription,
             endedSignIns, storedFile, deletedFile, changedMenuDraft, publishedMenu, unpublishedMenu,
             changedDesk, createdPool, changedPool, removedPool, createdLink, changedLink, createdToken,
             revokedToken, raisedLevel, rotatedKey, changedWebhook, changedCustomerSchema,

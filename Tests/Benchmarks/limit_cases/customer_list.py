@@ -3,6 +3,8 @@
 import functools
 import json
 
+from driver.waiting import wait_until
+
 from .operation import Operation, case
 from .world import LONG_TAGS, Json, World, in_parallel
 
@@ -42,6 +44,29 @@ def list_customers(world: World, op: Operation) -> None:
     op.worst("2,000 full profiles as CSV", project(world), query={**query, "format": "csv"})
     op.over("201 customers", project(world), query={"limit": 201})
     op.over("11 conditions", project(world), query={"filter": json.dumps(largest_filter(11))})
+
+
+@case("startCustomerAction", "listCustomerActions", "getCustomerAction", "cancelCustomerAction")
+def customer_actions(world: World, op: Operation) -> None:
+    path = f"/projects/{project(world)}/customer-actions"
+    body = {"action": "addTag", "tag": LONG_TAGS[-1], "filter": largest_filter(), "text": WORDS}
+
+    def finish() -> None:
+        wait_until("the action ends", lambda: world.get(path)["items"][0]["state"] != "running", 120)
+
+    if op.name == "startCustomerAction":
+        for action in ("removeTag", "addTag"):
+            op.worst(f"{action} on 2,000 full profiles", project(world),
+                     body={**body, "action": action}, then=finish)
+        op.over("11 conditions", project(world), body={**body, "filter": largest_filter(11)})
+        return
+    made = world.call("POST", path, body)["id"]
+    op.worst("an action on 2,000 full profiles", project(world), made, then=finish)
+
+
+@case("getSubscription", "setSubscription")
+def subscription(world: World, op: Operation) -> None:
+    op.worst("a customer with a full profile", project(world), 1, body={"isUnsubscribed": True})
 
 
 def segment_body(world: World) -> Json:
