@@ -52,7 +52,7 @@ def customer_actions(world: World, op: Operation) -> None:
     body = {"action": "addTag", "tag": LONG_TAGS[-1], "filter": largest_filter(), "text": WORDS}
 
     def finish() -> None:
-        wait_until("the action ends", lambda: world.get(path)["items"][0]["state"] != "running", 120)
+        wait_until("it ends", lambda: world.get(path)["items"][0]["state"] != "running", 120)
 
     if op.name == "startCustomerAction":
         for action in ("removeTag", "addTag"):

@@ -15,8 +15,8 @@ const WITHOUT_TAG = ['unsubscribe', 'resubscribe'];
 const POLL = 1_000;
 
 /**
- * Returns { node, open(selection, count) }. `node` shows the project's running action, also one that
- * was started elsewhere, and `ended` is called when that ends.
+ * Returns { node, open(selection, count) }. `node` shows the project's running action, also one
+ * that was started elsewhere, and `ended` is called when that ends.
  */
 export function customerActions(project, { tags }, ended) {
     const path = `/projects/${project}/customer-actions`;
@@ -36,7 +36,8 @@ export function customerActions(project, { tags }, ended) {
         const { state, total, examined, changed } = action;
         const isRunning = state === 'running';
         node.hidden = false;
-        setText(title, t(`customers.action.${action.action}`) + (action.tag ? ` · ${action.tag}` : ''));
+        const name = t(`customers.action.${action.action}`);
+        setText(title, action.tag ? `${name} · ${action.tag}` : name);
         setText(status, t(`customers.action.state.${state}`, {
             count: changed, examined: number(examined), total: number(Math.max(total, examined)),
         }));
@@ -74,8 +75,8 @@ export function customerActions(project, { tags }, ended) {
         const kind = select([['', t('customers.choose')],
             ...kinds.map((each) => [each, t(`customers.action.${each}`)])], '',
         { required: true, onchange: follows });
-        const tag = select([['', t('customers.choose')], ...tags.map(({ name }) => [name, name])], '',
-            { required: true, onchange: follows });
+        const tag = select([['', t('customers.choose')], ...tags.map(({ name }) => [name, name])],
+            '', { required: true, onchange: follows });
         const tagField = field(t('customers.tag'), tag);
         const effect = h('p', { 'aria-live': 'polite' });
         let key = null;
@@ -96,7 +97,8 @@ export function customerActions(project, { tags }, ended) {
             verb: t('customers.action.apply', { count }),
             late: (problem) => alertOf(problem),
             submit: async () => {
-                const body = { ...selection, action: kind.value, ...(!tag.disabled && { tag: tag.value }) };
+                const body = { ...selection, action: kind.value };
+                if (!tag.disabled) body.tag = tag.value;
                 try {
                     show((await call('POST', path, body, { key })).data);
                 } catch (problem) {

@@ -80,7 +80,8 @@ function showCustomers(project, { actions, controls, content, reopen }) {
     const chooser = h('select', { onchange: () => choose(chooser.value) });
     const subscription = select([['', t('customers.anySubscription')],
         ['false', t('customers.subscribed')], ['true', t('customers.unsubscribed')]],
-    ['true', 'false'].find((each) => each === parameter('unsubscribed')) ?? '', { onchange: update });
+    ['true', 'false'].find((each) => each === parameter('unsubscribed')) ?? '',
+    { onchange: update });
     const segment = () => byID.get(chooser.value);
     const dialogs = segmentActions(`/projects/${id}/segments`, {
         saved: (saved) => {

@@ -104,8 +104,9 @@ export function customerResults(project, schema) {
         if (newest !== table) return;
         if (total === null) setText(count, '');
         act.hidden = !total;
-        act.onclick = () => actions.open(
-            { filter, text, ...(unsubscribed && { unsubscribed: unsubscribed === 'true' }) }, total);
+        act.onclick = () => actions.open({
+            filter, text, ...(unsubscribed && { unsubscribed: unsubscribed === 'true' }),
+        }, total);
         body.replaceChildren(table.node);
         set(node, { 'aria-busy': null });
     }
