@@ -5,8 +5,9 @@ import { select } from '../../lib/dialog.js';
 import { h, icon, iconButton } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { reorderable } from '../projects/reorder.js';
-import { DEFAULT, LIMITS, addStep, textIn } from './model.js';
-import { excerpt } from './words.js';
+import { DEFAULT, LIMITS, textIn } from './model.js';
+import { addStep } from './newstep.js';
+import { stepName } from './words.js';
 
 /** Not a possible step ID. */
 const URL_CHOICE = ' url';
@@ -14,6 +15,10 @@ const URL_CHOICE = ' url';
 /** A labelled group of several controls. */
 export const group = (legend, hint, ...content) => h('fieldset.mn-group', h('legend', legend),
     hint && h('p.hint', hint), ...content);
+
+/** A link to a tab of the project's settings. It opens beside the editor, which follows changes. */
+export const settingsLink = ({ project }, tab, text) => h('a',
+    { href: `#/admin/projects/${project}/${tab}`, target: '_blank' }, text);
 
 /** An input for the chosen language's version of a text. Its placeholder is the fallback. */
 export function textControl(editor, text, path, { tag = 'input', fallback = '', label } = {}) {
@@ -54,7 +59,7 @@ export function targetControl(editor, holder, name, { path = name, owner, none, 
     const isURL = () => Boolean(urlPath) && holder.url !== null;
     const input = select([
         ['', none ?? t('menu.chooseStep')], ...(urlPath ? [[URL_CHOICE, t('menu.openURL')]] : []),
-        ...menu.steps.map((step) => [step.id, `${step.id}: ${excerpt(step, editor.language)}`]),
+        ...menu.steps.map((step) => [step.id, stepName(step, menu)]),
     ], isURL() ? URL_CHOICE : holder[name]?.id ?? '',
     {
         'data-field': path, 'aria-label': owner && t('menu.targetOf', { name: owner }),
@@ -67,9 +72,9 @@ export function targetControl(editor, holder, name, { path = name, owner, none, 
     const create = h('button', {
         type: 'button', disabled: menu.steps.length >= LIMITS.steps,
         onclick: () => {
-            holder[name] = addStep(menu);
+            holder[name] = addStep(menu, name, holder.label);
             editor.edited();
-            editor.open(holder[name], 'type');
+            editor.open(holder[name], 'text');
         },
     }, icon('plus'), t('menu.newStep'));
 
@@ -101,6 +106,7 @@ export function targetField(editor, holder, name, label, { hint, none } = {}) {
 /**
  * The entries of the array at `path`, which the user can add, remove and reorder. `make(entry,
  * path, name)` returns a row's controls, and `nameOf(number)` names a row for screen readers.
+ * `place()` gives the index of a new entry, which is otherwise the last.
  */
 export function entryList(editor, entries, options) {
     const { path, make, fresh, nameOf, add, isOrdered = true, isFull = false } = options;
@@ -140,20 +146,24 @@ export function entryList(editor, entries, options) {
         type: 'button', disabled: isFull || entries.length >= LIMITS[path], 'data-field': path,
         onclick: () => {
             const entry = fresh();
-            entries.push(entry);
-            editor.rebuild(`${path}[${entries.length - 1}].${Object.keys(entry)[0]}`);
+            const at = options.place?.() ?? entries.length;
+            entries.splice(at, 0, entry);
+            editor.rebuild(`${path}[${at}].${Object.keys(entry)[0]}`);
         },
     }, icon('plus'), add))];
 }
 
-/** The buttons of a message. `target(button, path, name)` returns the control for an action. */
-export function buttonList(editor, buttons, { target, ...options }) {
+/**
+ * The buttons of a message. `target(button, path, name)` returns the controls for an action, and
+ * `label`, with the same arguments, replaces the input for the chosen language's label.
+ */
+export function buttonList(editor, buttons, { target, label, ...options }) {
+    const input = (button, path, name) => textControl(editor, button.label, path,
+        { label: t('menu.button.labelOf', { name }), fallback: t('menu.button.label') });
     return group(t('menu.type.buttons'), null, entryList(editor, buttons, {
         ...options, path: 'buttons', add: t('menu.button.add'),
         nameOf: (number) => t('menu.button.name', { number }),
         make: (button, path, name) => [
-            textControl(editor, button.label, `${path}.label`,
-                { label: t('menu.button.labelOf', { name }), fallback: t('menu.button.label') }),
-            target(button, path, name)],
+            (label ?? input)(button, `${path}.label`, name), target(button, path, name)],
     }));
 }

@@ -5,20 +5,30 @@ import { t } from '../../lib/i18n.js';
 import { tell } from '../../lib/notice.js';
 import { guardEdits } from '../../lib/unsaved.js';
 import { validate } from '../projects/validation.js';
-import { languageBar } from './languages.js';
-import { DEFAULT, LIMITS, addStep, allTexts, fromDocument, removeStep, treeOf } from './model.js';
+import { languageBar, languageSet } from './languages.js';
+import { DEFAULT, LIMITS, allTexts, fromDocument, removeStep, treeOf } from './model.js';
+import { addStep } from './newstep.js';
 import { outline } from './outline.js';
 import { preview } from './preview.js';
 import { Problems, controlFor } from './problems.js';
 import { toolbar } from './publishing.js';
 import { startsForm } from './startsform.js';
 import { stepForm } from './stepform.js';
-import { languageName } from './words.js';
+import { stepName } from './words.js';
+
+/** With more languages than this, a form shows only the default and the chosen one. */
+const LANGUAGES_SHOWN = 3;
 
 /** What the parts of the editor share. They change `menu` and then call `edited` or `rebuild`. */
 export class Editor {
     language = DEFAULT;
+    /** Whether the user has unfolded the options of a step or a button. */
+    unfolded = new WeakMap();
     #uploads = new Set();
+    /** The functions that redraw the form's `live` parts. */
+    #redraws = [];
+    #languages;
+    #languageBar;
     #form = h('form.card.mn-form', {
         novalidate: true, 'aria-label': t('menu.form'), oninput: () => this.edited(),
         onsubmit: (event) => event.preventDefault(),
@@ -32,8 +42,9 @@ export class Editor {
     #toolbar;
 
     /**
-     * `context` has the project's ID as `project`, its `settings`, `fields`, `pools`, `tags` and
-     * `links`, and `reload()`. `stored` is the response of `GET /menu`.
+     * `context` has the project's ID as `project`, its `settings`, `fields`, `pools`, `tags`,
+     * `customerTags` and `links`, `reload()` and `startAgain()`. `stored` is the response of
+     * `GET /menu`.
      */
     constructor(context, stored, draft) {
         Object.assign(this, context);
@@ -42,11 +53,13 @@ export class Editor {
         /** The step in the form, or null for the menu's starts and settings. */
         this.step = null;
         this.problems = new Problems(this, () => this.#drawProblems());
+        this.#languages = languageSet(this.texts());
+        this.#languageBar = languageBar(this, this.#languages);
         this.#outline = outline(this);
         this.#preview = preview(this);
         this.#toolbar = toolbar(this, stored);
         this.node = h('div.mn-editor', { onkeydown: (event) => this.#pressed(event) },
-            this.#toolbar.node, languageBar(this),
+            this.#toolbar.node, this.#languageBar,
             h('div.mn-panes',
                 h('section.mn-side',
                     h('section.card.mn-outline', h('h2.unseen', t('menu.outline')),
@@ -69,12 +82,53 @@ export class Editor {
         return allTexts(this.menu);
     }
 
+    /** The languages whose texts the form shows together. */
+    shownLanguages() {
+        return [...this.#languages].filter((each) => this.#languages.size <= LANGUAGES_SHOWN
+            || [DEFAULT, this.language].includes(each));
+    }
+
+    /** A part of the form that `make` builds again when the project's settings change. */
+    live(make) {
+        const node = h('div.mn-live', make());
+        this.#redraws.push(() => {
+            const path = node.contains(document.activeElement)
+                && document.activeElement.dataset.field;
+            node.replaceChildren(...h('div', make()).childNodes);
+            if (path) controlFor(node, path)?.focus({ preventScroll: true });
+        });
+        return node;
+    }
+
+    /** Follows changes made elsewhere. `load` returns the current values of part of the context. */
+    async refresh(load) {
+        const { fields } = this;
+        const current = await load();
+        const isSame = ([name, value]) => JSON.stringify(this[name]) === JSON.stringify(value);
+        // The response may be older than a field that was created here meanwhile.
+        if (fields !== this.fields || Object.entries(current).every(isSame)) return;
+        Object.assign(this, current);
+        for (const redraw of this.#redraws) redraw();
+        this.problems.mark(this.#form);
+        this.edited();
+    }
+
     homeOf(step) {
         return this.tree.find((node) => node.isHome && node.step === step);
     }
 
     /** Opens a step in the form and the preview, and focuses the control at `path`, if any. */
     open(step, path) {
+        // A button's options must be unfolded for the focus to reach them.
+        const button = step?.buttons[/^buttons\[(\d+)\]\.sets/.exec(path)?.[1]];
+        if (button) this.unfolded.set(button, true);
+        const language = path?.split('.').slice(1).find((part) => this.#languages.has(part));
+        if (language && !this.shownLanguages().includes(language)) {
+            this.speak(language);
+            const bar = languageBar(this, this.#languages);
+            this.#languageBar.replaceWith(bar);
+            this.#languageBar = bar;
+        }
         this.follow(step);
         this.#preview.show(step);
         if (path) this.#focus(path);
@@ -90,6 +144,7 @@ export class Editor {
 
     speak(language) {
         this.language = language;
+        this.#preview.forgetLanguage();
         this.#fillForm();
         this.#draw();
     }
@@ -111,6 +166,7 @@ export class Editor {
 
     remove(step) {
         const parent = this.homeOf(step).parent?.step ?? null;
+        const name = stepName(step, this.menu);
         const undo = removeStep(this.menu, step);
         this.edited();
         this.open(parent, parent ? 'text' : 'start');
@@ -120,7 +176,7 @@ export class Editor {
             this.edited();
             this.open(step, 'text');
         };
-        tell(t('menu.step.deleted', { id: step.id }), { action: { name: t('common.undo'), run } });
+        tell(t('menu.step.deleted', { name }), { action: { name: t('common.undo'), run } });
     }
 
     /** Makes saving wait for an upload. */
@@ -137,10 +193,11 @@ export class Editor {
     }
 
     #addStep() {
+        const isFirst = !this.menu.steps.length;
         const step = addStep(this.menu);
-        if (this.menu.steps.length === 1) this.menu.start = step;
+        if (isFirst) this.menu.start = step;
         this.edited();
-        this.open(step, 'type');
+        this.open(step, 'text');
     }
 
     #pressed(event) {
@@ -154,14 +211,15 @@ export class Editor {
     }
 
     #focus(path) {
-        (controlFor(this.#form, path) ?? this.#form.querySelector('[data-field]')).focus();
+        const control = controlFor(this.#form, path) ?? this.#form.querySelector('[data-field]');
+        control.closest('details')?.setAttribute('open', '');
+        control.focus();
     }
 
     #fillForm() {
-        const [head, ...rest] = this.step ? stepForm(this, this.step) : startsForm(this);
-        const note = this.language !== DEFAULT
-            && h('p.mn-version', t('menu.language.editing', { name: languageName(this.language) }));
-        this.#form.replaceChildren(head, ...[note, rest].flat(2).filter(Boolean));
+        this.#redraws = [];
+        const content = this.step ? stepForm(this, this.step) : startsForm(this);
+        this.#form.replaceChildren(...content.flat(2).filter(Boolean));
         this.#starts.setAttribute('aria-pressed', String(!this.step));
         this.problems.mark(this.#form);
     }

@@ -7,10 +7,12 @@ import { addLanguage } from '../languagepicker.js';
 import { DEFAULT, LIMITS, languagesOf } from './model.js';
 import { languageName } from './words.js';
 
-/** Offers the languages of `editor.texts()`, and calls `editor.speak(language)` with a choice. */
-export function languageBar(editor) {
+/** The default and the languages of some texts. */
+export const languageSet = (texts) => new Set([DEFAULT, ...languagesOf(texts)]);
+
+/** Offers and changes a set of languages, and calls `editor.speak(language)` with a choice. */
+export function languageBar(editor, languages = languageSet(editor.texts())) {
     const node = h('div.mn-languages', { role: 'group', 'aria-label': t('menu.language.label') });
-    const languages = new Set([DEFAULT, ...languagesOf(editor.texts())]);
 
     function choose(language) {
         editor.speak(language);

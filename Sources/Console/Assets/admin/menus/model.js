@@ -4,9 +4,13 @@
 
 export const TYPES = ['buttons', 'question', 'handover', 'end'];
 export const ICONS = { buttons: 'list', question: 'question', handover: 'person', end: 'check' };
-export const LIMITS = { steps: 100, buttons: 10, commands: 20, links: 100, languages: 20 };
+export const LIMITS = {
+    steps: 100, buttons: 10, commands: 20, links: 100, languages: 20, name: 64,
+};
 /** The key of the version that a customer gets if there is none in their language. */
 export const DEFAULT = 'default';
+
+const EFFECTS = ['tag', 'field', 'value', 'language'];
 
 /** The API's form of a text as an object of language versions. */
 export const versions = (text) => (typeof text === 'string' ? { [DEFAULT]: text } : { ...text });
@@ -26,13 +30,24 @@ export function textIn(text, language) {
 
 export const hasContactButton = ({ answer }) => answer === 'phone' || answer === 'anyPhone';
 
-export const newButton = ({ label, url = null } = {}) =>
-    ({ label: versions(label), url, step: null });
+export const newButton = ({ label, url = null, sets } = {}) => ({
+    label: versions(label), url, step: null,
+    sets: Object.fromEntries(EFFECTS.map((name) => [name, sets?.[name] ?? ''])),
+});
 
-function newStep(step) {
+/** Whether a button sets a tag, a field or the language. */
+export const hasEffects = ({ url, sets }) => url === null && Object.values(sets).some(Boolean);
+
+/** The working copy of a step of the API's document, without its targets. */
+export function newStep(step) {
     return {
         id: step.id, type: step.type, text: versions(step.text), picture: step.picture ?? null,
+        name: step.name ?? '', keywords: step.keywords ?? [],
+        formatting: structuredClone(step.formatting ?? {}),
+        retryFormatting: structuredClone(step.retryFormatting ?? {}),
         buttons: (step.buttons ?? []).map(newButton),
+        allowBack: step.allowBack ?? false, allowSkip: step.allowSkip ?? false,
+        skipLabel: versions(step.skipLabel),
         answer: step.answer ?? 'text', field: step.field ?? '', next: null,
         retry: versions(step.retry), contactLabel: versions(step.contactLabel),
         poolId: step.poolId ?? '', tags: step.tags ?? [], language: step.language ?? '',
@@ -59,41 +74,12 @@ export function fromDocument(document) {
     };
 }
 
-const OWN_FIELDS = {
-    buttons: ({ buttons }) => ({
-        buttons: buttons.map(({ label, url, step }) =>
-            ({ label: plain(label), ...(url === null ? { step: step?.id } : { url }) })),
-    }),
-    question: ({ answer, field, next, retry, contactLabel }) => ({
-        answer, field, next: next?.id, retry: plain(retry),
-        contactLabel: hasContactButton({ answer }) ? plain(contactLabel) : undefined,
-    }),
-    handover: ({ poolId, tags, language, whenClosed }) =>
-        ({ poolId: poolId || null, tags, language, whenClosed: whenClosed?.id }),
-    end: () => ({}),
-};
-
-export const stepDocument = (step) => ({
-    id: step.id, type: step.type, text: plain(step.text), picture: step.picture,
-    ...OWN_FIELDS[step.type](step),
-});
-
-/** The API document of a working copy. */
-export function toDocument(menu) {
-    return {
-        start: menu.start?.id ?? null, timeoutSeconds: menu.timeoutSeconds, back: plain(menu.back),
-        commands: menu.commands.map(({ command, description, step }) =>
-            ({ command, description: plain(description), step: step?.id })),
-        links: menu.links.map(({ linkId, step }) => ({ linkId, step: step?.id })),
-        steps: menu.steps.map(stepDocument),
-    };
-}
-
 /** The texts of a step that customers can see. */
 export function textsOf(step) {
     if (step.type === 'buttons') return [step.text, ...step.buttons.map(({ label }) => label)];
     if (step.type !== 'question') return [step.text];
-    return [step.text, step.retry, ...(hasContactButton(step) ? [step.contactLabel] : [])];
+    return [step.text, step.retry, ...(hasContactButton(step) ? [step.contactLabel] : []),
+        ...(step.allowSkip ? [step.skipLabel] : [])];
 }
 
 export const allTexts = (menu) => [
@@ -107,15 +93,6 @@ export const languagesOf = (texts) => [...new Set(texts.flatMap((text) =>
 /** Whether a customer with this language would get the default version of one of the texts. */
 export const isUntranslated = (texts, language) => language !== DEFAULT && texts.some((text) =>
     text[DEFAULT]?.trim() && !textIn({ ...text, [DEFAULT]: '' }, language));
-
-/** Appends an empty step with an unused ID. */
-export function addStep(menu) {
-    let number = menu.steps.length + 1;
-    while (menu.steps.some(({ id }) => id === `step${number}`)) number += 1;
-    const step = newStep({ id: `step${number}`, type: menu.steps.length ? 'end' : 'buttons' });
-    menu.steps.push(step);
-    return step;
-}
 
 /** Removes a step and disconnects what led to it. Returns the function that undoes this. */
 export function removeStep(menu, step) {
@@ -156,7 +133,9 @@ function starts(menu) {
     const each = (kind, name) => menu[name].map((source, at) =>
         ({ kind, field: `${name}[${at}].step`, step: source.step, source }));
     return [...(menu.start ? [{ kind: 'start', field: 'start', step: menu.start }] : []),
-        ...each('command', 'commands'), ...each('link', 'links')];
+        ...each('command', 'commands'), ...each('link', 'links'),
+        ...menu.steps.filter(({ keywords }) => keywords.length)
+            .map((step) => ({ kind: 'keyword', field: 'keywords', step }))];
 }
 
 /**

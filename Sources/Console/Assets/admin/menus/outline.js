@@ -2,8 +2,8 @@
 
 import { h, icon, reconcile } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { ICONS, isUntranslated, pathTo, textsOf } from './model.js';
-import { excerpt, wayName } from './words.js';
+import { DEFAULT, ICONS, isUntranslated, pathTo, textsOf } from './model.js';
+import { excerpt, stepName, wayName } from './words.js';
 
 /** Deeper levels are not indented further, which leaves their texts some room. */
 const MAX_INDENT = 7;
@@ -20,11 +20,14 @@ export function outline(editor) {
     function describe(each) {
         const { step, isHome, kind, level, siblings, children } = each;
         const { language } = editor;
+        const name = wayName(each, language, editor.links);
+        // A step that is named after its button shows its message instead.
+        const about = () => (step.name && step.name !== each.source?.label?.[DEFAULT]
+            ? step.name : excerpt(step, language));
         const detail = (kind === 'url' && each.source.url) || (!step && t('menu.noTarget'))
-            || (isHome ? excerpt(step, language) : t('menu.goesTo', { step: step.id }));
+            || (isHome ? about() : t('menu.goesTo', { step: stepName(step, editor.menu) }));
         return {
-            level, detail, isHome, place: siblings.indexOf(each) + 1, size: siblings.length,
-            name: wayName(each, language, editor.links),
+            level, name, detail, isHome, place: siblings.indexOf(each) + 1, size: siblings.length,
             type: isHome && step.type,
             mark: isHome ? ICONS[step.type]
                 : (step && 'back') || (kind === 'url' ? 'link' : 'plus'),
@@ -80,8 +83,9 @@ export function outline(editor) {
     }
 
     /** A row without a step opens the control that gives it one. */
-    function choose({ step, parent, field }, movesFocus) {
-        if (step) editor.open(step, movesFocus ? 'text' : null);
+    function choose({ kind, step, parent, field }, movesFocus) {
+        if (kind === 'keyword') editor.open(step, field);
+        else if (step) editor.open(step, movesFocus ? 'text' : null);
         else editor.open(parent?.step ?? null, field);
     }
 

@@ -3,18 +3,17 @@
 import { face, h, icon, iconButton, reconcile } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { inform } from '../../lib/notice.js';
-import { DEFAULT, hasContactButton, stepDocument, textIn } from './model.js';
+import { previewNodes, versionIn } from '../formatted.js';
+import { stepDocument } from './document.js';
+import { DEFAULT, hasContactButton, textIn } from './model.js';
 import { pictureOf } from './picture.js';
-import { Walk, backFrom } from './walk.js';
-import { builtIn, retryHint } from './words.js';
+import { Walk, addedButtons } from './walk.js';
+import { builtIn, effectNames, retryHint } from './words.js';
 
-const PLACEHOLDER = /(\{[\w.]+\})/;
-
-/** A text as children of an element, with its placeholders marked. */
-export const withPlaceholders = (text) => text.split(PLACEHOLDER)
-    .map((part, at) => (at % 2 ? h('var', part) : part));
-
-/** Returns { node, draw(), show(step) }. Without a step, `show` starts a new conversation. */
+/**
+ * Returns { node, draw(), show(step), forgetLanguage() }. Without a step, `show` starts a new
+ * conversation.
+ */
 export function preview(editor) {
     const { menu } = editor;
     const walk = new Walk(menu, editor.settings.botUsername,
@@ -39,8 +38,10 @@ export function preview(editor) {
             h('button.bare', { type: 'submit', 'aria-label': t('menu.preview.send') },
                 icon('send'))),
         closed);
-    const words = (text) => textIn(text, editor.language);
-    const lang = () => (editor.language === DEFAULT ? null : editor.language);
+    const languageOf = (entry) => entry.language ?? editor.language;
+    const words = (text, entry) => textIn(text, languageOf(entry));
+    const lang = (entry) => (languageOf(entry) === DEFAULT ? null : languageOf(entry));
+    const asksPhone = ({ step }) => step.type === 'question' && hasContactButton(step);
 
     /** Does what the customer does, and opens the step that it leads to. */
     function act(action) {
@@ -63,23 +64,34 @@ export function preview(editor) {
         event.preventDefault();
         const text = input.value.trim();
         input.value = '';
-        if (text) act(() => walk.say(text));
+        if (text) act(() => walk.say(text, editor.language));
     }
 
     function keys(entry) {
         const key = (button, label, onclick) => h('button', {
-            type: 'button', lang: lang(), disabled: entry !== walk.prompt, onclick,
+            type: 'button', lang: lang(entry), disabled: entry !== walk.prompt, onclick,
             'aria-current': entry.pressed === button ? 'true' : null,
         }, h('bdi', label), typeof button.url === 'string' && icon('link'));
         const press = (button) => (typeof button.url === 'string'
             ? inform(t('menu.preview.opens'), { detail: button.url })
             : act(() => walk.press(button)));
-        return h('div.mn-keys',
-            entry.step.buttons.map((button, at) => key(button,
-                words(button.label) || t('menu.way.unlabelled'),
+        const own = entry.step.type === 'buttons' ? entry.step.buttons : [];
+        const all = [
+            ...own.map((button, at) => key(button,
+                words(button.label, entry) || t('menu.way.unlabelled'),
                 () => press(entry.step.buttons[at]))),
-            backFrom(entry.path) && key('back',
-                words(menu.back) || builtIn('back', editor.language), () => press('back')));
+            ...addedButtons(menu, entry, languageOf(entry))
+                .map(([name, label]) => key(name, label, () => press(name)))];
+        return all.length > 0 && h('div.mn-keys', all);
+    }
+
+    /** The buttons that replace the keyboard at a question for a phone number. */
+    function phoneKeys(entry) {
+        const key = (label, action) => h('button',
+            { type: 'button', lang: lang(entry), onclick: () => act(action) }, label);
+        return [key(contactLabel(entry), () => walk.shareContact()),
+            ...addedButtons(menu, entry, languageOf(entry))
+                .map(([, label]) => key(label, () => walk.say(label, editor.language)))];
     }
 
     function outcome({ step, owed }) {
@@ -89,30 +101,37 @@ export function preview(editor) {
         return pool ? t('menu.note.handoverTo', pool) : t('menu.note.handover');
     }
 
-    const contactLabel = (step) => words(step.contactLabel) || builtIn('contact', editor.language);
+    const contactLabel = (entry) => words(entry.step.contactLabel, entry)
+        || builtIn('contact', languageOf(entry));
 
     /** Why the question is asked again, where the server says so. */
-    function reason({ step, isRetry, readings }) {
-        if (readings) return retryHint('ambiguous', readings, editor.language);
-        return isRetry && step.answer === 'phone' && !words(step.retry)
-            && retryHint('pressButton', [contactLabel(step)], editor.language);
+    function reason(entry) {
+        const { step, isRetry, readings } = entry;
+        if (readings) return retryHint('ambiguous', readings, languageOf(entry));
+        return isRetry && step.answer === 'phone' && !words(step.retry, entry)
+            && retryHint('pressButton', [contactLabel(entry)], languageOf(entry));
     }
 
     function message(entry) {
         const { step, isRetry } = entry;
-        const retry = isRetry && words(step.retry);
-        const text = [reason(entry), retry || words(step.text)].filter(Boolean).join('\n\n');
+        const version = isRetry && words(step.retry, entry)
+            ? versionIn(step.retry, step.retryFormatting, languageOf(entry))
+            : versionIn(step.text, step.formatting, languageOf(entry));
+        const why = reason(entry);
         const picture = !isRetry && pictureOf(editor.project, step);
+        const isLast = ['end', 'handover'].includes(step.type);
+        const text = version.text
+            ? h('p', { dir: 'auto', lang: lang(entry) }, why && `${why}\n\n`, previewNodes(version))
+            : h('p.mn-sample', t('menu.preview.noText'));
         return h('div.mn-message',
-            (text || picture || step.type !== 'handover') && h('div.mn-bubble', picture,
-                text ? h('p', { dir: 'auto', lang: lang() }, withPlaceholders(text))
-                    : h('p.mn-sample', t('menu.preview.noText'))),
-            step.type === 'buttons' && keys(entry),
-            ['end', 'handover'].includes(step.type) && h('p.mn-note', outcome(entry)));
+            Boolean(version.text || picture || step.type !== 'handover')
+                && h('div.mn-bubble', picture, text),
+            isLast ? h('p.mn-note', outcome(entry)) : !asksPhone(entry) && keys(entry));
     }
 
     function element({ key: entry }) {
         if (entry.step) return message(entry);
+        if (entry.sets) return h('p.mn-note', effectNames(entry.sets, editor.fields).join(' · '));
         if (entry.note) return h('p.mn-note', t(`menu.note.${entry.note}`));
         return h('div.mn-bubble.mn-own', entry.sample
             ? h('p.mn-sample', t(`menu.sample.${entry.sample}`))
@@ -125,12 +144,9 @@ export function preview(editor) {
         reconcile(chat, walk.entries.map((entry) => ({
             key: entry,
             stamp: JSON.stringify(entry.step
-                && [stepDocument(entry.step), entry === prompt, editor.language, menu.back]),
+                && [stepDocument(entry.step), entry === prompt, languageOf(entry), menu.back]),
         })), element);
-        const asksPhone = prompt?.step.type === 'question' && hasContactButton(prompt.step);
-        keyboard.replaceChildren(asksPhone ? h('button',
-            { type: 'button', lang: lang(), onclick: () => act(() => walk.shareContact()) },
-            contactLabel(prompt.step)) : '');
+        keyboard.replaceChildren(...(prompt && asksPhone(prompt) ? phoneKeys(prompt) : []));
         closed.hidden = !menu.steps.some((step) => step.type === 'handover' && step.whenClosed);
         if (isAtEnd) chat.scrollTop = chat.scrollHeight;
     }
@@ -142,5 +158,5 @@ export function preview(editor) {
         chat.scrollTop = chat.scrollHeight;
     }
 
-    return { node, draw, show };
+    return { node, draw, show, forgetLanguage: () => walk.forgetLanguage() };
 }

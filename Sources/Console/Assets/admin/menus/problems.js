@@ -4,8 +4,8 @@ import { post } from '../../lib/api.js';
 import { h, icon, set } from '../../lib/dom.js';
 import { has, t, textOr } from '../../lib/i18n.js';
 import { explain } from '../../lib/notice.js';
-import { toDocument } from './model.js';
-import { wayName } from './words.js';
+import { toDocument } from './document.js';
+import { stepName, wayName } from './words.js';
 
 /** The pause in typing after which the menu is checked, in milliseconds. */
 const PAUSE = 400;
@@ -20,6 +20,10 @@ export function controlFor(form, path) {
     return find(path) ?? find(path.replace(/\.step$/, '.url'))
         ?? (shorter && shorter !== path ? controlFor(form, shorter) : null);
 }
+
+/** The path within a step. A text's formatting belongs to the text's control. */
+export const pathInStep = (field) => field.replace(STEP_PATH, '')
+    .replace(/^formatting/, 'text').replace(/^retryFormatting/, 'retry');
 
 export class Problems {
     /** As { step, path, text, isBlocking }. `step` is null for the menu as a whole. */
@@ -60,16 +64,16 @@ export class Problems {
         const turn = this.#turn;
         const { menu, project } = this.#editor;
         const steps = [...menu.steps];
-        const located = (field, text, isBlocking) => ({
-            step: steps[STEP_PATH.exec(field)?.[1]] ?? null, path: field.replace(STEP_PATH, ''),
-            text, isBlocking,
-        });
+        const stepAt = (field) => steps[STEP_PATH.exec(field)?.[1]] ?? null;
+        const located = (field, text, isBlocking) => (
+            { step: stepAt(field), path: pathInStep(field), text, isBlocking });
+        const keywordAt = (field) => stepAt(field)?.keywords[/keywords\[(\d+)/.exec(field)?.[1]];
         let found = this.all;
         let failure = null;
         try {
             const { data } = await post(`/projects/${project}/menu/check`, toDocument(menu));
-            found = data.problems.map(({ code, field, text, blocking }) => located(
-                field, textOr(`menu.problem.${code}`, text), blocking));
+            found = data.problems.map(({ code, field, text, blocking }) => located(field,
+                textOr(`menu.problem.${code}`, text, { keyword: keywordAt(field) }), blocking));
         } catch (problem) {
             if (problem.code !== 'invalid') failure = problem;
             // The server checks nothing else while a value is invalid.
@@ -85,8 +89,10 @@ export class Problems {
     #place({ step, path }) {
         const { menu, language, links } = this.#editor;
         const button = /^buttons\[(\d+)\]/.exec(path);
-        if (button) return t('menu.stepButton', { id: step?.id, number: Number(button[1]) + 1 });
-        if (step) return t('menu.stepNamed', { id: step.id });
+        if (step) {
+            const name = stepName(step, menu);
+            return button ? t('menu.stepButton', { name, number: Number(button[1]) + 1 }) : name;
+        }
         const [, name, at] = /^(command|link)s\[(\d+)\]/.exec(path) ?? [];
         const source = name && menu[`${name}s`][at];
         return source ? wayName({ kind: name, source }, language, links) : t('menu.starts');
@@ -123,6 +129,7 @@ export class Problems {
                 { id: `menu-problem${at}` }, text);
             const row = control?.closest?.('.mn-entry, .field, fieldset');
             if (row) {
+                row.closest('details')?.setAttribute('open', '');
                 row.append(error);
                 describe(control, error.id, true, isBlocking);
             } else form.querySelector('header').after(error);
@@ -141,6 +148,7 @@ function describe(control, id, isOn, isInvalid = false) {
 
 /** The rule for a value that the server refuses, in the page's language if it is a common one. */
 function invalidText(problem) {
-    const name = problem.field.split('.').findLast((each) => has(`menu.invalid.${each}`));
+    const name = problem.field.split(/[.[]/)
+        .findLast((each) => has(`menu.invalid.${each}`));
     return name ? t(`menu.invalid.${name}`) : explain(problem, false);
 }

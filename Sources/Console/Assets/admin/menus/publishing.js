@@ -11,12 +11,11 @@ import { ruleName } from '../../lib/words.js';
 import { readMe } from '../../state/load.js';
 import { pill } from '../page.js';
 import { updateChildren } from '../refresh.js';
-import { DEFAULT, fromDocument, toDocument } from './model.js';
+import { toDocument } from './document.js';
+import { fromDocument } from './model.js';
+import { pathInStep } from './problems.js';
 
 await loadTexts('menu');
-
-/** The step, the control and the language in the path of a text. */
-const TEXT_PATH = /^(?:steps\[(\d+)\]\.)?((?:\w+\[\d+\]\.)?\w+)(?:\.(.+))?$/;
 
 const canonical = (document) => JSON.stringify(document && toDocument(fromDocument(document)));
 
@@ -83,9 +82,8 @@ export function toolbar(editor, stored) {
                 t('menu.programLink'));
             said.append(...parts('menu.programIsOn', { settings }));
         } else if (problem.code === 'text_blocked') {
-            const [, place, control, language = DEFAULT] = TEXT_PATH.exec(problem.field) ?? [];
-            editor.speak(language);
-            editor.open(editor.menu.steps[place] ?? null, control);
+            const place = /^steps\[(\d+)/.exec(problem.field)?.[1];
+            editor.open(editor.menu.steps[place] ?? null, pathInStep(problem.field));
             said.append(t('menu.blocked', { rule: ruleName(problem.body.moderation?.rule) }));
         } else if (['invalid', 'menu_incomplete'].includes(problem.code) && await isBlocked()) {
             said.append(problem.code === 'invalid' ? t('menu.notSaved') : t('menu.notPublished'));

@@ -7,18 +7,21 @@ import { language, t } from '../../lib/i18n.js';
 import { empty, table, tiles } from '../page.js';
 import { reportView } from '../reports/view.js';
 import { ICONS, fromDocument, treeOf } from './model.js';
-import { excerpt } from './words.js';
+import { excerpt, stepName } from './words.js';
 
 const ENDINGS = ['handedOver', 'ended', 'left'];
 const OUTCOMES = ['continued', ...ENDINGS];
 const NOBODY = { reached: 0, continued: 0, handedOver: 0, ended: 0, left: 0 };
 const MAX_INDENT = 4;
 
-function stepCell(id, node) {
+/** `name` is what the server calls a step that the published menu does not have. */
+function stepCell(node, menu, name) {
+    const title = node ? stepName(node.step, menu) : name ?? t('menu.report.removedStep');
+    const detail = !node ? t('menu.report.removed')
+        : node.step.name ? excerpt(node.step, language) : t(`menu.type.${node.step.type}`);
     const cell = h('div.mn-reported',
         h(`span.mn-mark.mn-${node?.step.type ?? 'other'}`, icon(ICONS[node?.step.type] ?? 'trash')),
-        h('span.mn-words', h('span.mn-name', id), ' ',
-            h('bdi.mn-detail', node ? excerpt(node.step, language) : t('menu.report.removed'))));
+        h('span.mn-words', h('bdi.mn-name', title), ' ', h('bdi.mn-detail', detail)));
     cell.style.setProperty('--indent', Math.min((node?.level ?? 1) - 1, MAX_INDENT));
     return cell;
 }
@@ -31,13 +34,15 @@ function content({ conversations, steps }, published) {
         return empty(t('menu.report.none'),
             published ? t('menu.report.noneText') : t('menu.report.neverPublished'));
     }
-    const nodes = new Map((published ? treeOf(fromDocument(published)) : [])
+    const menu = published && fromDocument(published);
+    const nodes = new Map((menu ? treeOf(menu) : [])
         .filter(({ isHome }) => isHome).map((node) => [node.step.id, node]));
     const rows = [...new Set([...nodes.keys(), ...steps.map(({ step }) => step)])].map((id) => {
         const counts = steps.find(({ step }) => step === id) ?? NOBODY;
         const bar = svg('svg', { class: 'mn-bar', 'aria-hidden': 'true' }, svg('rect',
             { width: `${counts.reached / conversations * 100}%`, height: '100%', rx: 3 }));
-        return [stepCell(id, nodes.get(id)), [share(counts.reached, conversations), bar],
+        return [stepCell(nodes.get(id), menu, counts.name === id ? null : counts.name),
+            [share(counts.reached, conversations), bar],
             ...OUTCOMES.map((name) => [h('span.mn-column', t(`menu.count.${name}`)),
                 share(counts[name], counts[name] && counts.reached)])];
     });

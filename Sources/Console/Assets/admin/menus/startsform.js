@@ -1,14 +1,12 @@
 // The form of the menu as a whole: what starts it, its timeout, and the label of Back.
 
-import { field } from '../../lib/dialog.js';
 import { h, set } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { plain } from '../../lib/typed.js';
 import { period } from '../projects/controls.js';
 import { validate } from '../projects/validation.js';
-import {
-    choiceControl, entryList, group, targetControl, targetField, textControl,
-} from './controls.js';
+import { choiceControl, entryList, group, targetControl, targetField } from './controls.js';
+import { textField, textInputs } from './texts.js';
 import { builtIn } from './words.js';
 
 const TIMEOUT_SECONDS = { min: 1, max: 3600 };
@@ -29,10 +27,8 @@ function commandList(editor) {
                 oninput: ({ target: { value } }) => {
                     entry.command = plain(value).replace(/^\//, '').toLowerCase();
                 },
-            }), textControl(editor, entry.description, `${path}.description`, {
-                label: t('menu.command.descriptionOf', { name }),
-                fallback: t('menu.command.description'),
-            })),
+            }), textInputs(editor, entry.description, `${path}.description`,
+                t('menu.command.descriptionOf', { name }), () => t('menu.command.description'))),
             target(editor, entry, path, name)],
     });
 }
@@ -80,7 +76,9 @@ export function startsForm(editor) {
         group(t('menu.command.title'), t('menu.command.hint'), commandList(editor)),
         group(t('menu.link.title'), t('menu.link.hint'), linkList(editor)),
         timeoutField(menu),
-        field(t('menu.back'), textControl(editor, menu.back, 'back',
-            { fallback: builtIn('back', editor.language) })),
+        textField(editor, menu.back, 'back', t('menu.back'),
+            (language) => builtIn('back', language)),
+        h('div', h('button', { type: 'button', onclick: () => editor.startAgain() },
+            t('menu.template.again'))),
     ];
 }

@@ -3,20 +3,17 @@
 import { languageName as tagName } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { shortened } from '../../lib/text.js';
-import { DEFAULT, textIn } from './model.js';
+import { DEFAULT, textIn, versions } from './model.js';
 
 await loadTexts('menu');
 
 const EXCERPT_LENGTH = 60;
-
-/** The server's placeholders, which the catalogues would take for their own. */
-export const PLACEHOLDERS = {
-    customer: '{customer}', project: '{project}', field: '{customer.KEY}',
-};
+const NAME_LENGTH = 40;
 
 /** The texts that the server uses where none is given. They follow the customer's language. */
 const BUILT_IN = {
     back: { [DEFAULT]: '‹ Back', zh: '‹ 返回' },
+    skip: { [DEFAULT]: 'Skip', zh: '跳过' },
     contact: { [DEFAULT]: 'Share my phone number', zh: '分享我的手机号' },
     ambiguous: {
         [DEFAULT]: 'This number can be read in two ways. Please send {1} or {2}.',
@@ -54,6 +51,26 @@ export function languageName(code) {
     return code === DEFAULT ? t('menu.language.default') : tagName(code);
 }
 
+/**
+ * What people call a step: its name, the start of its message, the label of a button in `menu` that
+ * leads to it, or its type. The step is one of a working copy, or of the API's document.
+ */
+export function stepName(step, menu) {
+    const line = textIn(versions(step.text), DEFAULT).trim().split('\n')[0].trim();
+    const label = () => menu?.steps.flatMap((each) => (each.type === 'buttons' ? each.buttons : []))
+        .find((button) => button.step === step)?.label[DEFAULT];
+    return step.name?.trim() || shortened(line, NAME_LENGTH) || label()
+        || t(`menu.type.${step.type}`);
+}
+
+/** What a button sets, as a list of phrases. */
+export function effectNames({ tag, field, value, language }, fields) {
+    const label = fields.find(({ key }) => key === field)?.label ?? field;
+    return [
+        tag && t('menu.effect.tag', { tag }), field && t('menu.effect.field', { label, value }),
+        language && t('menu.effect.language', { name: tagName(language) })].filter(Boolean);
+}
+
 /** The beginning of a step's message, or its type if it has none. */
 export function excerpt(step, language) {
     const text = textIn(step.text, language).replace(/\s+/g, ' ').trim();
@@ -61,7 +78,8 @@ export function excerpt(step, language) {
 }
 
 /** What leads to a node of the tree: a button's label, a command, a link, or a rule. */
-export function wayName({ kind, source }, language, links) {
+export function wayName({ kind, source, step }, language, links) {
+    if (kind === 'keyword') return t('menu.way.keyword', { name: step.keywords.join(', ') });
     if (source?.label) return textIn(source.label, language) || t('menu.way.unlabelled');
     if (kind === 'command') {
         return source.command ? `/${source.command}` : t('menu.way.unlabelled');
