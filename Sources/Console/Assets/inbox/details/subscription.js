@@ -6,11 +6,14 @@ import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { alertOf } from '../../lib/notice.js';
 import { loadTalk } from '../../state/load.js';
-import { isErased, isWritable, manages, may } from '../../state/store.js';
+import { isErased, isWritable, manages, may, project } from '../../state/store.js';
 
-/** Whether the button is offered for a session's customer. */
-export const mayChangeSubscription = (each) => !isErased(each) && isWritable()
-    && (manages(each.project) || may(each.project, 'reply'));
+/** Whether the button is offered. A project without broadcasts offers only to undo. */
+export function mayChangeSubscription(each) {
+    const visible = Object.values(project(each.project).visibleFeatures ?? {}).flat();
+    return (visible.includes('broadcasts') || Boolean(each.customer.isUnsubscribed))
+        && !isErased(each) && isWritable() && (manages(each.project) || may(each.project, 'reply'));
+}
 
 /** The value of the panel's Broadcasts row, or false if there is nothing to show. */
 export function subscriptionFact(each) {
@@ -26,16 +29,17 @@ export function subscriptionFact(each) {
         h('span', t(`panel.subscription.${by ?? 'subscribed'}`)), button);
 }
 
-function confirm({ id, project, customer }, verb) {
+function confirm(each, verb) {
+    const { customer } = each;
     const text = customer.unsubscribedBy === 'import' ? t('panel.resubscribeImportedText')
         : t(`panel.${verb}Text`);
     formDialog(t(`panel.${verb}Title`, customer), h('p', text), {
         verb: t(`panel.${verb}`),
         late: (problem) => alertOf(problem, null, customer.name),
         submit: async () => {
-            await put(`/projects/${project}/customers/${customer.id}/subscription`,
+            await put(`/projects/${each.project}/customers/${customer.id}/subscription`,
                 { isUnsubscribed: verb === 'unsubscribe' });
-            loadTalk(id);
+            loadTalk(each.id);
         },
     });
 }
