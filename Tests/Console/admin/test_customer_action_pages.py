@@ -70,7 +70,8 @@ def test_an_agent_unsubscribes_and_cannot_undo_the_customers_choice(office: Offi
     expect(facts).not_to_contain_text("Broadcasts")
     office.admin.put(f"/api/v1/projects/{office.project}", {"features": ["broadcasts"]})
 
-    for label, state in (("Unsubscribe", "Unsubscribed by staff"), ("Subscribe again", "Subscribed")):
+    steps = {"Unsubscribe": "Unsubscribed by staff", "Subscribe again": "Subscribed"}
+    for label, state in steps.items():
         facts.get_by_role("button", name=label).click()
         page.get_by_role("dialog").get_by_role("button", name=label).click()
         expect(facts.get_by_text(state, exact=True)).to_be_visible()

@@ -133,6 +133,14 @@ class Workload:
         for content in self.dice.sample(CONTENTS, len(CONTENTS)):
             self._update(project, user, "message", message_id=next(self.office.numbers), **content)
 
+    def customer_stops(self, project: str, user: int) -> None:
+        self.office.customer_writes("Marta", self.dice.choice(["/stop", "/stop it"]), user, project)
+
+    def manager_changes_a_subscription(self, project: str, user: int) -> None:
+        for is_unsubscribed in (True, False):
+            self.agents["Mia"].put(f"/api/v1/projects/{project}/customers/{user}/subscription",
+                                   {"isUnsubscribed": is_unsubscribed})
+
     def customer_edits(self, project: str, user: int) -> None:
         number = int((self._last(user, "customer") or {"number": 1})["number"])
         self._update(project, user, "edited_message", message_id=number, text="No secret",

@@ -19,12 +19,14 @@ class Shop:
     def __init__(self, desk: Desk) -> None:
         self.desk, self.admin, self.path = desk, desk.admin, f"/api/v1/projects/{desk.id}"
         self.actions = f"{self.path}/customer-actions"
-        self.admin.put(f"{self.path}/customer-schema", {"tags": [{"name": "VIP"}, {"name": "Late"}]})
+        self.admin.put(f"{self.path}/customer-schema",
+                       {"tags": [{"name": "VIP"}, {"name": "Late"}]})
 
     def add(self, count: int) -> None:
         """Imports the customers from 1 on. The even ones are VIPs."""
         rows = b"".join(b"%d,%s\n" % (n, b"" if n % 2 else b"VIP") for n in range(1, count + 1))
-        headers = {"Cookie": self.admin.cookie, "Origin": self.admin.url, "Content-Type": "text/csv"}
+        headers = {"Cookie": self.admin.cookie, "Origin": self.admin.url,
+                   "Content-Type": "text/csv"}
         request(self.admin.url, "POST", f"{self.path}/customers/import", headers,
                 b"telegramId,tags\n" + rows)
         wait_until("they are listed", lambda: self.customers()["total"] == count, 60)
@@ -47,7 +49,8 @@ class Shop:
         return done["total"], done["changed"]
 
     def acts(self) -> list[str]:
-        return [line["act"] for line in self.admin.get("/api/v1/audit", project=self.desk.id)["items"]]
+        lines = self.admin.get("/api/v1/audit", project=self.desk.id)["items"]
+        return [line["act"] for line in lines]
 
     def subscription(self, user: int) -> str:
         return f"{self.path}/customers/{user}/subscription"
@@ -66,12 +69,14 @@ def test_actions_change_exactly_the_listed_customers(shop: Shop) -> None:
     segment = shop.admin.post(f"{shop.path}/segments", {"name": "a", "filter": {"tags": ["Late"]}})
     assert shop.run("unsubscribe", segment=segment["id"]) == (4, 4)
     page = shop.customers(unsubscribed="true", limit=3)
-    assert (page["total"], [(each["telegramId"], each["unsubscribedBy"]) for each in page["items"]]) == (
-        4, [("2", "staff"), ("4", "staff"), ("6", "staff")])
+    assert page["total"] == 4
+    assert [(each["telegramId"], each["unsubscribedBy"]) for each in page["items"]] == [
+        ("2", "staff"), ("4", "staff"), ("6", "staff")]
     assert shop.customers(unsubscribed="false")["total"] == 6
     shop.desk.write(2, "/stop")
     assert shop.run("resubscribe", filter={}, unsubscribed=True) == (4, 3)
-    assert shop.acts().count("startedCustomerAction") == len(shop.admin.get(shop.actions)["items"]) == 5
+    assert shop.acts().count("startedCustomerAction") == 5
+    assert len(shop.admin.get(shop.actions)["items"]) == 5
 
 
 def test_a_doubtful_request_selects_nobody(shop: Shop) -> None:
