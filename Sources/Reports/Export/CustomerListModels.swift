@@ -53,17 +53,20 @@ extension API {
 /// of the schema does not shift the columns.
 package struct CustomerCSV: Sendable {
     private let schema: CustomerSchema
+    private let unsubscribed: UnsubscribedCustomers
     private let zone: Zone
 
     /// A table with a column for each of the schema's fields.
-    package init(_ schema: CustomerSchema, zone: Zone) { (self.schema, self.zone) = (schema, zone) }
+    package init(_ schema: CustomerSchema, unsubscribed: UnsubscribedCustomers, zone: Zone) {
+        (self.schema, self.unsubscribed, self.zone) = (schema, unsubscribed, zone)
+    }
 
     /// The header row. The prefix keeps a field's key apart from the fixed columns.
     package var header: [UInt8] {
         let fixed = [
             "telegramId", "name", "username", "language", "linkId", "link", "lastActiveAt", "tags",
         ]
-        return CSV.bytes([fixed + schema.fields.map { "fields.\($0.key)" }])
+        return CSV.bytes([fixed + schema.fields.map { "fields.\($0.key)" } + ["unsubscribed"]])
     }
 
     /// The rows of some customers, given the names of their links.
@@ -86,5 +89,6 @@ package struct CustomerCSV: Sendable {
             return field.kind == .number ? value : CSV.cell(value)
         }
         return (fixed.map(CSV.cell) + fields).joined(separator: ",")
+            + ",\(unsubscribed[record.user] != nil)"
     }
 }

@@ -163,11 +163,11 @@ def test_the_command_maps_previews_and_reports(shop: Shop, tmp_path: Path) -> No
 
 def test_evicted_customers_are_restored_only_to_be_changed(
         new_cluster: Callable[..., Any], new_desk: Callable[..., Desk]) -> None:
-    cluster = new_cluster(1, changes={"limits": {"evictionSeconds": 1}})
+    cluster = new_cluster(own_telegram=True, changes={"limits": {"evictionSeconds": 1}})
     shop, node = Shop(new_desk(on=cluster)), cluster[1]
 
     def evicted() -> int:
-        metrics = request(node.operations_url, "GET", "/metrics").body.decode()
+        metrics = request(f"http://{node.operations}", "GET", "/metrics").body.decode()
         return int(metrics.split("\nroundhouse_sessions_evicted ")[1].split()[0])
 
     shop.send(numbered(300))
@@ -182,7 +182,7 @@ def test_evicted_customers_are_restored_only_to_be_changed(
 def test_the_command_survives_the_leaders_death(
         new_cluster: Callable[..., Any], new_desk: Callable[..., Desk], tmp_path: Path,
         through_leader: bool) -> None:
-    cluster, rows = new_cluster(3), 6_000
+    cluster, rows = new_cluster(3, own_telegram=True), 6_000
     shop, leader = Shop(new_desk(on=cluster)), cluster.wait_leader()
     follower = next(node for node in cluster.nodes if node is not leader)
     file, before = tmp_path / "list.csv", leader.status()["applied"]

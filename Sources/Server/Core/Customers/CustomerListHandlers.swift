@@ -36,8 +36,9 @@ struct CustomerListHandlers: Handlers {
             filter, text: Text(text), isUnsubscribed: try call.unsubscribed)
         let query = CustomerQuery(selected, of: project, in: state, at: logTime)
         if let form = try call.csv {
+            let unsubscribed = state.unsubscribedCustomers(of: project)
             let export = CustomerExport(
-                query: query, table: CustomerCSV(schema, zone: zone),
+                query: query, table: CustomerCSV(schema, unsubscribed: unsubscribed, zone: zone),
                 index: min(appliedIndex, stores.state.writtenIndex).rawValue)
             return try begin(export, as: form, of: project, segment: segment, call)
         }
