@@ -1,4 +1,5 @@
 import APIModels
+import Base
 import Foundation
 import HTTP
 import HTTPService
