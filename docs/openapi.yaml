@@ -4017,8 +4017,8 @@ paths:
           in: query
           description: >-
             `csv` returns all matching customers by Telegram ID, with a column `fields.KEY` for each field and a last
-            column `unsubscribed`. It ignores
-            `order`, `limit` and `cursor`. It writes an audit entry first, so it needs a quorum and feature level 4.
+            column `unsubscribed`. It ignores `order`, `limit` and `cursor`. It writes an audit entry first, so it
+            needs a quorum and feature level 4.
           schema: {type: string, enum: [json, csv], default: json}
         - {$ref: '#/components/parameters/Zone'}
         - {$ref: '#/components/parameters/BOM'}

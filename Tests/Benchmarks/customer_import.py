@@ -98,8 +98,9 @@ def main() -> int:
     failures = [failure for run in small + large for failure in run.failures]
     if growth > MAX_GROWTH:
         failures.append(f"ten times the rows took {growth:.1f} times as long")
+    header = ["Rows", "Seconds", "Rows per second", "Longest stall in ms", "Memory in MiB"]
     lines = [
-        *page.table(["Rows", "Seconds", "Rows per second", "Longest stall in ms", "Memory in MiB"], [
+        *page.table(header, [
             [f"{run.rows:,} {run.label}", f"{run.seconds:.2f}", f"{run.rows / run.seconds:,.0f}",
              f"{run.stall_ms:.1f}" + (": MISSED" if run.stall_ms > MAX_STALL_MS else ""),
              run.peak_mib] for run in small + large]),

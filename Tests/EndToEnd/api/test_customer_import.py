@@ -57,8 +57,8 @@ class Shop:
         """The lines of an import that is under way."""
         with contextlib.closing(http.client.HTTPConnection(
                 urllib.parse.urlsplit(node.url).netloc, timeout=60)) as connection:
-            connection.request(
-                "POST", f"{self.path}/customers/import", file, self.headers(self.admin.at(node.url)))
+            headers = self.headers(self.admin.at(node.url))
+            connection.request("POST", f"{self.path}/customers/import", file, headers)
             yield map(json.loads, connection.getresponse())
 
     def export(self) -> bytes:
