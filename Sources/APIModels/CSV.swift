@@ -27,24 +27,46 @@ package enum CSV {
     /// A spreadsheet that splits at semicolons or tabs ignores our quotes, because they do not
     /// start one of its fields. It starts a new cell after each such separator and line break in
     /// the text, so a formula there gets an apostrophe too.
-    package static func cell(_ text: String) -> String {
+    package static func cell(_ text: String) -> String { cell(text, isReversible: false) }
+
+    /// A cell from which `unguarded` recovers the text: a formula that already has an apostrophe
+    /// gets another.
+    package static func reversibleCell(_ text: String) -> String { cell(text, isReversible: true) }
+
+    /// The content of a cell without the apostrophes that guard against formulas.
+    static func unguarded(_ content: String) -> String {
+        guard content.utf8.contains(apostrophe) else { return content }
+        let bytes = Array(content.utf8)
+        let kept = bytes.indices.filter { place in
+            bytes[place] != apostrophe || (place > 0 && !isBreak(bytes[place - 1]))
+                || !startsFormula(bytes[place...].drop { $0 == apostrophe })
+        }
+        return String(decoding: kept.map { bytes[$0] }, as: UTF8.self)
+    }
+
+    private static func cell(_ text: String, isReversible: Bool) -> String {
+        func needsGuard(_ rest: ArraySlice<UInt8>) -> Bool {
+            startsFormula(rest.drop { isReversible && $0 == apostrophe })
+        }
         // By bytes: a quote followed by a combining mark is a different Character.
         let bytes = Array(text.utf8)
         var cell: [UInt8] = []
         cell.reserveCapacity(bytes.count + 2)
         var needsQuotes = false
-        if bytes.first == tab || bytes.first == carriageReturn || startsFormula(bytes[...]) {
+        if bytes.first == tab || bytes.first == carriageReturn || needsGuard(bytes[...]) {
             cell.append(apostrophe)
         }
         for (place, byte) in bytes.enumerated() {
             cell.append(byte)
             if byte == quote { cell.append(quote) }
-            let isBreak =
-                byte == semicolon || byte == tab || byte == carriageReturn || byte == lineFeed
-            if isBreak, startsFormula(bytes[(place + 1)...]) { cell.append(apostrophe) }
-            if isBreak || byte == quote || byte == comma { needsQuotes = true }
+            if isBreak(byte), needsGuard(bytes[(place + 1)...]) { cell.append(apostrophe) }
+            if isBreak(byte) || byte == quote || byte == comma { needsQuotes = true }
         }
         return String(decoding: needsQuotes ? [quote] + cell + [quote] : cell, as: UTF8.self)
+    }
+
+    private static func isBreak(_ byte: UInt8) -> Bool {
+        byte == semicolon || byte == tab || byte == carriageReturn || byte == lineFeed
     }
 
     /// Whether a formula sign comes first, after the spaces and quotes that importers strip.

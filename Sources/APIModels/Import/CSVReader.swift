@@ -18,6 +18,11 @@ package struct CSVReader: Sendable {
         package subscript(column: Int?) -> String {
             column.flatMap { $0 < cells.count ? cells[$0] : nil } ?? ""
         }
+
+        /// Whether it has content beyond the last column of a header.
+        func exceeds(_ header: Record) -> Bool {
+            cells.dropFirst(header.cells.count).contains { !$0.isEmpty }
+        }
     }
 
     /// Why a file cannot be read.
@@ -46,6 +51,10 @@ package struct CSVReader: Sendable {
 
     /// The header row. It is known before the first record is returned.
     package private(set) var header: Record?
+    /// Whether a row with content beyond the last column is returned instead of being a failure.
+    var returnsExtraCells = false
+    /// Whether a quoted cell keeps its carriage returns. Otherwise every line end is a line feed.
+    var keepsReturns = false
     private let isHeader: @Sendable ([String]) -> Bool
     private var stream = UnicodeStream()
     /// The text that waits until the header is found.
@@ -73,8 +82,7 @@ package struct CSVReader: Sendable {
         try tokenizer?.read(text, isLast: isLast, into: &records)
         guard let header else { return [] }
         records.removeAll { $0.line <= header.line || $0.cells == header.cells }
-        for record in records
-        where record.cells.dropFirst(header.cells.count).contains(where: { !$0.isEmpty }) {
+        for record in records where !returnsExtraCells && record.exceeds(header) {
             throw .extraCells(line: record.line)
         }
         return records
@@ -98,7 +106,8 @@ package struct CSVReader: Sendable {
             if let header, (header.line, found.cells.count) <= (found.line, header.cells.count) {
                 continue
             }
-            (header, tokenizer) = (found, CSVTokenizer(separator: separator))
+            header = found
+            tokenizer = CSVTokenizer(separator: separator, keepsReturns: keepsReturns)
         }
         if header == nil { throw .noHeader }
     }

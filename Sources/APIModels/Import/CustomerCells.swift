@@ -1,0 +1,95 @@
+import Base
+import Routing
+import Wire
+
+/// Reads the cells of a customer file that mean the same in every file.
+enum CustomerCells {
+    private static let yes: Set<String> = [
+        "true", "yes", "y", "t", "1", "1.0", "x", "✓", "✔", "是", "真", "да", "истина", "ja", "wahr",
+        "oui", "vrai", "sí", "si", "verdadero", "sim", "verdadeiro",
+    ]
+    private static let no: Set<String> = [
+        "false", "no", "n", "f", "0", "0.0", "否", "不是", "假", "нет", "ложь", "nein", "falsch", "non",
+        "faux", "falso", "não",
+    ]
+    private static let languageNames: [String: Text] = {
+        let lists = [
+            "ar arabic العربية 阿拉伯语", "de german deutsch 德语", "en english 英语 英文",
+            "es spanish español 西班牙语", "fa persian فارسی 波斯语", "fr french français 法语",
+            "hi hindi हिन्दी 印地语", "id indonesian 印尼语", "it italian italiano 意大利语",
+            "ja japanese 日本語 日语", "ko korean 한국어 韩语", "pl polish polski 波兰语",
+            "pt portuguese português 葡萄牙语", "ru russian русский 俄语", "th thai ไทย 泰语",
+            "tr turkish türkçe 土耳其语", "uk ukrainian українська 乌克兰语", "uz uzbek 乌兹别克语",
+            "vi vietnamese 越南语", "zh chinese 中文 汉语", "zh-hans 简体中文", "zh-hant 繁體中文 繁体中文",
+        ].map { $0.split(separator: " ").map(String.init) }
+        return Dictionary(
+            uniqueKeysWithValues: lists.flatMap { list in
+                list.dropFirst().map { ($0, Text(list[0])) }
+            })
+    }()
+
+    /// Accepts the forms that spreadsheets give a whole number, unless they have lost digits.
+    static func telegramID(_ cell: String) throws(RowFault) -> TelegramID {
+        var number = cell.utf8.first == UInt8(ascii: "+") ? nil : Int64(cell)
+        if number == nil {
+            guard !isScientific(cell) else { throw .roundedID }
+            // People write ="123" or '123 to keep a number as text.
+            let text = cell.plain.filter { !"=\"'".contains($0) }
+            if let amount = WrittenAmount(text), amount.unit.isEmpty {
+                let wholes = amount.marks.compactMap { mark in
+                    amount.decimal(inColumnOf: [mark])
+                        .flatMap { CustomerField.decimal(Text($0)) }.flatMap { Int64($0.string) }
+                }
+                if Set(wholes).count == 1 { number = wholes[0] }
+            }
+        }
+        guard let number else { throw .invalidID }
+        guard number >= 0 else { throw .groupID }
+        guard TelegramID(number).isOfTelegram else { throw .invalidID }
+        return TelegramID(number)
+    }
+
+    /// Whether a cell is a large number as a spreadsheet shortens it, such as `5.84E+08`.
+    static func isScientific(_ cell: String) -> Bool {
+        guard cell.utf8.first?.isDigit == true else { return false }
+        let rest = cell.utf8.drop { $0.isDigit || ".,".utf8.contains($0) }
+        return (rest.starts(with: "E+".utf8) || rest.starts(with: "e+".utf8)) && rest.count > 2
+            && rest.dropFirst(2).allSatisfy(\.isDigit)
+    }
+
+    /// Whether saving in a legacy code page has replaced every letter by a question mark.
+    static func hasLostCharacters(_ cell: String) -> Bool {
+        cell.utf8.starts(with: "??".utf8) && cell.utf8.allSatisfy("? ".utf8.contains)
+    }
+
+    /// Also accepts `@name` and a link to the account.
+    static func username(_ cell: String) throws(RowFault) -> Text {
+        var name = Text(cell).utf8[...]
+        for prefix in ["https://", "http://", "t.me/", "@"] where name.starts(with: prefix.utf8) {
+            name.removeFirst(prefix.utf8.count)
+        }
+        guard name.count <= ImportedCustomer.usernameBytes,
+            name.allSatisfy({ $0.isAlphanumeric || $0 == UInt8(ascii: "_") })
+        else { throw .invalidUsername }
+        return Text(Array(name))
+    }
+
+    /// A code in lower case, from a code or the name of a common language.
+    static func language(_ cell: String) throws(RowFault) -> Text {
+        let (name, dash) = (cell.lowercased(), UInt8(ascii: "-"))
+        if let code = languageNames[name] { return code }
+        let code = name.utf8.map { $0 == UInt8(ascii: "_") ? dash : $0 }
+        let main = code.prefix { $0 != dash }
+        guard (2...3).contains(main.count), !main.contains(where: \.isDigit), Text(code).isLanguage
+        else { throw .invalidLanguage }
+        return Text(code)
+    }
+
+    /// Yes or no, also as a spreadsheet in another language writes it.
+    static func boolean(_ cell: String) throws(RowFault) -> Bool {
+        let word = cell.lowercased()
+        if yes.contains(word) { return true }
+        guard no.contains(word) else { throw .invalidBoolean }
+        return false
+    }
+}

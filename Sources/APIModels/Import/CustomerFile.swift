@@ -1,0 +1,193 @@
+import Base
+import Routing
+import Wire
+
+/// A CSV file of customers, checked against a project's schema. It keeps the file's bytes instead
+/// of its rows, and reads them again in `rows(in:)`.
+package struct CustomerFile: Sendable {
+    /// What the file does not say by itself.
+    package struct Options: Sendable {
+        /// Targets such as `name` or `fields.city`, by header or by a column number such as `#3`.
+        package var mapping: [String: String] = [:]
+        package var dateOrder: WrittenDay.Order?
+        package var decimalMark: WrittenAmount.Mark?
+
+        package init() {}
+    }
+
+    /// The valid rows, in batches.
+    package struct Rows: Sendable {
+        fileprivate var table: CustomerTable
+        fileprivate var reader: CustomerRowReader
+        /// The lines of the valid rows that are still to come.
+        fileprivate var lines: ArraySlice<Int>
+        /// By place. Nil for one that the schema lacks.
+        fileprivate let tagNumbers: [UInt32?]
+        fileprivate let fieldNumbers: [UInt32?]
+
+        /// The next rows; none at the end.
+        package mutating func next(_ limit: Int) -> [(line: Int, customer: ImportedCustomer)] {
+            var batch: [(line: Int, customer: ImportedCustomer)] = []
+            // Nothing fails here, because the same rows have passed the same reader before.
+            while batch.count < limit, let line = lines.first, let record = try? table.next() {
+                guard record.line == line else { continue }
+                lines.removeFirst()
+                guard let row = try? reader.read(record, of: reader.user(of: record)) else {
+                    continue
+                }
+                var customer = row.customer
+                customer.tags = row.tags.compactMap { tagNumbers[$0] }
+                customer.values = row.values.compactMap { place, text in
+                    fieldNumbers[place].map { CustomerProfile.Value(field: $0, text: text) }
+                }
+                batch.append((line, customer))
+            }
+            return batch
+        }
+    }
+
+    /// The size limit of a file.
+    package static let maxBytes = 64 << 20
+    /// The limit of a file's rows.
+    package static let maxRows = 500_000
+    /// The most rejected rows that are listed.
+    package static let maxRejected = 10_000
+    private static let sampleRows = 10
+    private static let columnSamples = 3
+    /// A column's samples come from this many rows.
+    private static let sampledRows = 1000
+
+    package var preview = API.CustomerImportPreview()
+    /// The customers of the valid rows, in order.
+    package private(set) var users: [TelegramID] = []
+    /// The project's schema, with the tags, fields and choices that the valid rows add.
+    package private(set) var schema: CustomerSchema
+    private var lines: [Int] = []
+    private let table: CustomerTable
+    private let fields: [CustomerField]
+    private var reader: CustomerRowReader
+
+    /// Checks every row. The first valid row of an ID counts, and later ones are rejected.
+    package init(_ bytes: [UInt8], schema: CustomerSchema, _ options: Options) throws(Problem) {
+        let idNames = options.mapping.filter { $1 == CustomerColumns.Part.telegramId.rawValue }.keys
+        table = try CustomerTable(bytes, idNames: idNames.filter { !$0.hasPrefix("#") })
+        let columns = try CustomerColumns(
+            header: table.header.cells, fields: schema.fields, mapping: options.mapping)
+        reader = try CustomerRowReader(table, columns, tags: schema.tags, options)
+        (self.schema, fields) = (schema, columns.fields)
+        preview.columns = zip(table.header.cells, columns.targets).enumerated().map {
+            .init(number: $0 + 1, header: $1.0.excerpt, target: columns.word(for: $1.1))
+        }
+        try checkRows()
+        preview.columns.removeAll { $0.header.isEmpty && $0.samples.isEmpty }
+        extendSchema()
+    }
+
+    /// Without such a column, no row is valid.
+    package var hasIDColumn: Bool { reader.idColumn != nil }
+
+    /// Reads the valid rows again. `schema` has the numbers of the new tags and fields.
+    package func rows(in schema: CustomerSchema) -> Rows {
+        Rows(
+            table: table, reader: reader, lines: lines[...],
+            tagNumbers: reader.words.tags.names.map { schema.tag($0)?.number },
+            fieldNumbers: fields.map { field in
+                schema.field(field.key).flatMap { $0.kind == field.kind ? $0.number : nil }
+            })
+    }
+
+    private mutating func checkRows() throws(Problem) {
+        var (table, firstLines) = (table, [TelegramID: Int]())
+        while let record = try table.next() {
+            guard preview.rows < Self.maxRows else {
+                throw .invalidFile(
+                    "The file has more than \(Self.maxRows) rows.", .limit, field: "file",
+                    hint: "Split it into several files.")
+            }
+            preview.rows += 1
+            if preview.rows <= Self.sampledRows { addSamples(of: record) }
+            do throws(CustomerRowReader.Rejection) {
+                let user = try reader.user(of: record)
+                if let first = firstLines[user] {
+                    reject(record, .init(fault: .duplicateID, column: reader.idColumn), first)
+                } else {
+                    accept(try reader.read(record, of: user), line: record.line)
+                    firstLines[user] = record.line
+                }
+            } catch {
+                reject(record, error)
+            }
+        }
+    }
+
+    private mutating func addSamples(of record: CSVReader.Record) {
+        for (column, cell) in zip(preview.columns.indices, record.cells)
+        where !cell.isEmpty && preview.columns[column].samples.count < Self.columnSamples {
+            guard !preview.columns[column].samples.contains(cell.excerpt) else { continue }
+            preview.columns[column].samples.append(cell.excerpt)
+        }
+    }
+
+    private mutating func accept(_ row: CustomerRowReader.Row, line: Int) {
+        let customer = row.customer
+        users.append(customer.user)
+        lines.append(line)
+        preview.valid += 1
+        if customer.isUnsubscribed { preview.unsubscribed += 1 }
+        guard preview.sample.count < Self.sampleRows else { return }
+        let values = row.values.map { place, text in
+            (fields[place].key.string, API.FieldValue(text, of: fields[place].kind))
+        }
+        let tags = row.tags.map { reader.words.tags.names[$0].string }
+        preview.sample.append(
+            .init(
+                line: line, telegramId: "\(customer.user)", name: customer.name.string,
+                username: customer.username.string, language: customer.language.string, tags: tags,
+                fields: Dictionary(uniqueKeysWithValues: values),
+                unsubscribed: customer.isUnsubscribed))
+    }
+
+    private mutating func reject(
+        _ record: CSVReader.Record, _ rejection: CustomerRowReader.Rejection,
+        _ firstLine: Int? = nil
+    ) {
+        preview.rejectedCount += 1
+        guard preview.rejected.count < Self.maxRejected else { return }
+        let (fault, value) = (rejection.fault, record[rejection.column].excerpt)
+        var column = table.header[rejection.column].excerpt
+        if column.isEmpty, let place = rejection.column { column = "#\(place + 1)" }
+        let cell = value.isEmpty ? "The cell" : "\"\(value)\""
+        let subject =
+            rejection.column != nil
+            ? "\(cell) in the column \"\(column)\""
+            : fault == .missingID ? "The Telegram ID" : "The row"
+        var row = API.RejectedRow(
+            line: record.line, column: column, value: value, reason: fault.rawValue,
+            detail: "\(subject) \(fault.explanation)"
+                + (firstLine.map { " Only line \($0) is imported." } ?? ""))
+        row.firstLine = firstLine
+        preview.rejected.append(row)
+    }
+
+    private mutating func extendSchema() {
+        let newTags = reader.words.tags.names.dropFirst(schema.tags.count)
+        preview.newTags = newTags.map(\.string)
+        schema.tags += newTags.map { CustomerTag(name: $0) }
+        let existing = schema.fields.count
+        for (place, var field) in fields.enumerated() {
+            let added = reader.words.choices[place].names.dropFirst(field.choices.count)
+            field.choices += added
+            if !added.isEmpty {
+                preview.newChoices.append(
+                    .init(field: field.key.string, choices: added.map(\.string)))
+            }
+            if place < existing {
+                schema.fields[place] = field
+            } else if field.kind != .choice || !field.choices.isEmpty {
+                schema.fields.append(field)
+                preview.newFields.append(
+                    .init(key: field.key.string, label: field.label.string, type: field.kind.word))
+            }
+        }
+    }
+}

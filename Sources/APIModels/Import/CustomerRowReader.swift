@@ -1,0 +1,197 @@
+import Base
+import Routing
+import Wire
+
+/// Turns the rows of a customer file into customers, and collects the new tags and choices.
+struct CustomerRowReader: Sendable {
+    /// A valid row. Its tags and fields are places, because new ones have no numbers yet.
+    struct Row {
+        /// Without tags and values.
+        var customer: ImportedCustomer
+        /// Places in `Words.tags`.
+        var tags: [Int] = []
+        /// By the place of the field in `CustomerColumns.fields`.
+        var values: [(field: Int, text: Text)] = []
+    }
+
+    /// The fault of a row, and the column of the cell that has it.
+    struct Rejection: Error {
+        let fault: RowFault
+        var column: Int?
+    }
+
+    /// The project's tags and each field's choices, followed by the new ones.
+    struct Words: Sendable {
+        var tags: CustomerVocabulary
+        var choices: [CustomerVocabulary]
+    }
+
+    /// What databases and spreadsheets write for a missing value.
+    private static let nulls: Set<String> = ["NULL", "null", "\\N", "#N/A"]
+    /// What people write for one. In a name, text or choice, it may be meant.
+    private static let dashes: Set<String> = ["-", "--", "–", "—", "N/A", "n/a"]
+
+    private(set) var words: Words
+    let idColumn: Int?
+    private let header: CSVReader.Record
+    private let isExport: Bool
+    private let fields: [CustomerField]
+    private let targets: [(column: Int, target: CustomerColumns.Target)]
+    private let existingTags: CustomerVocabulary
+    private var formats: [ColumnFormat]
+
+    /// Reads the whole table once if it has dates or numbers, to learn how they are written.
+    init(
+        _ table: CustomerTable, _ columns: CustomerColumns, tags: [CustomerTag],
+        _ options: CustomerFile.Options
+    ) throws(Problem) {
+        (header, isExport, fields) = (table.header, table.isExport, columns.fields)
+        idColumn = columns.targets.firstIndex(of: .part(.telegramId))
+        targets = columns.targets.enumerated().filter { $1 != .ignore }.map { ($0, $1) }
+        existingTags = CustomerVocabulary(tags.map(\.name))
+        words = Words(tags: existingTags, choices: fields.map { CustomerVocabulary($0.choices) })
+        formats = fields.map { _ in ColumnFormat(options, isExport: table.isExport) }
+        let surveyed = targets.compactMap { column, target -> (column: Int, place: Int)? in
+            guard case .field(let place) = target else { return nil }
+            return [.date, .number].contains(columns.fields[place].kind) ? (column, place) : nil
+        }
+        var (table, rows) = (table, 0)
+        while !surveyed.isEmpty, rows < CustomerFile.maxRows, let record = try table.next() {
+            rows += 1
+            for (column, place) in surveyed where !record.exceeds(header) {
+                formats[place].note(CSV.unguarded(record[column]), of: fields[place])
+            }
+        }
+    }
+
+    /// The customer whom a row is about.
+    func user(of record: CSVReader.Record) throws(Rejection) -> TelegramID {
+        guard !record.exceeds(header) else { throw Rejection(fault: .extraCells) }
+        do throws(RowFault) {
+            guard !record[idColumn].isEmpty else { throw .missingID }
+            return try CustomerCells.telegramID(record[idColumn])
+        } catch {
+            throw Rejection(fault: error, column: idColumn)
+        }
+    }
+
+    /// Reads a row. Only a valid one adds to `words`.
+    mutating func read(_ record: CSVReader.Record, of user: TelegramID) throws(Rejection) -> Row {
+        var (row, words) = (Row(customer: ImportedCustomer(user: user)), words)
+        var name = Name()
+        for (column, target) in targets {
+            let cell = CSV.unguarded(record[column])
+            guard !isBlank(cell, in: target) else { continue }
+            do throws(RowFault) {
+                switch target {
+                case .ignore: break
+                case .part(let part): try read(cell, as: part, &row, &name, &words)
+                case .field(let place):
+                    row.values.append((place, try value(cell, ofField: place, &words)))
+                }
+            } catch {
+                throw Rejection(fault: error, column: column)
+            }
+        }
+        guard row.values.reduce(0, { $0 + $1.text.utf8.count }) <= ProfileLimits.profileBytes else {
+            throw Rejection(fault: .profileFull)
+        }
+        row.customer.name = name.text
+        self.words = words
+        return row
+    }
+
+    private func isBlank(_ cell: String, in target: CustomerColumns.Target) -> Bool {
+        if cell.isEmpty || isExport || cell.utf8.count > 4 { return cell.isEmpty }
+        let isFreeText =
+            switch target {
+            case .ignore: true
+            case .part(let part): part == .name || part == .firstName
+            case .field(let place): fields[place].kind == .text || fields[place].kind == .choice
+            }
+        return Self.nulls.contains(cell) || (!isFreeText && Self.dashes.contains(cell))
+    }
+
+    private func read(
+        _ cell: String, as part: CustomerColumns.Part, _ row: inout Row, _ name: inout Name,
+        _ words: inout Words
+    ) throws(RowFault) {
+        switch part {
+        case .telegramId: break
+        case .name: name.whole = try checkedName(cell)
+        case .firstName: name.first = try checkedName(cell)
+        case .lastName: name.last = try checkedName(cell)
+        case .username: row.customer.username = try CustomerCells.username(cell)
+        case .language:
+            let isStored = isExport && Text(cell).isLanguage && !cell.contains(where: \.isUppercase)
+            row.customer.language = isStored ? Text(cell) : try CustomerCells.language(cell)
+        case .tags:
+            for tag in tagNames(in: cell) {
+                let place = try words.tags.add(tag, limit: ProfileLimits.tags, full: .tooManyTags)
+                if !row.tags.contains(place) { row.tags.append(place) }
+            }
+        case .unsubscribed, .subscribed:
+            if try CustomerCells.boolean(cell) == (part == .unsubscribed) {
+                row.customer.isUnsubscribed = true
+            }
+        }
+    }
+
+    private func checkedName(_ cell: String) throws(RowFault) -> String {
+        guard cell.utf8.count <= ImportedCustomer.nameBytes else { throw .tooLong }
+        guard isExport || !CustomerCells.hasLostCharacters(cell) else { throw .lostCharacters }
+        guard cell.utf8.contains(where: { $0 < 0x20 }) else { return cell }
+        return String(decoding: cell.utf8.map { max($0, 0x20) }, as: UTF8.self)
+    }
+
+    /// A tag that the project already has is not split, even if its name contains a separator.
+    private func tagNames(in cell: String) -> [String] {
+        if isExport { return TagList.names(in: cell, isExport: true) }
+        if existingTags.place(of: cell) != nil { return [cell] }
+        let listed = TagList.names(in: cell, isExport: true)
+        return listed.allSatisfy { existingTags.place(of: $0) != nil }
+            ? listed : TagList.names(in: cell, isExport: false)
+    }
+
+    private mutating func value(_ cell: String, ofField place: Int, _ words: inout Words)
+        throws(RowFault) -> Text
+    {
+        let field = fields[place]
+        func stored(_ text: Text, or fault: RowFault) throws(RowFault) -> Text {
+            guard let value = field.value(of: text) else { throw fault }
+            return value
+        }
+        guard cell.utf8.count <= ProfileLimits.valueBytes else { throw .tooLong }
+        guard !CustomerCells.isScientific(cell) else { throw .roundedNumber }
+        switch field.kind {
+        case .text:
+            guard isExport || !CustomerCells.hasLostCharacters(cell) else { throw .lostCharacters }
+            return Text(cell)
+        case .number: return try stored(formats[place].number(cell), or: .invalidNumber)
+        case .date:
+            if let value = field.value(of: Text(cell)) { return value }
+            return try stored(formats[place].date(cell), or: .invalidDate)
+        case .choice:
+            let choice = try words.choices[place].add(
+                cell, limit: ProfileLimits.choices, full: .tooManyChoices)
+            return words.choices[place].names[choice]
+        case .boolean: return try CustomerCells.boolean(cell) ? "true" : "false"
+        case .link: return try stored(Text(cell), or: .invalidLink)
+        }
+    }
+}
+
+/// A customer's name from up to three columns.
+private struct Name {
+    var whole = ""
+    var first = ""
+    var last = ""
+
+    /// Beside a last name, a column "Name" may hold the whole name or only the first.
+    var text: Text {
+        let start = whole.isEmpty ? first : whole
+        let isComplete = last.isEmpty || (!whole.isEmpty && !first.isEmpty) || whole.hasSuffix(last)
+        let name = isComplete ? start : start.isEmpty ? last : "\(start) \(last)"
+        return Text(name).prefix(bytes: ImportedCustomer.nameBytes)
+    }
+}
