@@ -79,16 +79,16 @@ package struct CustomerCSV: Sendable {
             "\(record.user)", record.name.string, record.username.string, record.language.string,
             record.link.map { "\($0)" } ?? "", record.link.flatMap { links[$0] } ?? "",
             record.activeAt == 0 ? "" : zone.text(record.activeAt),
-            schema.tags(of: record.profile).map(\.name.string).joined(separator: ", "),
+            TagList.text(schema.tags(of: record.profile).map(\.name.string)),
         ]
         var values = schema.values(of: record.profile)[...]
         let fields = schema.fields.map { field in
             guard values.first?.field.number == field.number else { return "" }
             let value = values.removeFirst().value.string
             // A stored number has only digits, a sign and a point, and is to stay a number.
-            return field.kind == .number ? value : CSV.cell(value)
+            return field.kind == .number ? value : CSV.reversibleCell(value)
         }
-        return (fixed.map(CSV.cell) + fields).joined(separator: ",")
+        return (fixed.map(CSV.reversibleCell) + fields).joined(separator: ",")
             + ",\(unsubscribed[record.user] != nil)"
     }
 }
