@@ -5,7 +5,7 @@ from accessibility import violations
 from playwright.sync_api import expect
 
 MAX_CLICKS = 50
-HOURS = {"timeZone": "UTC", "week": {"mon": [["09:00", "17:00"]]}}
+HOURS = {"zone": "UTC", "week": [{"day": "mon", "from": "09:00", "to": "17:00"}]}
 ANSWERS = [
     (("Shipping", "配送"), ("Orders arrive in two days.", "订单两天内送达。")),
     (("Returns", "退货"), ("Returns are free for 30 days.", "30 天内免费退货。")),

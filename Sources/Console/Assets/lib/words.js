@@ -76,3 +76,12 @@ export function reachOf(code) {
         [isFinal ? 'closed' : 'warns']: t(`words.reach.${kind}.advice`),
     };
 }
+
+/**
+ * What to call a menu's step. The server has only the ID for a handover without a name or message,
+ * and in the history of earlier releases. An ID that the editor made up means nothing to a reader.
+ */
+export function menuStepName({ name, step, type = 'handover' }) {
+    if (!/^s(tep)?\d+$/.test(name ?? step)) return name ?? step;
+    return type === 'handover' ? t('event.menuHandover') : t('event.menuUnnamed');
+}

@@ -4,6 +4,7 @@ import { get } from '../../lib/api.js';
 import { h, icon, loadStyles } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { inform, loadingNote, trouble } from '../../lib/notice.js';
+import { menuStepName } from '../../lib/words.js';
 import { broadcastProjects } from '../../state/store.js';
 import { listAll } from '../agents/accounts.js';
 import { empty, pageHead, parameter, projectFilter, setParameters } from '../page.js';
@@ -66,7 +67,9 @@ async function loadChoices(project) {
             get(pathOf(project)), get(`${path}/customer-schema`),
             listAll(`${path}/broadcast-links`), get(`${path}/outcome-types`)]);
     return {
-        menuSteps: new Map(menuSteps.map((id) => [id, menuStepNames[id]])), fields: schema.fields,
+        menuSteps: new Map(menuSteps.map((step) =>
+            [step, menuStepName({ step, name: menuStepNames[step] })])),
+        fields: schema.fields,
         filterChoices: { schema, links, outcomeTypes: outcomes.data.types },
     };
 }

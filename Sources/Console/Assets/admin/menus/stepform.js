@@ -153,7 +153,7 @@ const handoverOptions = (editor, step) => [
         oninput: ({ target }) => { step.language = target.value; },
     }))];
 
-function nameField(editor, step) {
+function nameField(step) {
     return field(t('menu.step.name'), h('input', {
         value: step.name, maxlength: LIMITS.name, dir: 'auto', autocomplete: 'off',
         placeholder: t('menu.step.nameHint'), 'data-field': 'name',
@@ -214,7 +214,7 @@ export function stepForm(editor, step) {
             h('h2', t('menu.step.title')),
             h('button', { type: 'button', onclick: () => editor.remove(step) },
                 icon('trash'), t('menu.step.delete'))),
-        nameField(editor, step), typeChoice(editor, step),
+        nameField(step), typeChoice(editor, step),
         messageField(editor, step.text, step.formatting, 'text', t('menu.step.text')),
         OWN_FIELDS[step.type]?.(editor, step), moreOptions(editor, step),
     ];

@@ -2,19 +2,12 @@
 
 import { h } from '../../lib/dom.js';
 import { has, t } from '../../lib/i18n.js';
+import { menuStepName } from '../../lib/words.js';
 import { session, state } from '../../state/store.js';
 import { profileFeature } from '../features.js';
 import { eventLine } from './events.js';
 
 const STARTS = ['start', 'command', 'link', 'broadcast', 'keyword'];
-/** An ID that the editor has made up, and that means nothing to a reader. */
-const GENERATED_ID = /^s(tep)?\d+$/;
-
-/** An item of an earlier release has no name, and nor has a handover without a message. */
-function stepName({ name, step, type }) {
-    if (!GENERATED_ID.test(name ?? step)) return name ?? step;
-    return type === 'handover' ? t('event.menuHandover') : t('event.menuUnnamed');
-}
 
 /** The label of a customer field in the open session's project, or the key of a removed one. */
 function labelOf(key) {
@@ -40,7 +33,7 @@ export function withMenuPaths(items) {
 /** The element of a row with a menu item. After an erasure, the item has only its step. */
 export function menuLine(row) {
     const { via, text, label: field } = row.item.menu;
-    const step = stepName(row.item.menu);
+    const step = menuStepName(row.item.menu);
     const isErased = !text && ['button', 'command', 'keyword', 'answer', 'edit'].includes(via);
     const key = `event.menu.${via}`;
     return eventLine(row, 'tree',
@@ -59,7 +52,7 @@ export function menuSummary(visits) {
         else path.length = at + 1;
     }
     const name = (visit) => (['button', 'command'].includes(visit.via) && visit.text)
-        || stepName(visit);
+        || menuStepName(visit);
     const fact = (label, value) => h('div', h('dt', label), h('dd', value));
     return h('dl.change.facts.menu-path',
         fact(t('event.menuPath'),
