@@ -8043,6 +8043,10 @@ components:
               opensAt: {type: string, format: date-time, description: With `outsideHours`. Absent if no opening is known.}
               phoneUntil: {$ref: '#/components/schemas/PhoneUntil'}
 
+    OptionalFeature:
+      type: string
+      enum: [customers, broadcasts, menu, ratings, translation, revenue, botProgram]
+
     OwnProject:
       type: object
       description: A project in which the caller has at least one permission.
@@ -8060,6 +8064,25 @@ components:
         tags: {type: array, items: {type: string}, description: The tags available for the project's sessions.}
         hasBot: {type: boolean, description: Present and true while `botProgram` is enabled.}
         hasRatings: {type: boolean, description: Present and true while `ratings` is enabled.}
+        visibleFeatures:
+          type: object
+          description: >-
+            The console lists an optional feature that is in any of these arrays. Absent below feature level 5, where it
+            lists all of them.
+          required: [turnedOn, inUse, permitted]
+          properties:
+            turnedOn:
+              type: array
+              items: {$ref: '#/components/schemas/OptionalFeature'}
+              description: The project's `features` setting.
+            inUse:
+              type: array
+              items: {$ref: '#/components/schemas/OptionalFeature'}
+              description: The features for which the project has settings or data.
+            permitted:
+              type: array
+              items: {$ref: '#/components/schemas/OptionalFeature'}
+              description: The features for which a member was given a permission. Being an administrator does not count.
         translation: {type: boolean, description: Present and true while translation is enabled and the project is active.}
         customerSchemaRevision:
           type: string
@@ -9749,6 +9772,12 @@ components:
           description: >-
             How long an agent on their phone has to open an automatically assigned session before it is routed again.
             0 disables the timer. Defaults to 120. Requires feature level 4.
+        features:
+          type: array
+          items: {$ref: '#/components/schemas/OptionalFeature'}
+          description: >-
+            The optional features that are turned on in the console's navigation. The array replaces the stored one, and
+            changes nothing else. Every feature works in the API regardless. Empty by default. Requires feature level 5.
         preferPreviousAgent:
           type: boolean
           description: >-
@@ -10364,6 +10393,7 @@ components:
         pushNotifications: {type: boolean}
         phoneAvailabilitySeconds: {type: [integer, 'null']}
         phoneOpenSeconds: {type: [integer, 'null']}
+        features: {type: array, items: {$ref: '#/components/schemas/OptionalFeature'}}
         openLimit: {type: integer}
         newPerMinute: {type: integer}
         hiddenGraceSeconds: {type: integer, description: Absent if hidden tabs always count as visible.}

@@ -50,6 +50,9 @@ extension Workload {
             if view.state.level >= .fourth {
                 settings.replyTargetMilliseconds = cluster.chance.pick(spans)
             }
+            if view.state.level >= .fifth {
+                settings.optionalFeatures = settings.optionalFeatures.isEmpty ? [.menu] : []
+            }
             try submit(.updateProject(project, by: agents[0], settings))
         case 1:
             settings.hours = cluster.chance.happens(permille: 500) ? Self.hours : nil
