@@ -167,7 +167,7 @@ function readRoute() {
     state.route = area === 'admin'
         ? {
             path, area, id: null, part: parts[1] || 'projects', item: parts[2] ?? null,
-            tab: parts[3] ?? null, query,
+            tab: parts[3] ?? null, section: parts[4] ?? null, query,
         }
         : { path, area, id: parts[1] || null, part: null, query };
 }

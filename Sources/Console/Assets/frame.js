@@ -1,12 +1,13 @@
 // The frame around every page: the navigation, the top bar and the banner for outages and
 // rehearsals.
 
-import { PAGES } from './admin/pages.js';
+import { PAGES, isListed } from './admin/pages.js';
 import { openStatus } from './inbox/presence.js';
 import { face, h, icon, set, setText } from './lib/dom.js';
 import { number } from './lib/format.js';
 import { t } from './lib/i18n.js';
-import { inform } from './lib/notice.js';
+import { queued } from './lib/modules.js';
+import { alertNotLoaded, inform } from './lib/notice.js';
 import { guestAdvice } from './state/guest.js';
 import { isLongVisit, leaveFor, otherNodes, readiness } from './state/move.js';
 import { chooseProject } from './state/sessions.js';
@@ -34,12 +35,26 @@ export function openFrame(page, { signOut, blocked }) {
         for (const part of [side, status, outage, projects, warning, account]) part.draw();
     };
     const unwatch = watch(draw);
+    addEventListener('keydown', findOnShortcut);
     draw();
     return () => {
         unwatch();
+        removeEventListener('keydown', findOnShortcut);
         status.close();
         showTitle(t('signin.pageTitle'), 0);
     };
+}
+
+const openFinder = () => queued(() => import('./admin/finder/finder.js'))
+    .then((finder) => finder.openFinder(), alertNotLoaded);
+
+/** Ctrl+K or Command+K, except in a message, where it adds a link. */
+function findOnShortcut(event) {
+    const { key, ctrlKey, metaKey, altKey, shiftKey, target } = event;
+    if (key?.toLowerCase() !== 'k' || ctrlKey === metaKey || altKey || shiftKey) return;
+    if (event.defaultPrevented || target.closest?.('dialog, textarea, rich-text')) return;
+    event.preventDefault();
+    openFinder();
 }
 
 /** A function that calls `draw` with the results of `inputs` whenever they have changed. */
@@ -61,6 +76,13 @@ function navigation(main) {
         icon(symbol), h('span.navname', name), more);
     const inbox = link('#/mine', t('nav.inbox'), 'inbox', count);
     const groups = h('div');
+    const find = h('button.navfind', {
+        type: 'button', title: t('nav.find'),
+        onclick: () => {
+            node.togglePopover(false);
+            openFinder();
+        },
+    }, icon('search'), h('span.navname', t('nav.find')));
     const node = h('nav.sidebar', {
         id: 'navigation', popover: true, 'aria-label': t('nav.label'),
         onclick: (event) => {
@@ -69,9 +91,8 @@ function navigation(main) {
             main.focus();
         },
     }, h('p.navbrand', h('img', { src: '/assets/icon.svg', alt: '', width: 24, height: 24 }),
-        h('span.navname', 'Roundhouse')), inbox, groups);
-    const allowed = () => Object.keys(PAGES).filter((part) => PAGES[part].group
-        && PAGES[part].may());
+        h('span.navname', 'Roundhouse')), find, inbox, groups);
+    const allowed = () => Object.keys(PAGES).filter(isListed);
     const drawLinks = whenDifferent(allowed, (...names) => {
         groups.replaceChildren(...GROUPS.map((group) => {
             const links = names.filter((part) => PAGES[part].group === group)
@@ -92,7 +113,8 @@ function navigation(main) {
         node.classList.toggle('compact', !part);
         count.hidden = !unanswered;
         setText(count, number(unanswered));
-        showTitle(Object.hasOwn(PAGES, part) && t(`nav.page.${part}`), unanswered);
+        showTitle(Object.hasOwn(PAGES, part) && !PAGES[part].isRedirect
+            && t(`nav.page.${part}`), unanswered);
     });
     return { node, draw: () => { drawLinks(); drawPlace(); } };
 }

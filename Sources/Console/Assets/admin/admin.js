@@ -5,10 +5,11 @@ import { listConflictsWith } from '../lib/conflict.js';
 import { h, loadStyles } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { queued } from '../lib/modules.js';
-import { loadingNote, trouble } from '../lib/notice.js';
+import { alertNotLoaded, loadingNote, trouble } from '../lib/notice.js';
 import '../lib/pasted/textareas.js';
 import { reloadPage } from '../state/move.js';
 import { state, watch } from '../state/store.js';
+import { parameter, setParameters } from './page.js';
 import { PAGES } from './pages.js';
 
 await loadStyles('/assets/admin/admin.css');
@@ -27,6 +28,11 @@ function refusal(reason) {
         h('a.button', { href: '#/mine' }, t('nav.refusal.back')));
 }
 
+function pointOut(page, key) {
+    queued(() => import('./finder/reveal.js'))
+        .then(({ reveal }) => reveal(page, key), alertNotLoaded);
+}
+
 /** Builds the area inside `main`; gives { routed, close }. */
 export function openAdmin(main) {
     const content = h('div.content');
@@ -37,6 +43,9 @@ export function openAdmin(main) {
 
     async function routed() {
         const { item, tab } = state.route;
+        const sought = parameter('find');
+        // Without it in the address, the same search result can be opened again.
+        if (sought) setParameters({ find: '' });
         const mine = ++turn;
         leave?.();
         leave = null;
@@ -57,6 +66,7 @@ export function openAdmin(main) {
             const close = await open(page, item, tab);
             if (mine === turn) leave = close ?? null;
             else close?.();
+            if (sought && mine === turn) pointOut(page, sought);
         } catch (problem) {
             if (mine === turn) page.replaceChildren(trouble(problem, routed));
         }

@@ -76,7 +76,8 @@ const FORMATS = new Map([
         'botCompleted', 'customerUpdated', 'rated', 'ratedPoor', 'outcomeRecorded',
         'outcomeCorrected']), ['events']],
     [(id) => state.me.projects.find((each) => each.id === id)?.name ?? id, ['project']],
-    [(value) => LIST.format(value.split(', ').map(word)), ['rule', 'wallet', 'walletAction']],
+    [(value) => LIST.format(value.split(', ').map(word)),
+        ['rule', 'wallet', 'walletAction', 'features']],
     [(value) => LIST.format(value.split(' ')
         .map((each) => (PERMISSIONS.includes(each) ? word(each) : each))), ['member']],
 ].flatMap(([format, fields]) => fields.map((name) => [name, format])));

@@ -6,7 +6,7 @@ import { labelled } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
 import { alertOf } from '../lib/notice.js';
 import { placeholder } from '../lib/placeholder.js';
-import { isInUse, manages, state } from '../state/store.js';
+import { isInUse, listsFeature, manages, state } from '../state/store.js';
 
 /** Reloads a page after a change, and warns if the data shown stays out of date. */
 export const again = (open) => open().catch((problem) => alertOf(problem, t('page.notReloaded')));
@@ -99,10 +99,14 @@ export function setParameters(values) {
     history.replaceState(null, '', location.hash.split('?')[0] + (search && `?${search}`));
 }
 
-/** A filter for one managed project, kept in the address. Returns { node, id() }. */
+/**
+ * A filter for one managed project, kept in the address. On the page of an optional feature, it
+ * starts with a project that lists the feature. Returns { node, id() }.
+ */
 export function projectFilter(changed, offered = managedProjects()) {
     const projects = [...offered].sort((a, b) => isInUse(b) - isInUse(a));
-    const chosen = [parameter('project'), state.project]
+    const usual = projects.find((each) => isInUse(each) && listsFeature(each, state.route.part));
+    const chosen = [parameter('project'), state.project, usual?.id]
         .find((id) => projects.some((each) => each.id === id)) ?? projects[0]?.id;
     const control = select(projects.map((each) => [each.id, labelled(each)]), chosen, {
         onchange: () => {

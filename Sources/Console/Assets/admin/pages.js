@@ -1,7 +1,7 @@
 // The pages under `#/admin/`, and who may open each. A page's module is loaded when it is opened.
 
 import { queued } from '../lib/modules.js';
-import { broadcastProjects, manages, state } from '../state/store.js';
+import { broadcastProjects, listsFeature, manages, state } from '../state/store.js';
 
 const anyone = () => true;
 const manager = () => manages();
@@ -9,7 +9,8 @@ const administrator = () => state.me.agent.isAdmin;
 
 /**
  * By the name in the address. `load` gives a function (page element, item, tab) that fills the
- * page and may return a function that stops it. A page without a `group` is not in the navigation.
+ * page and may return a function that stops it. A page without a `group` is not in the navigation,
+ * and a page of an optional `feature` is there only while one of its projects lists that.
  */
 export const PAGES = {
     notes: {
@@ -21,11 +22,12 @@ export const PAGES = {
         load: async () => (await queued(() => import('./board/board.js'))).openBoard,
     },
     customers: {
-        group: 'team', icon: 'person', may: manager,
+        group: 'team', icon: 'person', may: manager, feature: 'customers',
         load: async () => (await queued(() => import('./customers/customers.js'))).openCustomers,
     },
     broadcasts: {
         group: 'team', icon: 'send', may: () => administrator() || broadcastProjects().length > 0,
+        feature: 'broadcasts', projects: broadcastProjects,
         load: async () => (await queued(() => import('./broadcasts/broadcasts.js'))).openBroadcasts,
     },
     numbers: {
@@ -33,10 +35,7 @@ export const PAGES = {
         load: async () => (await queued(() => import('./reports/reports.js'))).openReports,
     },
     ratings: {
-        get group() {
-            return state.me.projects.some((each) => each.hasRatings && manages(each.id)) && 'team';
-        },
-        icon: 'star', may: manager,
+        group: 'team', icon: 'star', may: manager, feature: 'ratings',
         load: async () => (await queued(() => import('./reports/ratings.js'))).openRatings,
     },
     assignments: {
@@ -56,8 +55,8 @@ export const PAGES = {
         load: async () => (await queued(() => import('./projects/projects.js'))).openProjects,
     },
     menus: {
-        group: 'settings', icon: 'tree', may: manager,
-        load: async () => (await queued(() => import('./menus/menus.js'))).openMenus,
+        may: manager, isRedirect: true,
+        load: async () => (await queued(() => import('./menus/oldaddress.js'))).openMenus,
     },
     agents: {
         group: 'settings', icon: 'people', may: administrator,
@@ -84,3 +83,12 @@ export const PAGES = {
         load: async () => (await queued(() => import('./setup/setup.js'))).openSetup,
     },
 };
+
+const managed = () => state.me.projects.filter(({ id }) => manages(id));
+
+/** Whether the sidebar has a page. It always has the open one, even if its feature is off. */
+export function isListed(name) {
+    const { group, may, feature, projects = managed } = PAGES[name];
+    return Boolean(group) && may() && (!feature || state.route.part === name
+        || projects().some((project) => listsFeature(project, feature)));
+}

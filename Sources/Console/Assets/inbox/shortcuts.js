@@ -25,6 +25,7 @@ export function showShortcuts(alt) {
             [alt(`1…${LISTS.length}`), t('keys.tabs')], [alt('s'), t('search.label')],
             [alt('r'), t('keys.reply')], [alt('i'), t('keys.details')],
             [alt('u'), t('keys.close')], [alt('/'), t('keys.title')],
+            [keyLabel('K'), t('keys.find')],
         ]),
         group(t('keys.writing'), [
             [sendKey, t('keys.send')],

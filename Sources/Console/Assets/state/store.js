@@ -323,6 +323,10 @@ export const hasBot = (projectID) => state.me.projects.some((each) => each.hasBo
 export const manages = (projectID) => state.me.agent.isAdmin || (projectID
     ? may(projectID, 'manage') : state.me.projects.some((each) => may(each.id, 'manage')));
 
+/** Whether the navigation has a project's optional feature. Below feature level 5, it has all. */
+export const listsFeature = ({ visibleFeatures }, feature) => !visibleFeatures
+    || Object.values(visibleFeatures).some((features) => features.includes(feature));
+
 /** The projects in use in which this agent may send broadcasts. */
 export const broadcastProjects = () => state.me.projects.filter((each) => isInUse(each)
     && (state.me.agent.isAdmin || each.permissions.includes('broadcast')));

@@ -8,10 +8,12 @@ import { t } from '../../lib/i18n.js';
 import { queued } from '../../lib/modules.js';
 import { alertOf, tell } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
-import { project as projectOf, state } from '../../state/store.js';
+import { listsFeature, project as projectOf, state } from '../../state/store.js';
 import { listAll } from '../agents/accounts.js';
 import { listedStatus, noneListed, statusFilter } from '../lifecycle.js';
-import { activeProjects, again, pageHead, setParameters, table, tabs } from '../page.js';
+import {
+    activeProjects, again, managedProjects, pageHead, setParameters, table, tabs,
+} from '../page.js';
 import { address, copy } from './address.js';
 import { openLink } from './linkpage.js';
 import { codeInput, explainTakenCode, lifecycleOf, linkStatus } from './linkparts.js';
@@ -27,13 +29,15 @@ export async function openLinks(page, item, tab) {
         again(() => openLinks(page));
     };
     const showList = item ? () => { location.hash = '#/admin/links'; } : draw;
+    const hasSpend = item === 'spend'
+        || managedProjects().some((each) => listsFeature(each, 'revenue'));
     const head = [
         pageHead(t('nav.page.links'), t('link.intro'), activeProjects().length > 0
             && h('button.primary', { type: 'button', onclick: () => create(showList) },
                 icon('plus'), t('link.new'))),
         tabs(t('nav.page.links'), [['#/admin/links', t('link.tab.list'), !item],
             ['#/admin/links/compare', t('link.tab.report'), item === 'compare'],
-            ['#/admin/links/spend', t('link.tab.spend'), item === 'spend']]),
+            ...hasSpend ? [['#/admin/links/spend', t('link.tab.spend'), item === 'spend']] : []]),
     ];
     if (item === 'spend') return (await queued(() => import('./spend.js'))).spendPage(page, head);
     if (item) return projectReport(page, head);

@@ -55,7 +55,8 @@ function projectCard(project, observer) {
         h('dl', fact(t('projects.label.mode'), mode),
             fact(t('projects.team.members'), number(project.members.length)),
             isInUse(project) ? fact(t('projects.health'), health)
-                : fact(t('common.status'), statusPill(project.status))));
+                : fact(t('common.status'), statusPill(project.status))),
+        isInUse(project) && h('p', h('a', { href: `${address}/features` }, t('projects.more'))));
 }
 
 /** Shows the list, or a tab of the project with this ID. */
