@@ -200,6 +200,7 @@ import Testing
         let runs = reports.map(\.menu)
         let causes = Set(runs.flatMap(\.causes))
         #expect(causes.isSuperset(of: [.menu, .freeText, .timeout, .invalidAnswer]))
+        #expect(Set(runs.flatMap(\.ways)).isSuperset(of: [.keyword, .skip, .back]))
         for result in [PressResult.accepted, .repeated, .outdated] {
             #expect(runs.map { $0.presses[result] ?? 0 }.reduce(0, +) > 5)
         }

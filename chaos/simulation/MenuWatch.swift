@@ -9,6 +9,8 @@ public struct MenuCounts: Sendable {
     public var presses: [PressResult: Int] = [:]
     /// The causes of the handovers.
     public var causes: Set<HandoverCause> = []
+    /// The ways in which customers came to steps.
+    public var ways: Set<MenuVisit.Via> = []
 
     /// The counts in one line of a trace.
     var summary: String {
@@ -75,7 +77,10 @@ struct MenuWatch {
             guard case .menu(let visit) = what, visit.via != .edit else { continue }
             // From level 5, an old button may start a fresh menu.
             let mayFollowPress = visit.via == .closed || (visit.via == .start && hasOldButtons)
-            let isPressed = visit.via == .button || visit.via == .back
+            counts.ways.insert(visit.via)
+            // Back and Skip can also arrive as messages.
+            let isPressed =
+                visit.via == .button || (press != nil && (visit.via == .back || visit.via == .skip))
             guard (press != nil) == isPressed || (mayFollowPress && !isPressed) else {
                 throw Violation("at \(entry.index) session \(id) moves by \(visit.via)")
             }
@@ -137,7 +142,8 @@ struct MenuWatch {
         var menu = visit.via.isStart ? latest : before?.menu
         var hasWay = before.map { leads($0, to: visit) } ?? true
         if let press, hasOldButtons, press.numbers[0] != before?.prompt {
-            hasWay = visit.via == .back || labels[press.data] == visit.step
+            let label = visit.via == .skip ? Workload.skipLabel : visit.step
+            hasWay = visit.via == .back || labels[press.data] == label
         }
         // A press leads into the latest version once the conversation or its version is gone.
         if press != nil, hasOldButtons,
@@ -161,6 +167,10 @@ struct MenuWatch {
         switch walk.step.action {
         case .buttons where visit.via == .back: walk.visited.contains(visit.step)
         case .buttons(let all): visit.via == .button && all.contains { $0.step == visit.step }
+        case .question(let question) where visit.via == .back:
+            question.allowsBack && walk.visited.contains(visit.step)
+        case .question(let question) where visit.via == .skip:
+            question.allowsSkip && question.next == visit.step
         case .question(let question): visit.via == .answer && question.next == visit.step
         case .handover(let to): visit.via == .closed && to.whenClosed == visit.step
         case .end: false

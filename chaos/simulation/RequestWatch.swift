@@ -16,9 +16,9 @@ public struct RequestCounts: Sendable {
 }
 
 /// Checks after every committed command, from feature level 5 on, that no request is lost: a
-/// customer's message reaches a person or the program unless it is a command or an answer, and a
-/// customer who asked for a person stays in a list until an agent ends the conversation or the
-/// program takes it back.
+/// customer's message reaches a person or the program unless it is a command, a keyword, the label
+/// of Back or Skip, or an answer; and a customer who asked for a person stays in a list until an
+/// agent ends the conversation or the program takes it back.
 ///
 /// The clients' records decide what is an answer and what an agent has read. The history rows only
 /// show what the cluster did. The workload sets no flood limit and archives no project.
@@ -129,7 +129,8 @@ struct RequestWatch {
             }
             if answered.insert(question).inserted { return false }
         }
-        return update.payment == nil
+        let controls = [Workload.keyword, Workload.skipLabel, Workload.backLabel]
+        return update.payment == nil && !(message.kind == "text" && controls.contains(message.text))
     }
 
     private mutating func noteOtherAnswer(in update: InboundUpdate) {

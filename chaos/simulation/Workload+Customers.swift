@@ -27,7 +27,8 @@ extension Workload {
             case .number?:
                 senderLevel >= .fifth && nextMessageID % 6 == 1 ? Self.ambiguousNumber : "4512"
             case .email?: "ada@example.com"
-            case .anyPhone?: "+49 171 2345678"
+            case .anyPhone?:
+                [Self.skipLabel, Self.backLabel, "+49 171 2345678"][min(2, Int(nextMessageID % 5))]
             case .text?, .phone?, nil: "hello"
             }
         // Some customers cannot answer a question, however often it is asked.
@@ -36,7 +37,9 @@ extension Workload {
         }
         switch cluster.chance.number(0...19) {
         case 0..<11:
-            if let last = keyboards.last, last.id == shown.last?.id {
+            if let last = keyboards.last, last.id == shown.last?.id,
+                Self.questions[last.text] == nil || nextMessageID.isMultiple(of: 4)
+            {
                 return try press(last, in: chat)
             }
             try write(answer, in: chat, replyingTo: selected)
@@ -58,6 +61,8 @@ extension Workload {
             let rating = keyboards.last(where: \.asksForScore)?.id
             let target = cluster.chance.pick([rating, selected])
             try write("my refund never arrived", in: chat, replyingTo: target)
+        case 18 where cluster.faults.menus > 0:
+            try write(cluster.chance.pick([Self.keyword, Self.requestWithKeyword]), in: chat)
         default: try write(cluster.chance.pick(["/start", "/order"]), in: chat)
         }
     }

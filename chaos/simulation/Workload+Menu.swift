@@ -12,6 +12,12 @@ extension Workload {
     ]
     /// The step that hands over. Every button has the ID of its step as its label.
     static let personStep: Text = "person"
+    /// A message that is one of the menu's keywords, and a request that only contains it.
+    static let keyword: Text = "Opening hours?"
+    static let requestWithKeyword: Text = "the opening hours are wrong"
+    /// The built-in labels, which a phone question's keyboard sends as messages.
+    static let skipLabel: Text = "Skip"
+    static let backLabel: Text = "‹ Back"
 
     /// One step.
     func actInMenu(_ project: ProjectID) throws {
@@ -49,17 +55,25 @@ extension Workload {
     }
 
     private func publishMenu(_ project: ProjectID) throws {
-        let buttons = ["more", "order", Self.personStep, "faq"].map {
+        let hasChoices = view?.state.level ?? .first >= .fifth
+        var buttons = ["more", "order", Self.personStep, "faq"].map {
             Menu.Button(Localized($0), step: $0)
+        }
+        if hasChoices {
+            buttons[0].effect = Menu.Effect(
+                tag: "pooled", field: "seats", value: "2", language: "fr")
         }
         func question(_ id: Text, _ text: Text, next: Text) -> Menu.Step {
             // Only an answer that a field has stored can be corrected.
             let field: Text = id == "order" ? "seats" : id
-            let question = Menu.Question(Self.questions[text]!, field: field, next: next)
+            var question = Menu.Question(Self.questions[text]!, field: field, next: next)
+            if hasChoices, id != "name" {
+                (question.allowsBack, question.allowsSkip) = (true, true)
+            }
             return Menu.Step(id: id, text: Localized(text), action: .question(question))
         }
         let person = Menu.Destination(language: "de", whenClosed: "email")
-        let asksForPhone = view?.state.level ?? .first >= .fifth && nextMessageID.isMultiple(of: 2)
+        let asksForPhone = hasChoices && nextMessageID.isMultiple(of: 2)
         var steps = [
             Menu.Step(id: "main", text: "Hello", action: .buttons(buttons)),
             Menu.Step(id: "more", text: "Which?", action: .buttons(Array(buttons.dropFirst()))),
@@ -69,6 +83,7 @@ extension Workload {
             question("email", "Your address?", next: "faq"),
             Menu.Step(id: "faq", text: "Nine to five", action: .end),
         ]
+        if hasChoices { (steps[6].name, steps[6].keywords) = ("Hours", ["opening hours"]) }
         if asksForPhone { steps.append(question("phone", "Your phone?", next: "faq")) }
         // The same position is then another step than in the previous version.
         if cluster.chance.happens(permille: 500) { steps.reverse() }
@@ -123,7 +138,8 @@ extension Workload {
         guard inMenu == nil, cluster.chance.happens(permille: 700) else {
             return try react(in: chat)
         }
-        try write(cluster.chance.pick(["/start", "/order"]), in: chat)
+        let texts = ["/start", "/order", "/start", "/order", Self.keyword, Self.requestWithKeyword]
+        try write(cluster.chance.pick(texts), in: chat)
     }
 
     /// What the sender hears of a menu's message, if that is not Telegram's confirmation.

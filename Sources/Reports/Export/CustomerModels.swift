@@ -23,6 +23,8 @@ extension API {
             var name: String
             var username: String
             var language: String
+            /// Absent unless the customer chose one in a menu.
+            var chosenLanguage: String?
             var tags: [String]
             var links: [Led]
             /// Absent if the session has none.
@@ -163,6 +165,7 @@ extension API.CustomerData.OneSession {
         name = session.name.string
         username = session.username.string
         language = session.language.string
+        chosenLanguage = session.chosenLanguage.isEmpty ? nil : session.chosenLanguage.string
         tags = state.tags(of: session.id).map(\.string)
         links = session.touches.map { .init($0, piece.clicks[$0.key], in: state, zone: zone) }
         if session.hasOutcomes { outcomes = session.outcomes.map { state.view($0, in: session) } }

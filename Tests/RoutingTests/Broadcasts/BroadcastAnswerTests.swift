@@ -68,7 +68,8 @@ import Wire
         let (orders, yes) = (m.button("Orders", 1), m.button("Yes", 1))
         m.press(orders, 1)
         #expect(
-            m.items(1).contains(.menu(MenuVisit(step: "orders", kind: .buttons, via: .broadcast))))
+            m.items(1).contains(
+                .menu(MenuVisit(step: "orders", kind: .buttons, via: .broadcast, name: "Which?"))))
         #expect(m.session(1).state == .bot && m.session(1).menuPlace?.due == nil)
         m.press(yes, 1)
         m.press(orders, 3)

@@ -22,11 +22,13 @@ import Wire
             shop.visits.map(\.step) == ["main", "orders", "main", "orders", "number", "person"])
         #expect(
             shop.visits[1]
-                == MenuVisit(step: "orders", kind: .buttons, via: .button, text: "Orders"))
+                == MenuVisit(
+                    step: "orders", kind: .buttons, via: .button, text: "Orders", name: "Which?"))
         #expect(
             shop.visits.last
                 == MenuVisit(
-                    step: "person", kind: .handover, via: .answer, text: "42", field: "order"))
+                    step: "person", kind: .handover, via: .answer, text: "42", field: "order",
+                    name: "One moment"))
         #expect(
             shop.answers == ["42"] && shop.causes == [.menu] && shop.sent.last?.text == "One moment"
         )
@@ -34,7 +36,8 @@ import Wire
         #expect(shop.session.place == shop.world.time)
         #expect(shop.world.state.tags(of: shop.session.id) == ["vip"])
         let erased = shop.world.history(shop.session.id).map(\.withoutWords.what)
-        #expect(erased.contains(.menu(MenuVisit(step: "person", kind: .handover, via: .answer))))
+        let visit = MenuVisit(step: "person", kind: .handover, via: .answer, name: "One moment")
+        #expect(erased.contains(.menu(visit)))
         try shop.world.checkRestart()
     }
 

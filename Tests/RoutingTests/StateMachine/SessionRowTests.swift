@@ -55,6 +55,7 @@ import Wire
         session.translatedThrough = 7
         session.replyLanguage = ReplyLanguage()
         session.replyLanguage?.chosen = "es"
+        session.chosenLanguage = "fr"
         session.writtenIndex = 32
         session.deletedMessages.noteMessage(38)
         _ = session.deletedMessages.insert(37)

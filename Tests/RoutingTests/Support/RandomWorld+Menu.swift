@@ -32,6 +32,24 @@ extension Menu {
                 ask("name", .text, "contact"),
             ])
     }
+
+    /// Adds what level 5 offers: names, keywords, an effect, and Back and Skip at every question.
+    mutating func addChoices() {
+        for (place, step) in steps.enumerated() {
+            if step.id == "hours" {
+                (steps[place].name, steps[place].keywords) = ("Opening hours", ["open", "营业时间"])
+            } else if step.id == "orders" {
+                steps[place].keywords = ["my order", "42"]
+            } else if step.id == "main" {
+                var buttons = step.action.buttons
+                buttons[0].effect = Effect(tag: "VIP", field: "plan", value: "a", language: "de")
+                steps[place].action = .buttons(buttons)
+            } else if var question = step.action.question {
+                (question.allowsBack, question.allowsSkip) = (true, true)
+                steps[place].action = .question(question)
+            }
+        }
+    }
 }
 
 extension RandomWorld {
@@ -66,11 +84,15 @@ extension RandomWorld {
             let press = ButtonPress(.menu, [prompt, dice.pick([0, 1, 1, 1, 2, 3, 4, 5])])
             content = .callback(user: user, data: press.data)
         case 10 where world.state.level >= .fifth:
-            let steps: [Text] = ["main", dice.pick(["orders", "hours", "person", "gone"])]
+            var steps: [Text] = ["main", dice.pick(["orders", "hours", "person", "gone"])]
+            if steps[1] == "orders", world.index % 2 == 0 { steps.append("Orders") }
             let numbers = [Int64(dice.roll(1...3)), Int64(dice.roll(0...4))] + steps.map(Menu.key)
             content = .callback(user: user, data: ButtonPress(.menu, numbers).data)
         default:
-            let text = dice.pick(["help", "42", "a@b.example", "/hours", "/start"] as [Text])
+            var text = dice.pick(["help", "42", "a@b.example", "/hours", "/start"] as [Text])
+            if world.state.level >= .fifth, dice.once(in: 5) {
+                text = dice.pick(["Skip", "‹ Back", "My order?"] as [Text])
+            }
             var message = world.message(user.rawValue, text, start: text == "/start" ? .plain : nil)
             let isVaried = world.state.level >= .fifth && session != nil && message.start == nil
             if isVaried, dice.once(in: 6) { message.kind = "photo" }
@@ -121,6 +143,7 @@ extension RandomWorld {
             return .menu(.publish(project, by: nil))
         }
         var menu = Menu.shop(pool: world.state.pools(of: project).first?.id)
+        if world.state.level >= .fifth, world.index % 3 != 0 { menu.addChoices() }
         menu.steps.shuffle(using: &dice)
         menu.start = dice.pick(["main", "main", "main", "number", "person", "", "missing"])
         menu.timeoutSeconds = dice.pick([2, 30, 3600, 3600, 0])
@@ -163,6 +186,22 @@ extension Samples {
         update.reading = MenuReading(answers: [.anyPhone])
         update.reading?.details = MenuReading.Details(hasFile: true)
         update.reading?.details?.textSteps = ["a"]
+        update.reading?.details?.keyword = "k"
+        update.reading?.details?.isBack = true
+        update.reading?.details?.skippedSteps = ["b"]
         return .update(update)
+    }
+
+    /// A draft with the parts of level 5.
+    static var menuWithChoices: Command {
+        var button = Menu.Button("", step: "b")
+        button.effect = Menu.Effect(tag: "t", field: "f", value: "v", language: "de")
+        var first = Menu.Step(id: "a", text: "", action: .buttons([button]))
+        (first.name, first.keywords) = ("n", ["k"])
+        var question = Menu.Question(.text, field: "", next: "")
+        (question.allowsBack, question.allowsSkip, question.skipLabel) = (true, true, "s")
+        let steps = [first, Menu.Step(id: "b", text: "", action: .question(question))]
+        let menu = Menu(start: "a", timeoutSeconds: 5, steps: steps)
+        return .menu(.saveDraft(ProjectID(1), by: AgentID(2), menu))
     }
 }

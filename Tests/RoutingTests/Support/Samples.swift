@@ -125,7 +125,7 @@ enum Samples {
             zonesAndBots,
             [.undelivered(.dismiss(OutboxID(160), by: AgentID(2)))],
             seenConditions, adSpend,
-            [.profile(.purge([SessionID(40)])), menuAnswer],
+            [.profile(.purge([SessionID(40)])), menuAnswer, menuWithChoices],
             customerImport, customerActions,
             formattedTexts,
             [.conversions(.resend(ConversionDestinationID(9), sequence: 3, by: AgentID(2)))],

@@ -81,7 +81,7 @@ import Wire
             deleted: true, override: false, remark: "v", mentions: [Self.named],
             snooze: API.SnoozeDetails(until: "w"), handover: API.HandoverDetails(cause: "button"),
             menu: API.MenuDetails(
-                MenuVisit(step: "s", kind: .end, via: .answer, text: "t", field: "f")),
+                MenuVisit(step: "s", kind: .end, via: .answer, text: "t", field: "f", name: "n")),
             rating: API.RatingDetails(RatingItem(step: .scored, agent: AgentID(1), score: 2)),
             broadcast: API.BroadcastDetails(id: "7", name: "Sale", event: "sent"),
             outcome: API.OutcomeDetails(
