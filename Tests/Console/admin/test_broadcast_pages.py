@@ -163,7 +163,7 @@ def test_a_filter_needs_no_segment_and_a_count_opens_its_customers(office):
     project = f"/api/v1/projects/{office.project}"
     office.admin.put(f"{project}/customer-schema", {"tags": [{"name": "vip"}]})
     office.admin.patch(f"{project}/customers/{tom}/profile", {"tags": ["vip"]})
-    office.admin.post("/api/v1/links", {"name": "Poster", "project": office.project, "code": "p"})
+    office.admin.post("/api/v1/links", {"name": "Poster", "project": office.project})
     page = office.page(at="#/admin/broadcasts/new")
     office.sign_in(page, office.agents["Bo"], f"{office.agents['Bo']}-password")
     label(page, "Name").fill("Spring")
@@ -176,7 +176,7 @@ def test_a_filter_needs_no_segment_and_a_count_opens_its_customers(office):
     label(page, "Send to").select_option(label="Customers who match a filter")
     button(page, "Send…").click()
     expect(page.locator(".ps-error")).to_contain_text("Add a filter below")
-    for name in ("First link", "Tag"):
+    for name in ("Source link", "Tag"):
         button(page, "Add filter").click()
         button(page, name).click()
     page.locator(".customers-conditions select").last.select_option("vip")

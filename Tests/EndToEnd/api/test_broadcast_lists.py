@@ -4,6 +4,7 @@ from typing import Any
 
 import pytest
 from desk import Desk, new_user
+from driver.api import request
 from driver.waiting import wait_until
 from test_broadcasts import Shop
 
@@ -70,8 +71,9 @@ def test_imported_customers_are_recipients_and_lists_follow_erasure(shop: Shop) 
     standin.set_language(imported, "en")
     standin.customer_opens(bot, imported)
     file = f"telegramId\n{imported}\n".encode()
-    assert shop.admin.attempt("POST", f"{shop.project}/customers/import", file,
-                              {"Content-Type": "text/csv"}).status == 200
+    headers = {"Cookie": shop.admin.cookie, "Origin": shop.admin.url, "Content-Type": "text/csv"}
+    response = request(shop.admin.url, "POST", f"{shop.project}/customers/import", headers, file)
+    assert response.status == 200
     path = shop.draft(segmentId=None, audience="all", buttons=[
         {"label": "Shop", "url": "https://shop.example.com/"}, {"label": "Yes"}])
     assert shop.refusal("GET", f"{path}/customers?list=sent")[:2] == (409, "wrong_state")

@@ -209,6 +209,7 @@ final class DemoHistory {
             let index = formerCustomers.firstIndex(of: customer)
         else { return false }
         formerCustomers.remove(at: index)
+        if customer % 3 != 0 { sales.askForMore(as: TelegramID(customer)) }
         let exchanges = DemoCast.offerConversation
         visits.append(
             Visit(

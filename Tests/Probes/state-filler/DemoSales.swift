@@ -79,6 +79,12 @@ final class DemoSales {
         return readers
     }
 
+    /// Presses the offer's answer button.
+    func askForMore(as user: TelegramID) {
+        let id = node.routing.broadcasts(of: project)[0].id
+        press(ButtonPress(.broadcast, [id.rawValue, 1]).data, as: user)
+    }
+
     private var offer: BroadcastContent {
         var content = BroadcastContent(
             name: "Thank-you offer", segment: segment,
@@ -109,10 +115,14 @@ final class DemoSales {
         guard case .inline(let rows) = message.keyboard, let button = rows.last?.first else {
             fatalError("a broadcast has no button to unsubscribe")
         }
-        serial += 1
-        let press = InboundUpdate.Content.callback(user: user, data: button.data)
-        run(.update(InboundUpdate(project: project, updateID: serial, content: press)))
+        press(button.data, as: user)
         deliver(to: user)
+    }
+
+    private func press(_ data: Text, as user: TelegramID) {
+        serial += 1
+        let press = InboundUpdate.Content.callback(user: user, data: data)
+        run(.update(InboundUpdate(project: project, updateID: serial, content: press)))
     }
 
     @discardableResult private func run(_ command: Command) -> Int64 { node.run([command])[0] }

@@ -5,6 +5,7 @@ import { field, select } from '../../lib/dialog.js';
 import { h, icon, loadStyles } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { inform, loadingNote, trouble } from '../../lib/notice.js';
+import { broadcastProjects } from '../../state/store.js';
 import { listAll } from '../agents/accounts.js';
 import {
     empty, managedProjects, pageHead, parameter, projectFilter, setParameters,
@@ -67,6 +68,14 @@ async function loadProject(id) {
     };
 }
 
+/** The address of a new broadcast to a saved segment, or else to a filter or everybody. */
+function broadcastAddress(project, filter, segment) {
+    const audience = Object.keys(filter).length
+        ? { filter: JSON.stringify(filter) } : { audience: 'all' };
+    const query = { project, ...(segment ? { segment: segment.id } : audience) };
+    return `#/admin/broadcasts/new?${new URLSearchParams(query)}`;
+}
+
 /** Fills the page's parts for one project. Returns the function that stops it. */
 function showCustomers(project, { actions, controls, content, reopen }) {
     const { id, schema, segments } = project;
@@ -112,6 +121,7 @@ function showCustomers(project, { actions, controls, content, reopen }) {
         rename: button(t('customers.segment.rename'), () => dialogs.rename(segment())),
         remove: button(t('customers.segment.delete'), () => dialogs.remove(segment())),
     };
+    const broadcast = h('a.button', t('customers.broadcast'));
     let timer = null;
     let shown = null;
 
@@ -146,6 +156,10 @@ function showCustomers(project, { actions, controls, content, reopen }) {
         setParameters({ project: id, segment: chooser.value, text, unsubscribed });
         // With an error, the address keeps the last filter that had all of its conditions.
         if (!error) setParameters({ filter: isChanged && JSON.stringify(filter) });
+        // A broadcast cannot select by a search, and would reach more customers than are listed.
+        broadcast.hidden = Boolean(error || text) || unsubscribed === 'true'
+            || !broadcastProjects().some((each) => each.id === id);
+        broadcast.href = broadcastAddress(id, filter, !isChanged && segment());
         const wanted = JSON.stringify([error ?? filterStamp(filter), text, unsubscribed]);
         if (wanted === shown) return;
         shown = wanted;
@@ -163,7 +177,7 @@ function showCustomers(project, { actions, controls, content, reopen }) {
         icon('tools'), t('customers.settings')), results.download);
     controls.replaceChildren(field(t('customers.segment.label'), chooser),
         field(t('customers.search'), search), field(t('nav.page.broadcasts'), subscription),
-        h('div.customers-segment', Object.values(buttons)));
+        h('div.customers-segment', Object.values(buttons), broadcast));
     content.replaceChildren(editor.node, results.node);
     update();
     return () => clearTimeout(timer);
