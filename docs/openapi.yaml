@@ -8229,9 +8229,9 @@ components:
         spokenLanguage:
           type: string
           description: >-
-            The language used for routing. In order of precedence, it comes from the matching link rule, the first 8
-            characters of the click's `lang` parameter, the link's `language`, or Telegram. Later changes to the
-            customer's Telegram language do not affect it.
+            The language used for routing. In order of precedence, it comes from a handover, the customer's choice in a
+            menu, the matching link rule, the first 8 characters of the click's `lang` parameter, the link's `language`,
+            or Telegram. Later changes to the customer's Telegram language do not affect it.
         tags: {type: array, items: {type: string}}
         botOnly: {type: boolean, description: Present and true if it began with the bot and never reached a person.}
         undelivered:
@@ -8713,7 +8713,7 @@ components:
                 A menu has these causes:
                 - `menu`: The customer reached a handover step.
                 - `freeText`: The customer wrote where a button was expected, or reached an `end` step after a message that
-                  was neither a command nor a valid answer.
+                  was not a command, a keyword or a valid answer.
                 - `timeout`: The customer had written something, and then stayed silent for `timeoutSeconds`.
                 - `invalidAnswer`: The customer gave a second invalid answer.
                 - `undelivered`: Telegram rejected the step's message.
@@ -8726,14 +8726,17 @@ components:
           required: [step, type, via]
           properties:
             step: {type: string, description: The step's ID.}
+            name:
+              type: string
+              description: The step's name at the time, as in `MenuStep.name`. Absent for `edit` and below feature level 5.
             type: {type: string, enum: [buttons, question, handover, end]}
             via:
               type: string
-              enum: [start, command, link, button, back, answer, closed, broadcast, edit]
+              enum: [start, command, link, button, back, answer, closed, broadcast, edit, keyword, skip]
               description: >-
                 How the customer came to the step. `closed` is the `whenClosed` branch of a handover step. With `edit`,
                 the customer has not moved, but has corrected their answer to this step.
-            text: {type: string, description: "The button's default label, the command or the answer."}
+            text: {type: string, description: "The button's default label, the command, the keyword or the answer."}
             field: {type: string, description: The key of the field that was answered.}
         rating: {$ref: '#/components/schemas/Rating'}
         broadcast:
@@ -9264,12 +9267,13 @@ components:
         etag: {type: string, description: The version for `If-Match`. Sending does not change it.}
     Broadcasts:
       type: object
-      required: [index, items, next, menuSteps]
+      required: [index, items, next, menuSteps, menuStepNames]
       properties:
         index: {$ref: '#/components/schemas/Index'}
         items: {type: array, items: {$ref: '#/components/schemas/Broadcast'}}
         next: {$ref: '#/components/schemas/Next'}
         menuSteps: {type: array, items: {type: string}, description: The IDs of the published menu's steps.}
+        menuStepNames: {type: object, additionalProperties: {type: string}, description: 'Their names, by ID.'}
     BroadcastLinks:
       type: object
       required: [index, items, next]
@@ -9436,7 +9440,7 @@ components:
       properties:
         start:
           $ref: '#/components/schemas/MenuTarget'
-          description: The first step of a new conversation. If it is null, only commands and links start the menu.
+          description: The first step of a new conversation. If it is null, only commands, links and keywords start the menu.
         timeoutSeconds:
           description: How long a customer who has written something can be silent before they reach a person.
           type: integer
@@ -9481,6 +9485,20 @@ components:
       properties:
         id: {type: string, pattern: '^[A-Za-z0-9_-]{1,32}$', description: Unique in the menu. The report counts by it.}
         type: {type: string, enum: [buttons, question, handover, end]}
+        name:
+          description: >-
+            What your team calls the step (feature level 5). Without one, the history, the report and problems show the
+            start of its text, or else the label of a button to it, or its ID. If a request omits this key, the step
+            keeps what it omits of `name`, `keywords`, `sets`, `allowBack`, `allowSkip` and `skipLabel` in the saved
+            draft, so that an older client removes none of them.
+          type: [string, 'null']
+          maxLength: 64
+        keywords:
+          description: >-
+            Messages that open the step (feature level 5). The whole message must match, apart from case, spaces and
+            punctuation. A menu can have 100 in all.
+          type: array
+          items: {type: string, minLength: 1, maxLength: 64}
         text:
           $ref: '#/components/schemas/LocalizedText'
           description: At most 4,096 characters, or 1,024 with a picture. A `handover` step needs none.
@@ -9505,6 +9523,14 @@ components:
                 description: At most 64 characters.
               step: {$ref: '#/components/schemas/MenuTarget'}
               url: {type: string, maxLength: 1024, description: 'An `https`, `http` or `tg` URL, instead of `step`.'}
+              sets:
+                description: What a press sets for the customer (feature level 5). Not with `url`.
+                type: object
+                properties:
+                  tag: {type: string, description: The name of a customer tag to add.}
+                  field: {type: string, description: The key of a customer field.}
+                  value: {type: string, description: 'The value for `field`, such as `Pro`, `12.5`, `2026-01-31` or `true`.'}
+                  language: {type: string, description: "The customer's language from now on, such as `pt-br`."}
         answer:
           description: >-
             For `question`, what it accepts. `phone` accepts only the customer's own contact, and `anyPhone` (feature
@@ -9528,6 +9554,14 @@ components:
         contactLabel:
           $ref: '#/components/schemas/LocalizedText'
           description: For a `phone` or `anyPhone` question, the label of the contact button, at most 64 characters.
+        allowBack: {type: boolean, default: false, description: 'For `question`, whether it offers Back (feature level 5).'}
+        allowSkip:
+          description: For `question`, whether it offers Skip, which leads to `next` without an answer (feature level 5).
+          type: boolean
+          default: false
+        skipLabel:
+          $ref: '#/components/schemas/LocalizedText'
+          description: The label of Skip, at most 64 characters. If it is empty, a built-in label is used.
         poolId: {type: [string, 'null'], description: 'For `handover`, the ID of the pool to route the session in.'}
         tags: {type: array, items: {type: string}, description: 'For `handover`, session tags to add.'}
         language: {type: string, description: 'For `handover`, the language to route by, such as `pt-br`.'}
@@ -9538,14 +9572,15 @@ components:
             an `end`, the conversation is handed over as this step says.
     MenuProblem:
       type: object
-      required: [code, step, field, blocking, text]
+      required: [code, step, stepName, field, blocking, text]
       properties:
         code:
           type: string
           enum: [noStart, missingText, deadEnd, unknownStep, noWayOut, tooDeep, unreachable, unknownField, fieldType,
                  unknownPool, unknownTag, unknownLink, unknownPicture, noHours, refusedUrl, invisibleLabel,
-                 buttonsTooLarge]
+                 buttonsTooLarge, duplicateKeyword, commandKeyword, unknownCustomerTag, fieldValue]
         step: {type: [string, 'null'], description: 'The `id` of the step, or null for a problem of the starts.'}
+        stepName: {type: [string, 'null'], description: 'Its name, as in `MenuStep.name`.'}
         field: {type: string, description: 'The path in the menu, such as `steps[2].buttons[0].step`.'}
         blocking: {type: boolean, description: Whether it prevents publishing. All do but `unreachable` and `noHours`.}
         text: {type: string, description: An explanation in English.}
@@ -9580,9 +9615,12 @@ components:
           type: array
           items:
             type: object
-            required: [step, reached, continued, handedOver, ended, left]
+            required: [step, name, reached, continued, handedOver, ended, left]
             properties:
               step: {type: string, description: The step's `id`.}
+              name:
+                description: Its name in the published menu, or else in the draft. Null if neither has the step.
+                type: [string, 'null']
               reached: {type: integer, description: 'The sum of the other counts, plus the conversations still at the step.'}
               continued: {type: integer, description: Conversations whose last step is another one.}
               handedOver: {type: integer, description: 'Conversations that reached a person from here, for any cause.'}
@@ -11921,6 +11959,7 @@ components:
               name: {type: string}
               username: {type: string}
               language: {type: string}
+              chosenLanguage: {type: string, description: 'The language that the customer chose in a menu, if any.'}
               tags: {type: array, items: {type: string}}
               links:
                 description: The magic links that led to the session.

@@ -11,7 +11,8 @@ from driver.menus import buttons, end, handover, publish, question, store_pictur
 from driver.processes import binary
 from held_levels import outcome
 
-SCHEMA = {"fields": [{"key": "email", "label": "Email", "type": "text"}]}
+SCHEMA = {"fields": [{"key": "email", "label": "Email", "type": "text"}],
+          "tags": [{"name": "Lead"}]}
 SMALL = {"start": "main", "steps": [
     buttons("main", "Hello", ("Hours", "hours")), end("hours", "9 to 5")]}
 
@@ -39,13 +40,16 @@ def full_menu(desk):
         buttons("main", {"default": "Hello", "zh": "你好"}, ("Buy", "buy"),
                 ({"default": "Site", "de": "Seite"}, "https://example.com/"), picture=picture),
         handover("buy", poolId=pool["id"], tags=["sales"], language="pt-br", whenClosed="mail"),
-        question("mail", "Email?", "email", "email", "bye", retry="Again", contactLabel="Share"),
-        end("bye", "Bye")]
+        question("mail", "Email?", "email", "email", "bye", retry="Again", contactLabel="Share",
+                 allowBack=True, allowSkip=True, skipLabel="Later"),
+        end("bye", "Bye", name="Farewell", keywords=["bye", "再见"])]
+    steps[0]["buttons"][0]["sets"] = {
+        "tag": "Lead", "field": "email", "value": "-", "language": "de"}
     return {
         "start": "main", "timeoutSeconds": 60, "back": "Up",
         "commands": [{"command": "buy", "description": "Buy", "step": "buy"}],
         "links": [{"linkId": desk.seeded.links[0]["id"], "step": "mail"}],
-        "steps": [{"picture": None, **step} for step in steps]}
+        "steps": [{"picture": None, "name": None, **step} for step in steps]}
 
 
 def test_a_draft_is_returned_as_it_was_sent_and_published_as_a_version(desk):
@@ -65,6 +69,21 @@ def test_a_draft_is_returned_as_it_was_sent_and_published_as_a_version(desk):
     assert (live["enabled"], off["enabled"], off["draft"]) == (True, False, menu)
     acts = [entry["act"] for entry in admin.get("/api/v1/audit", limit=3)["items"]]
     assert acts == ["unpublishedMenu", "publishedMenu", "changedMenuDraft"]
+
+
+def test_an_older_client_keeps_the_fields_that_it_does_not_know(desk):
+    path, menu = f"{desk.project}/menu/draft", full_menu(desk)
+    desk.admin.put(path, menu)
+    old = copy.deepcopy(menu)
+    del old["steps"][0]["buttons"][0]["sets"]
+    for step in old["steps"]:
+        for key in ("name", "keywords", "allowBack", "allowSkip", "skipLabel"):
+            step.pop(key, None)
+    for each in (old, menu):
+        each["steps"][0]["buttons"][0]["label"] = "Order"
+    assert desk.admin.put(path, old)["draft"] == menu
+    old["steps"] = [{**step, "name": None} for step in old["steps"]]
+    assert desk.admin.put(path, old)["draft"] == old
 
 
 def with_step(**fields):
@@ -90,6 +109,8 @@ def test_a_malformed_menu_is_refused_by_field_and_the_draft_stays(desk):
         (with_step(buttons=[{"url": "example.com"}]), "steps[1].buttons[0].url", "format"),
         (with_step(buttons=[{"url": "https://a.example", "step": "a"}]),
          "steps[1].buttons[0].url", "conflict"),
+        (with_step(name="长" * 65), "steps[1].name", "length"),
+        (with_step(keywords=[" "]), "steps[1].keywords[0]", "length"),
     ]:
         for method, verb in (("PUT", "draft"), ("POST", "check")):
             problem = desk.admin.attempt(method, f"{path}/{verb}", body).json()
@@ -112,6 +133,8 @@ def test_an_incomplete_draft_is_saved_but_not_published(desk):
     assert admin.put(f"{path}/draft", menu)["problems"] == problems
     refusal = admin.attempt("POST", f"{path}/publish").json()
     assert (refusal["code"], refusal["field"]) == ("menu_incomplete", "steps[0].field")
+    assert {each["stepName"] for each in problems} == {"Email?", "?"}
+    assert "“Email?”" in refusal["detail"]
     admin.put(f"{desk.project}/customer-schema", SCHEMA)
     assert admin.post(f"{path}/publish")["enabled"]
 
@@ -194,6 +217,11 @@ def test_an_import_sees_a_removed_language_and_keeps_unpublished_changes(node, d
     state = desk.admin.get(f"{desk.project}/menu")
     assert (state["version"], state["draft"]) == (2, draft)
     assert state["published"]["steps"][0]["text"] == {"default": "Hello", "de": "Hallo"}
+    for key in ("name", "keywords"):
+        del menus["published"]["steps"][3][key]
+    desk.admin.put(f"{desk.project}/menu/draft", state["published"])
+    assert load(node, document)[0] == "published"
+    assert "keywords" not in desk.admin.get(f"{desk.project}/menu")["published"]["steps"][3]
     menus["published"] = None
     assert load(node, document) == ["unpublished"]
 
@@ -204,7 +232,9 @@ def test_an_import_with_a_broken_menu_changes_nothing(node, desk):
     environment = {"ROUNDHOUSE_URL": node[1].url, "ROUNDHOUSE_LOGIN": "admin",
                    "ROUNDHOUSE_PASSWORD": node.admin_password}
     for step, field, value in [(2, "next", "gone"), (2, "field", "emial"), (1, "pool", "Sale"),
-                               (1, "tags", ["sale"]), (3, "id", "b y e")]:
+                               (1, "tags", ["sale"]), (3, "id", "b y e"), (3, "keywords", ["/bye"]),
+                               (0, "buttons", [
+                                   {"label": "A", "step": "buy", "sets": {"tag": "lead"}}])]:
         document = copy.deepcopy(good)
         document["projects"][0]["name"] = "Renamed"
         document["projects"][0]["menu"]["published"]["steps"][step][field] = value

@@ -101,7 +101,8 @@ def report(desk, node=1, **query):
     admin = desk.admin.at(desk.cluster[node].url)
     found = admin.get(f"{desk.project}/menu/report", fresh=1, **query)
     return found["conversations"], {
-        step.pop("step"): {name: count for name, count in step.items() if count}
+        step.pop("step"): {name: count for name, count in step.items()
+                           if count and name != "name"}
         for step in found["steps"]}
 
 
@@ -197,6 +198,50 @@ def test_typed_answers_captions_and_edits_are_stored_and_a_what_if_replays_them(
     assert profile["fields"] == {"code": "4.510", "order": 1000, "phone": "+12025550199"}
     assert ask(desk, 2, start)["record"] == {"compared": 1, "different": 0}
     assert report(desk)[0] == 1
+
+
+def test_effects_keywords_back_and_skip_work_and_a_what_if_replays_them(desk):
+    with_journals(desk).open_consoles()
+    start = desk.admin.get("/api/v1/cluster")["logTime"]
+    pool = desk.admin.post(
+        f"{desk.project}/pools", {"name": "Gold", "only": {"agents": [desk.ids["Wei"]]}})
+    desk.admin.put(f"{desk.project}/customer-schema", {
+        "fields": FIELDS, "tags": [{"name": "Gold", "poolId": pool["id"]}]})
+    choice = buttons("step1", "Language?", ("English", "step2"), ("中文", "step2"))
+    choice["buttons"][1]["sets"] = {"language": "zh", "tag": "Gold", "field": "order", "value": "7"}
+    publish(desk.admin, desk.id, {"start": "step1", "steps": [
+        choice,
+        question("step2", {"default": "Number?", "zh": "订单号？"}, "number", "order", "step3",
+                 name="Order number", keywords=["my order"], allowSkip=True),
+        question("step3", "Phone?", "phone", "phone", "step4", allowBack=True, allowSkip=True),
+        handover("step4", {"default": "One moment", "zh": "请稍候"})]})
+    customer = Customer(desk)
+    customer.presses("中文")
+    customer.presses("跳过")
+    customer.sees("Phone?")
+    keyboard = desk.standin.screen(*customer.chat)["keyboard"]
+    assert all(label in str(keyboard) for label in ("分享我的手机号", "跳过", "‹ 返回"))
+    for text in ("‹ 返回", "My order?!"):
+        count = len(customer.received())
+        customer.writes(text)
+        hurry_until(desk, "the step", lambda count=count: customer.received()[count:] == ["订单号？"])
+    customer.presses("跳过")
+    customer.sees("Phone?")
+    customer.writes("跳过")
+    customer.sees("请稍候")
+    session, history = customer.handed_over()
+    assert (session["owner"]["name"], session["spokenLanguage"]) == ("Wei", "zh")
+    assert [(item["menu"]["via"], item["menu"]["name"]) for item in history if "menu" in item] == [
+        ("start", "Language?"), ("button", "Order number"), ("skip", "Phone?"),
+        ("back", "Order number"), ("keyword", "Order number"), ("skip", "Phone?"),
+        ("skip", "One moment")]
+    profile = desk.admin.get(f"{desk.project}/customers/{customer.id}/profile")
+    assert (profile["tags"], profile["fields"]) == (["Gold"], {"order": 7})
+    assert ask(desk, 2, start)["record"] == {"compared": 1, "different": 0}
+    names = {step["step"]: step["name"]
+             for step in desk.admin.get(f"{desk.project}/menu/report", fresh=1)["steps"]}
+    assert names == desk.admin.get(f"{desk.project}/broadcasts")["menuStepNames"]
+    assert (names["step1"], names["step2"]) == ("Language?", "Order number")
 
 
 @pytest.mark.parametrize("kind", ["text", "file"])
