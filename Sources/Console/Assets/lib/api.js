@@ -71,9 +71,12 @@ export function whenSignedOut(callback) {
 /**
  * One call; gives { data, index }: the answer, and the log index that the node had applied. With an
  * `etag` the change is made only if nobody else has made one since; under one `key` it is made
- * once, however often it is asked for. With `isText`, `data` is the unparsed body.
+ * once, however often it is asked for. With `isText`, `data` is the unparsed body. `read`
+ * consumes a successful response as it arrives, and `signal` aborts the call.
  */
-export async function call(method, path, body, { timeout = 20_000, etag, key, isText } = {}) {
+export async function call(method, path, body, {
+    timeout = 20_000, etag, key, isText, read, signal,
+} = {}) {
     const [host, control] = [guestAt(), new AbortController()];
     const options = {
         method,
@@ -95,9 +98,10 @@ export async function call(method, path, body, { timeout = 20_000, etag, key, is
     let text;
     const timer = setTimeout(() => control.abort(), timeout);
     const forget = whenNodeLeft(() => control.abort());
+    signal?.addEventListener('abort', () => control.abort());
     try {
         response = await fetch(nodeURL(`/api/v1${path}`), options);
-        text = await response.text();
+        text = await (read && response.ok ? read(response) : response.text());
     } catch {
         throw new Problem(0, { code: 'unreachable' });
     } finally {

@@ -4,6 +4,7 @@ import { get } from '../../lib/api.js';
 import { field, select } from '../../lib/dialog.js';
 import { h, icon, loadStyles } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
+import { queued } from '../../lib/modules.js';
 import { inform, loadingNote, trouble } from '../../lib/notice.js';
 import { broadcastProjects } from '../../state/store.js';
 import { listAll } from '../agents/accounts.js';
@@ -19,13 +20,14 @@ await Promise.all([loadTexts('customers'), loadStyles('/assets/admin/customers/c
 /** The pause after a keystroke before the list follows, in milliseconds. */
 const TYPING_PAUSE = 300;
 
-export async function openCustomers(page) {
+export async function openCustomers(page, item) {
     const title = t('nav.page.customers');
     if (!managedProjects().length) {
         page.replaceChildren(pageHead(title, t('customers.intro')),
             empty(t('customers.none'), t('customers.noneHint')));
         return null;
     }
+    if (item === 'import') return (await queued(() => import('./import/page.js'))).openImport(page);
     const projects = projectFilter(() => reopen({ segment: '', filter: '' }));
     const [actions, controls, content] = [h('div.actions'), h('div.customers-controls'), h('div')];
     let stop = null;
@@ -174,7 +176,9 @@ function showCustomers(project, { actions, controls, content, reopen }) {
     editor.fill(given || segment()?.filter || {});
     buttons.update.classList.add('primary');
     actions.replaceChildren(h('a.button', { href: `#/admin/projects/${id}/customers` },
-        icon('tools'), t('customers.settings')), results.download);
+        icon('tools'), t('customers.settings')),
+    h('a.button', { href: `#/admin/customers/import?project=${id}` },
+        icon('up'), t('customers.import')), results.download);
     controls.replaceChildren(field(t('customers.segment.label'), chooser),
         field(t('customers.search'), search), field(t('nav.page.broadcasts'), subscription),
         h('div.customers-segment', Object.values(buttons), broadcast));

@@ -83,7 +83,9 @@ export function customerResults(project, schema) {
             })],
             whenEmpty: isFiltered || text || unsubscribed
                 ? [t('customers.noMatch'), t('customers.noMatchHint')]
-                : [t('customers.none'), t('customers.noneHint')],
+                : [t('customers.none'), t('customers.noneHint'), h('a.button',
+                    { href: `#/admin/customers/import?project=${project}` },
+                    t('customers.importList'))],
             source: () => ({
                 path: `/projects/${project}/customers`,
                 query: new URLSearchParams({

@@ -8,7 +8,7 @@ import { line } from './controls.js';
 await loadTexts('projects');
 
 /** A free key that resembles a label. A label without Latin letters gets a numbered one. */
-function keyFor(label, taken, fallback) {
+export function keyFor(label, taken, fallback) {
     const stem = folded(label)
         .replace(/[^a-z\d]+/g, '_').replace(/^[\d_]+/, '').slice(0, 28).replace(/_$/, '');
     let key = stem || `${fallback}_1`;

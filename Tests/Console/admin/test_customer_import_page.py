@@ -1,0 +1,108 @@
+"""The page that imports customers from a CSV file."""
+
+import csv
+import json
+
+import accessibility
+from office import Office
+from playwright.sync_api import Locator, Page, Route, expect
+
+# The example of the customers guide.
+SHOP = """User ID,Name,Language,Tags,City,Unsubscribed
+584123456,Marta Kowalska,pl,"VIP, Workshop",Kraków,no
+612009871,Daniel Osei,en,Workshop,Accra,no
+700418226,Yuki Tanaka,ja,,Osaka,yes
+5.84E+08,Elif Demir,tr,VIP,İzmir,no
+""".encode()
+
+
+def import_page(office: Office, **options: object) -> Page:
+    page: Page = office.desk_of_admin(**options)
+    page.goto(f"{office.url}/#/admin/customers/import?project={office.project}")
+    return page
+
+
+def choose(page: Page, content: bytes) -> None:
+    page.locator("main [type=file]").set_input_files(
+        {"name": "customers.csv", "mimeType": "text/csv", "buffer": content})
+
+
+def button(page: Page, name: str) -> Locator:
+    return page.get_by_role("button", name=name, exact=True)
+
+
+def expect_counts(page: Page, *counts: int) -> None:
+    expect(page.locator(".tiles dd")).to_have_text([str(count) for count in counts])
+
+
+def test_a_manager_imports_a_list_into_an_empty_project(office: Office) -> None:
+    page = office.desk_of_admin(width=1440, height=1240)
+    page.goto(f"{office.url}/#/admin/customers?project={office.project}")
+    page.get_by_role("link", name="Import your customer list").click()
+    choose(page, SHOP)
+    expect(page.get_by_label("Import User ID as")).to_have_value("telegramId")
+    page.get_by_label("Import City as").select_option(label="New field: Text")
+    expect(page.get_by_text("New fields: City")).to_be_visible()
+    expect(page.get_by_text("New tags: VIP and Workshop")).to_be_visible()
+    expect_counts(page, 3, 0, 1, 1)
+    accessibility.check_both_themes(page, "customer-import")
+
+    button(page, "Import 3 customers").click()
+    expect(page.get_by_role("heading", name="Import finished")).to_be_focused()
+    expect_counts(page, 3, 0, 0, 1)
+    with page.expect_download() as download:
+        button(page, "Download rejected rows").click()
+    _, row = csv.reader(download.value.path().read_text("utf-8-sig").splitlines())
+    assert row[:3] == ["5", "User ID", "5.84E+08"] and "format the column as text" in row[3]
+
+    button(page, "Import another file").click()
+    choose(page, SHOP.replace(b"5.84E+08", b"584000111"))
+    expect(page.get_by_label("Import City as")).to_have_value("fields.city")
+    expect_counts(page, 1, 3, 1, 0)
+    button(page, "Import 4 customers").click()
+    expect_counts(page, 1, 0, 3, 0)
+    page.get_by_role("link", name="Show customers").click()
+    expect(page.get_by_role("row", name="Marta Kowalska")).to_contain_text("Kraków")
+
+
+def test_unclear_files_are_explained_in_chinese_on_a_phone(office: Office) -> None:
+    page = import_page(office, width=390, height=1500, locale="zh-CN")
+    choose(page, "用户ID,姓名\n584123456,李雷\n".encode("gbk"))
+    expect(page.locator("main .said")).to_contain_text("第 1 行含有旧编码")
+    choose(page, "编号;姓名;生日\n584123456;<b>李雷</b>;1/2/1990\n584123457;韩梅梅;\n".encode())
+    expect(page.locator("main .alarm")).to_contain_text("选择“Telegram ID”")
+    page.get_by_label("将“编号”导入为").select_option("telegramId")
+    page.get_by_label("将“生日”导入为").select_option(label="新字段：日期")
+    expect(page.get_by_role("row", name="请选择日期顺序")).to_contain_text("1/2/1990")
+    accessibility.check_both_themes(page, "customer-import-phone")
+    assert page.evaluate("document.querySelector('.content').scrollWidth") <= 390
+    page.get_by_label("日期顺序").select_option("dmy")
+    expect(page.get_by_role("row", name="1990年2月1日")).to_contain_text("<b>李雷</b>")
+    expect_counts(page, 2, 0, 0, 0)
+
+
+def test_an_import_continues_after_a_broken_response_and_after_stop(office: Office) -> None:
+    page = import_page(office)
+    skips: list[str] = []
+
+    def interrupt(route: Route) -> None:
+        """Ends the first response after one customer, and leaves the second unanswered."""
+        skips.append(route.request.url.rpartition("skip=")[2])
+        if len(skips) == 1:
+            route.fulfill(body=json.dumps({
+                "total": 3, "processed": 1, "created": 1, "updated": 0, "unchanged": 0,
+                "rejected": [], "rejectedCount": 0, "done": False}) + "\n")
+        elif len(skips) == 3:
+            route.continue_()
+
+    page.route("**/customers/import?*skip=*", interrupt)
+    choose(page, SHOP)
+    with page.expect_request("**/customers/import?*skip=1"):
+        button(page, "Import 3 customers").click()
+    expect(page.get_by_text("1 of 3 customers")).to_be_visible()
+    button(page, "Stop").click()
+    expect(page.get_by_role("heading", name="Import stopped")).to_be_visible()
+    button(page, "Continue").click()
+    expect(page.get_by_role("heading", name="Import finished")).to_be_visible()
+    expect_counts(page, 3, 0, 0, 0)
+    assert skips == ["0", "1", "1"]
