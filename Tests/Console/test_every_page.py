@@ -24,7 +24,8 @@ ADMIN = pathlib.Path(__file__).resolve().parents[2] / "Sources/Console/Assets/ad
 PARTS = re.findall(r"^    (\w+): \{$", (ADMIN / "pages.js").read_text(), re.MULTILINE)
 PROJECT_TABS = ["general", "routing", "team", "pools", "hours", "automation", "messages",
                 "customers", "moderation", "telegram", "bot", "webhooks", "privacy", "checkup",
-                "ratings", "outcomes", "conversions", "translation"]
+                "ratings", "outcomes", "conversions", "translation", "features", "menu",
+                "menu/report"]
 CHATS = [
     ("Daniel Osei", ["Which child seat fits the Trail 3?"], "/shop"),
     ("Elif Demir", ["The gear lever is stuck again.", "Can I bring the bike in today?"], None),
@@ -180,7 +181,7 @@ def test_the_inbox_and_every_admin_page_load_fit_and_are_accessible(new_tour, wi
     tour.check("sign-in")
     own, waiting = tour.sign_in()
     tour.visit("mine", f"mine/{own}", f"waiting/{waiting}", "completed", "all", "alerted",
-               *(f"admin/{part}" for part in PARTS), "admin/links/compare", "admin/menus/report",
+               *(f"admin/{part}" for part in PARTS if part != "menus"), "admin/links/compare",
                "admin/links/spend")
     assert tour.faults == [], "\n".join(tour.faults)
 
@@ -200,4 +201,7 @@ def test_the_pages_of_a_project_broadcast_and_link_load_fit_and_are_accessible(n
     tour.page.goto(f"{tour.office.url}/#/admin/projects/{project}/hours")
     tour.page.locator("main").get_by_role("checkbox").check()
     tour.check("hours-grid")
+    tour.page.keyboard.press("Control+k")
+    expect(tour.page.get_by_role("dialog")).to_be_visible()
+    tour.check("finder")
     assert tour.faults == [], "\n".join(tour.faults)

@@ -20,6 +20,7 @@ DESK = {
         {"name": "Greeting", "text": "Hello {customer}, this is {agent}. How can I help?"},
         {"name": "Order number", "text": "Could you send me your order number?"},
         {"name": "Goodbye", "text": "Glad to help! Write again any time."}]}
+FEATURES = ["customers", "broadcasts", "menu", "ratings", "translation", "revenue", "botProgram"]
 TIMEOUT_SECONDS = 120
 
 
@@ -52,7 +53,8 @@ def start_with_history(cluster: Cluster) -> Seeded:
     # log time went back.
     admin.sign_in("admin", cluster.admin_password)
     [project] = admin.get("/api/v1/projects")["items"]
-    admin.put(f"/api/v1/projects/{project['id']}", {"token": TOKEN, "webhookSecret": SECRET})
+    admin.put(f"/api/v1/projects/{project['id']}",
+              {"token": TOKEN, "webhookSecret": SECRET, "features": FEATURES})
     admin.put(f"/api/v1/projects/{project['id']}/desk", DESK)
     accounts = {each["login"]: each for each in admin.get("/api/v1/agents")["items"]}
     agents = [

@@ -127,9 +127,10 @@ def test_export_and_import_carry_every_setting(node, admin, project, tmp_path):
     # Long polling would need a token and a Bot API.
     del declared["intake"]
     changed = {name: each.other for name, each in declared.items()}
+    changed["features"] = ["customers", "menu"]
     admin.put(project, changed)
     (tmp_path / "export.json").write_text(json.dumps(admin_json(node, "export")))
-    admin.put(project, {name: each.default for name, each in declared.items()})
+    admin.put(project, {"features": [], **{name: each.default for name, each in declared.items()}})
     admin_json(node, "import", tmp_path / "export.json")
     view = admin.get(project)
     assert {name: view.get(name) for name in changed} == changed
@@ -146,6 +147,14 @@ def test_a_new_project_has_the_listed_bot_program_defaults(admin, project):
     listed = {row["Field"].strip("`"): json.loads(row["Default"].strip("`"))
               for row in table_rows(SETTINGS_PAGE, "Field") if "Default" in row}
     assert admin.get(project)["botProgram"] == listed
+
+
+def test_the_described_features_are_stored_in_order_and_once_each(admin, project, schemas):
+    names = schemas["OptionalFeature"]["enum"]
+    assert admin.put(project, {"features": names[::-1] + names})["features"] == names
+    assert admin.put(project, {"name": "Renamed"})["features"] == names
+    problem = admin.attempt("PUT", project, {"features": ["menus"]}).json()
+    assert (problem["field"], problem["hint"]) == ("features", f"Use one of: {', '.join(names)}.")
 
 
 def test_a_new_account_has_the_stated_limits(admin):

@@ -1,9 +1,11 @@
 // The list of a project's tabs under their headings. Where space is short, a button unfolds it.
 
 import { h, icon, reconcile, set } from '../../lib/dom.js';
-import { t } from '../../lib/i18n.js';
+import { loadTexts, t } from '../../lib/i18n.js';
 import { project as projectOf, state, watch } from '../../state/store.js';
 import { TAB_GROUPS, listsTab, tabAddress, tabsOf } from './layout.js';
+
+await loadTexts('projects');
 
 /** Opening a tab replaces the list, so the new list takes over the focus. */
 let isTabChosen = false;
