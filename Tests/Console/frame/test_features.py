@@ -63,7 +63,8 @@ def test_use_and_permissions_keep_a_feature_and_the_page_says_why(office: Office
 
     office.admin.put(f"{path}/menu", {"draft": {
         "start": "bye", "steps": [{"id": "bye", "type": "end", "text": "Bye"}]}})
-    office.admin.put(f"{path}/outcome-types", {"types": [{"name": "Sale", "kind": "sale"}]})
+    office.admin.put(f"{path}/outcome-types",
+                     {"types": [{"key": "sale", "name": "Sale", "kind": "sale"}]})
     office.admin.put(f"{path}/translation",
                      {"service": "libretranslate", "url": office.standin.url})
     office.members[0]["permissions"].append("broadcast")
