@@ -61,8 +61,8 @@ def test_use_and_permissions_keep_a_feature_and_the_page_says_why(office: Office
     switch(page, "Broadcasts").uncheck()
     expect(page.get_by_text("you need the Broadcast permission")).to_be_hidden()
 
-    office.admin.put(f"{path}/menu", {"draft": {
-        "start": "bye", "steps": [{"id": "bye", "type": "end", "text": "Bye"}]}})
+    office.admin.put(f"{path}/menu/draft", {
+        "start": "bye", "steps": [{"id": "bye", "type": "end", "text": "Bye"}]})
     office.admin.put(f"{path}/outcome-types",
                      {"types": [{"key": "sale", "name": "Sale", "kind": "sale"}]})
     office.admin.put(f"{path}/translation",

@@ -59,7 +59,7 @@ def test_the_menus_page_leads_to_the_tab_of_its_project(office: Office) -> None:
     for old, project, rest, view in [
             ("menus", office.project, "menu", "Editor"),
             (f"menus?project={second}", second, "menu", "Editor"),
-            (f"menus/report?project={second}&range=30d", second, "menu/report?range=30d",
+            (f"menus/report?project={second}&range=month", second, "menu/report?range=month",
              "Report")]:
         page.goto(f"{office.url}/#/admin/{old}")
         expect(page).to_have_url(re.compile(re.escape(f"#/admin/projects/{project}/{rest}")))
