@@ -206,7 +206,7 @@ def test_effects_keywords_back_and_skip_work_and_a_what_if_replays_them(desk):
     pool = desk.admin.post(
         f"{desk.project}/pools", {"name": "Gold", "only": {"agents": [desk.ids["Wei"]]}})
     desk.admin.put(f"{desk.project}/customer-schema", {
-        "fields": FIELDS, "tags": [{"name": "Gold", "poolId": pool["id"]}]})
+        "fields": FIELDS, "tags": [{"name": "Gold", "pool": pool["id"]}]})
     choice = buttons("step1", "Language?", ("English", "step2"), ("中文", "step2"))
     choice["buttons"][1]["sets"] = {"language": "zh", "tag": "Gold", "field": "order", "value": "7"}
     publish(desk.admin, desk.id, {"start": "step1", "steps": [
