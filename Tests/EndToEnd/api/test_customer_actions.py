@@ -101,7 +101,7 @@ def test_an_action_on_evicted_customers_survives_the_leaders_death(
     shop.add(count)
     cluster.advance_until("the customers are evicted", lambda: (
         b"\nroundhouse_sessions_evicted %d\n" % count
-        in request(leader.operations_url, "GET", "/metrics").body))
+        in request(f"http://{leader.operations}", "GET", "/metrics").body))
     body = {"action": "addTag", "tag": "Late", "filter": {}}
     action = shop.admin.post(shop.actions, body)
     assert shop.admin.attempt("POST", shop.actions, body).json()["code"] == "action_running"
@@ -159,7 +159,7 @@ def test_a_stop_is_confirmed_and_a_press_names_the_customer(shop: Shop) -> None:
     wait_until("the confirmation", lambda: any(
         each.get("text") == "Sie sind abgemeldet." for each in desk.standin.chat(desk.bot, user)))
     assert shop.admin.get(shop.subscription(user), fresh=1)["unsubscribedBy"] == "customer"
-    assert shop.admin.sessions("unassigned", project=desk.id) == []
+    assert shop.admin.sessions("waiting", project=desk.id) == []
 
     shop.admin.patch(f"{shop.path}/customers/{known_by_id}/profile", {"tags": ["VIP"]})
     sender = {"id": known_by_id, "is_bot": False, "first_name": "Ida", "username": "ida",
