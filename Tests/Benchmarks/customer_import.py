@@ -42,8 +42,8 @@ class Run:
 
 def customer_file(rows: int) -> bytes:
     """IDs in no order, each with a name, a language, two tags and three fields."""
-    lines = ["telegramId,name,username,language,tags,fields.city,fields.email,fields.plan,"
-             "unsubscribed"]
+    lines = [("telegramId,name,username,language,tags,fields.city,fields.email,fields.plan,"
+              "unsubscribed")]
     for number in range(rows):
         user = 1_000_000 + number * 2_654_435_761 % 7_000_000_001
         lines.append(

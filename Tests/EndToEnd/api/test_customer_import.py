@@ -40,12 +40,12 @@ class Shop:
         return {"Cookie": api.cookie, "Origin": api.url, "Content-Type": "text/csv",
                 "Roundhouse-At-Least": str(self.admin.seen.index)}
 
-    def attempt(self, file: bytes, api: Api | None = None, **query: object) -> Any:
+    def attempt(self, file: bytes, api: Api | None = None, **query: Any) -> Any:
         api = api or self.admin
         target = f"{self.path}/customers/import?{urllib.parse.urlencode(query)}"
         return request(api.url, "POST", target, self.headers(api), file)
 
-    def send(self, file: bytes, **query: object) -> list[Json]:
+    def send(self, file: bytes, **query: Any) -> list[Json]:
         answer = self.attempt(file, **query)
         assert answer.status == 200, answer.body
         lines = [json.loads(line) for line in answer.body.splitlines()]
