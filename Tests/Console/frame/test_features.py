@@ -65,8 +65,7 @@ def test_use_and_permissions_keep_a_feature_and_the_page_says_why(office: Office
         "start": "bye", "steps": [{"id": "bye", "type": "end", "text": "Bye"}]})
     office.admin.put(f"{path}/outcome-types",
                      {"types": [{"key": "sale", "name": "Sale", "kind": "sale"}]})
-    office.admin.put(f"{path}/translation",
-                     {"service": "libretranslate", "url": office.standin.url})
+    office.admin.put(f"{path}/translation", {"dailyCharacters": 1234})
     office.members[0]["permissions"].append("broadcast")
     office.admin.put(f"{path}/members", office.members)
     for name, reason in [("Menu", "has a saved menu"), ("Revenue", "has outcome settings"),

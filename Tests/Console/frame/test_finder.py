@@ -9,6 +9,7 @@ from playwright.sync_api import Locator, Page, expect
 # The settings that the catalogue has and the index lacks, and each address with its titles.
 INDEX = """async () => {
     const { TAB_CONTENTS, entries } = await import('/assets/admin/finder/index.js');
+    const { t } = await import('/assets/lib/i18n.js');
     const { state } = await import('/assets/state/store.js');
     const texts = await (await fetch('/assets/locales/en/projects.json')).json();
     const names = Object.values(TAB_CONTENTS)
@@ -16,7 +17,8 @@ INDEX = """async () => {
     const places = {};
     for (const { address, title } of entries(state.me.projects[0])) {
         const [path, query = ''] = address.split('?');
-        (places[path] ??= []).push({ title, isPointed: query.includes('find=') });
+        const key = new URLSearchParams(query).get('find');
+        (places[path] ??= []).push({ title, label: key && t(key) });
     }
     const missing = Object.keys(texts).filter((key) => key.startsWith('projects.label.')
         && !names.includes(key.split('.')[2]));
@@ -36,7 +38,7 @@ def test_the_index_agrees_with_the_pages(office: Office) -> None:
     assert index["missing"] == [], "add these settings to admin/finder/index.js"
     for address, entries in index["places"].items():
         is_tab = "/projects/" in address
-        pointed = {each["title"] for each in entries if each["isPointed"]}
+        pointed = {each["label"] for each in entries if each["label"]}
         if not is_tab and not pointed:
             continue
         page.evaluate("document.querySelector('main .pagebody')?.remove()")

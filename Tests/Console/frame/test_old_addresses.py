@@ -12,7 +12,7 @@ PAGES = {
     "assignments": "Assignment records", "links": "Magic links", "links/compare": "Magic links",
     "whatif": "What if", "projects": "Projects", "agents": "Agents", "tokens": "API tokens",
     "audit": "Audit log", "cluster": "Cluster", "account": "Account",
-    "account/notifications": "Account", "setup": "Set up", "projects/new": "Set up",
+    "account/notifications": "Account", "setup": "New project", "projects/new": "New project",
 } | {
     "customers": "Customers", "broadcasts": "Broadcasts", "broadcasts/new": "New broadcast",
     "ratings": "Ratings", "links/spend": "Magic links", "account/push": "Account",
