@@ -103,7 +103,7 @@ def test_a_manager_extends_a_template_fixes_its_problems_and_publishes(office):
     label(page, "Command 1").fill("/Call")
     button(page, "Add link").click()
     label(page, "Link 1: target").select_option(label="When do you reply?")
-    expect(page.get_by_role("treeitem", name="Link: Flyer")).to_contain_text("Goes to When do")
+    expect(page.get_by_role("treeitem", name="Link: Flyer")).to_contain_text("Goes to “When do")
     button(page, "Default").click()
     button(page, "Add step").click()
     label(page, "Message").fill("Spare")

@@ -123,7 +123,6 @@ def test_twelve_steps_in_two_languages_take_at_most_fifty_clicks(office):
     manager.press("New step")
     manager.make("End", ("We will call you tomorrow.", "我们明天给您回电。"))
     manager.publish()
-    print(f"{manager.clicks} clicks")
     assert manager.clicks <= MAX_CLICKS
 
     stored = office.admin.get(f"{project}/menu")

@@ -3,6 +3,7 @@
 
 import { language as consoleLanguage } from '../../lib/i18n.js';
 import { DEFAULT } from './model.js';
+import { builtIn } from './words.js';
 
 /** The language in which the templates are written besides the console's. */
 export const SECOND_LANGUAGE = consoleLanguage === 'zh' ? 'en' : 'zh';
@@ -45,6 +46,11 @@ export function templateText(key, isBilingual) {
     return { [DEFAULT]: own(key), ...(isBilingual && { [SECOND_LANGUAGE]: second }) };
 }
 
+/** The server's default labels are English, so a menu in another language spells them out. */
+const ownLabel = (name, isBilingual) => (consoleLanguage === 'en' ? '' : {
+    [DEFAULT]: builtIn(name, consoleLanguage), ...(isBilingual && { en: builtIn(name, 'en') }),
+});
+
 /** The handover of a template, with a branch for closed hours if the project has hours. */
 function handover({ text, hasHours }) {
     return [
@@ -70,10 +76,11 @@ const faq = (options) => [
     offer(options, 'second-answer', 'filesLabel', 'files')];
 
 function lead(options) {
-    const { text, keys } = options;
+    const { text, label, keys } = options;
     const question = (id, answer, next) => ({
         id, type: 'question', name: own(`${id}Field`), text: text(id), answer, field: keys[id],
         next, allowBack: true, allowSkip: id !== 'name',
+        skipLabel: label('skip'), contactLabel: label('contact'),
     });
     return [
         offer(options, 'welcome', 'welcomeName', 'lead', ['leadLabel', 'name']),
@@ -111,12 +118,15 @@ export const TEMPLATES = {
 export function templateDocument(name, { isBilingual, hasHours, keys }) {
     const isChoice = name === 'languages';
     const text = (key) => templateText(key, isBilingual || isChoice);
-    const options = { text, hasHours, keys };
+    const label = (key) => ownLabel(key, isBilingual || isChoice);
+    const options = { text, label, hasHours, keys };
     const steps = [...TEMPLATES[name].steps(options), ...handover(options)];
     const commands = [{ command: 'agent', description: text('personLabel'), step: 'person' }];
     if (isChoice) {
         const description = text('changeLanguage');
         commands.push({ command: 'language', description, step: 'language' });
     }
-    return { start: steps[0].id, timeoutSeconds: 300, commands, links: [], steps };
+    return {
+        start: steps[0].id, timeoutSeconds: 300, back: label('back'), commands, links: [], steps,
+    };
 }
