@@ -53,8 +53,9 @@ package struct CSVReader: Sendable {
     package private(set) var header: Record?
     /// Whether a row with content beyond the last column is returned instead of being a failure.
     var returnsExtraCells = false
-    /// Whether a quoted cell keeps its carriage returns. Otherwise every line end is a line feed.
-    var keepsReturns = false
+    /// Whether cells keep all their control characters. Otherwise every line end becomes a line
+    /// feed, and the end-of-file mark of DOS is dropped.
+    var isLiteral = false
     private let isHeader: @Sendable ([String]) -> Bool
     private var stream = UnicodeStream()
     /// The text that waits until the header is found.
@@ -107,7 +108,7 @@ package struct CSVReader: Sendable {
                 continue
             }
             header = found
-            tokenizer = CSVTokenizer(separator: separator, keepsReturns: keepsReturns)
+            tokenizer = CSVTokenizer(separator: separator, isLiteral: isLiteral)
         }
         if header == nil { throw .noHeader }
     }

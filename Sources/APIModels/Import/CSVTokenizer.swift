@@ -13,7 +13,7 @@ struct CSVTokenizer: Sendable {
     private static let endOfFile: UInt8 = 0x1a
 
     private let separator: UInt8
-    private let keepsReturns: Bool
+    private let isLiteral: Bool
     private var place = Place.beforeCell
     private var cell: [UInt8] = []
     private var cells: [String] = []
@@ -24,19 +24,19 @@ struct CSVTokenizer: Sendable {
     private var recordLine = 1
     private var quoteLine = 1
 
-    init(separator: UInt8, keepsReturns: Bool = false) {
-        (self.separator, self.keepsReturns) = (separator, keepsReturns)
+    init(separator: UInt8, isLiteral: Bool = false) {
+        (self.separator, self.isLiteral) = (separator, isLiteral)
     }
 
     /// Appends the records that this text completes, except for those without any content.
     mutating func read(_ text: [UInt8], isLast: Bool, into records: inout [CSVReader.Record])
         throws(CSVReader.Failure)
     {
-        for byte in text where byte != Self.endOfFile {
+        for byte in text where byte != Self.endOfFile || isLiteral {
             let endsCRLF = followsReturn && byte == Self.lineFeed
             followsReturn = byte == Self.carriageReturn
             if !endsCRLF { try take(followsReturn ? Self.lineFeed : byte, into: &records) }
-            if keepsReturns, place == .quoted {
+            if isLiteral, place == .quoted {
                 if followsReturn { cell[cell.count - 1] = byte }
                 if endsCRLF { cell.append(byte) }
             }

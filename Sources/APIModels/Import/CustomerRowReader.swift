@@ -141,7 +141,7 @@ struct CustomerRowReader: Sendable {
         guard cell.utf8.count <= ImportedCustomer.nameBytes else { throw .tooLong }
         guard isExport || !CustomerCells.hasLostCharacters(cell) else { throw .lostCharacters }
         guard cell.utf8.contains(where: { $0 < 0x20 }) else { return cell }
-        return String(decoding: cell.utf8.map { max($0, 0x20) }, as: UTF8.self)
+        return String(decoding: cell.utf8.map { max($0, 0x20) }, as: UTF8.self).unpadded
     }
 
     /// A tag that the project already has is not split, even if its name contains a separator.

@@ -37,7 +37,7 @@ struct CustomerTable: Sendable {
             line: found.header.line, cells: Array(found.header.cells.prefix(Self.maxColumns)))
         isExport = header.cells.starts(with: Self.exportColumns)
         (self.bytes, reader) = (bytes, found.reader)
-        (reader.returnsExtraCells, reader.keepsReturns) = (true, isExport)
+        (reader.returnsExtraCells, reader.isLiteral) = (true, isExport)
     }
 
     /// The next row; nil at the end.

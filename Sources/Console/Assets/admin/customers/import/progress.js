@@ -50,7 +50,8 @@ export function importProgress(file, listAddress, startOver) {
                 [t('importing.count.rejected'), number(tally.rejectedCount)],
             ]),
             rejectedRows(tally.rejected, tally.rejectedCount),
-            h('div.actions', canContinue && button('button.primary', t('importing.continue'), start),
+            h('div.actions',
+                canContinue && button('button.primary', t('importing.continue'), start),
                 h('a.button', { href: listAddress }, t('importing.showCustomers')),
                 button('button', t('importing.another'), startOver)));
     }
