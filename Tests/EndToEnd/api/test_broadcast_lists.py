@@ -55,6 +55,7 @@ def test_a_filter_whose_tag_is_removed_stops_the_broadcast(shop: Shop) -> None:
     # The first broadcast cannot end, which keeps the scheduled one waiting.
     first = shop.draft()
     shop.admin.post(f"{first}/start")
+    wait_until("it is sending", lambda: shop.admin.get(first)["state"] == "sending")
     shop.admin.post(f"{paths[0]}/start")
     shop.admin.put(f"{shop.project}/customer-schema", {"tags": []})
     shop.admin.post(f"{first}/cancel")
