@@ -89,8 +89,8 @@ final class DemoSales {
         var content = BroadcastContent(
             name: "Thank-you offer", segment: segment,
             text: Localized(
-                "Thank you for your order, {customer}! This week you get 15% off the next one.",
-                [Localized.Version("zh", "{customer}，感谢您的惠顾！本周再次下单可享 85 折。")]))
+                "Thank you for your order, {customer|friend}! This week you get 15% off.",
+                [Localized.Version("zh", "{customer|您好}，感谢您的惠顾！本周再次下单可享 85 折。")]))
         content.buttons = [
             Menu.Button(
                 Localized("Visit the shop", [Localized.Version("zh", "前往商店")]),
