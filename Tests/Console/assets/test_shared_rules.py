@@ -17,6 +17,7 @@ APPLY = """async (inputs) => {
     const values = {
         customer: '', 'customer.blank': ' ', 'customer.city': '😀{project}', project: 'Shop',
     };
+    const { stepForKeyword } = await import('/assets/admin/menus/keywords.js');
     const functions = {
         // Square brackets mark a bold range.
         placeholders: (marked) => {
@@ -43,6 +44,10 @@ APPLY = """async (inputs) => {
         bare: typed.bare,
         wholeNumber: (text) => typed.digits(text) || null,
         key: rules.isKey,
+        'keyword=message': (pair) => {
+            const [keyword, message] = pair.split('=');
+            return Boolean(stepForKeyword({ steps: [{ keywords: [keyword] }] }, message));
+        },
         stepID: rules.isStepID,
         programCommand: rules.isCommand,
         language: rules.isLanguage,

@@ -62,6 +62,9 @@ import Testing
         case "bare": return .text(input.bare)
         case "wholeNumber": return .text(Int(typed: input)?.description)
         case "key": return .flag(CustomerField.isKey(text))
+        case "keyword=message":
+            let forms = input.split(separator: "=").map { MenuKeyword(Text(String($0))) }
+            return .flag(forms[0] == forms[1])
         case "stepID": return .flag(Menu.isStepID(text))
         case "programCommand": return .flag(BotProgramSettings.isCommand(text))
         case "language": return .flag(Localized.isLanguage(text))
@@ -163,6 +166,7 @@ import Testing
         ("admin/menus/model", "commands", Menu.Limits.commands),
         ("admin/menus/model", "languages", Localized.maxVersions),
         ("admin/menus/model", "links", Menu.Limits.links),
+        ("admin/menus/model", "name", Menu.Limits.name),
         ("admin/menus/model", "steps", Menu.Limits.steps),
         ("admin/menus/newfield", "LABEL_BYTES", ProfileLimits.nameBytes),
         ("admin/menus/startsform", "max", Menu.Limits.timeoutSeconds.upperBound),
