@@ -6,11 +6,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from command import admin_json
 from desk import Desk, new_user
 from driver.menus import end, publish, store_picture
 from driver.waiting import wait_until
 from hurrying import hurry_until
-from command import admin_json
 from test_broadcast_sending import Mailing
 from test_wallets import TRON, moderation
 
@@ -49,6 +49,7 @@ def received(desk: Any, user: int) -> tuple[str, Any]:
 
 def greeting(desk: Any) -> tuple[str, Any]:
     user = new_user()
+    desk.standin.customer_opens(desk.bot, user)
     desk.write(user, "Hello")
     return received(desk, user)
 
@@ -69,7 +70,7 @@ def test_a_welcome_is_formatted_and_goes_plain_if_telegram_refuses(desk: Any) ->
 
 def test_a_caption_is_formatted_in_an_upload_and_with_a_known_file(desk: Any) -> None:
     mailing = Mailing(desk, 1, text="Hi all", formatting=HI,
-                      fileId=store_picture(desk.admin, desk.id))
+                      fileId=store_picture(desk.admin, desk.id, "a.png"))
     mailing.do("start")
     assert received(desk, mailing.users[0]) == ("Hi all", [BOLD])
     picture = desk.admin.get(mailing.path)["fileId"]
