@@ -1,5 +1,7 @@
 """The Features tab, and the tabs and pages that it adds."""
 
+from collections.abc import Callable
+
 from accessibility import violations
 from office import Office
 from playwright.sync_api import Locator, Page, expect
@@ -88,7 +90,7 @@ def test_a_switch_that_was_not_saved_goes_back(office: Office) -> None:
     expect(switch(page, "Menu")).not_to_be_checked()
 
 
-def test_level_4_lists_every_feature(new_office) -> None:
+def test_level_4_lists_every_feature(new_office: Callable[..., Office]) -> None:
     office = new_office(newestLevel=4)
     page = office.desk_of_admin(at=address(office))
     expect(page.get_by_text("All features are shown until")).to_be_visible()
