@@ -198,6 +198,13 @@ def test_the_pages_of_a_project_broadcast_and_link_load_fit_and_are_accessible(n
         "admin/broadcasts/new", f"admin/broadcasts/{broadcast['id']}",
         *(f"admin/links/{link}/{tab}"
           for tab in ("report", "settings", "qr", "telegram", "clicks")))
+    tour.page.goto(f"{tour.office.url}/#/admin/projects/{project}/menu")
+    tour.page.locator(".mn-templates button").first.click()
+    tour.page.locator(".mn-toolbar .primary").click()
+    tour.page.locator("dialog .primary").click()
+    expect(tour.page.locator(".mn-status .good")).to_be_visible()
+    tour.page.reload()
+    tour.check("menu-editor")
     tour.page.goto(f"{tour.office.url}/#/admin/projects/{project}/hours")
     tour.page.locator("main").get_by_role("checkbox").check()
     tour.check("hours-grid")
