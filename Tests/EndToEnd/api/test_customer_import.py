@@ -6,6 +6,7 @@ import json
 import subprocess
 import urllib.parse
 from collections.abc import Callable, Iterator
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
@@ -97,8 +98,22 @@ def test_a_list_is_previewed_imported_and_repeated(shop: Shop) -> None:
     assert counts(shop.send(LIST)[-1]) == [0, 0, 3, 1]
     assert counts(shop.send(LIST, skip=2)[-1]) == [0, 0, 1, 0]
     assert shop.admin.get(f"{shop.path}/customers/11/profile") == profile
-    for which in ("all", "completed"):
-        assert shop.admin.sessions(which, project=shop.desk.id) == []
+
+
+def test_an_import_is_in_no_inbox_and_no_report(shop: Shop) -> None:
+    now = datetime.now(UTC)
+    period = {"from": (now - timedelta(1)).isoformat(), "to": (now + timedelta(1)).isoformat()}
+
+    def reports() -> list[object]:
+        numbers = shop.admin.get(f"{shop.path}/numbers", **period)
+        numbers.pop("index", None)
+        lists = [shop.admin.sessions(which, project=shop.desk.id) for which in ("all", "completed")]
+        return [numbers, lists]
+
+    before = reports()
+    shop.send(LIST)
+    assert shop.total(shop.desk.cluster[1]) == 3
+    assert reports() == before
 
 
 def test_the_export_imports_back_and_moves_to_another_project(

@@ -17,8 +17,9 @@ import Transport
 final class CustomerImportRun: ContextUser {
     private typealias Row = (line: Int, customer: ImportedCustomer)
 
-    /// The rows in the log at one time. Other requests wait behind at most this many.
-    private static let batchRows = 200
+    /// The size limits of a batch, which one iteration of the loop may apply at once.
+    private static let maxBatchRows = 200
+    private static let maxBatchCells = 1_500
     /// The pause before rows that the cluster did not take are submitted again.
     private static let retryPause: Duration = .milliseconds(250)
     /// How long the cluster may take no row before the import gives up.
@@ -49,6 +50,7 @@ final class CustomerImportRun: ContextUser {
     private let call: APICall
     private let project: ProjectID
     private let users: [TelegramID]
+    private let batchRows: Int
     private let cursor: Cursor
     private var progress: Progress
     /// The rows of the current batch that are not finished.
@@ -63,6 +65,8 @@ final class CustomerImportRun: ContextUser {
         _ call: APICall
     ) {
         (self.call, self.project, users, checkedErasures) = (call, project, file.users, index)
+        let columns = file.preview.columns.count { $0.target != "ignore" }
+        batchRows = max(1, min(Self.maxBatchRows, Self.maxBatchCells / max(1, columns)))
         cursor = Cursor(file.rows(in: call.state.customerSchema(of: project)))
         progress = Progress(total: users.count, processed: skip)
         if skip == 0 {
@@ -77,8 +81,8 @@ final class CustomerImportRun: ContextUser {
         call.exchange.addHeader("X-Accel-Buffering", "no")
         let (cursor, skip) = (cursor, progress.processed)
         call.offLoop(in: workers.imports) {
-            for done in stride(from: 0, to: skip, by: Self.batchRows) {
-                _ = cursor.rows.withLock { $0.next(min(Self.batchRows, skip - done)) }
+            for done in stride(from: 0, to: skip, by: Self.maxBatchRows) {
+                _ = cursor.rows.withLock { $0.next(min(Self.maxBatchRows, skip - done)) }
             }
         } completion: { [self] in
             report(then: readBatch)
@@ -86,9 +90,9 @@ final class CustomerImportRun: ContextUser {
     }
 
     private func readBatch() {
-        let cursor = cursor
+        let (cursor, count) = (cursor, batchRows)
         call.offLoop(in: workers.imports) {
-            cursor.rows.withLock { $0.next(Self.batchRows) }
+            cursor.rows.withLock { $0.next(count) }
         } completion: { [self] rows in
             pending = rows
             attempt()
@@ -155,7 +159,7 @@ final class CustomerImportRun: ContextUser {
             if let failure { return end(failure) }
             if let delay { return retry(after: delay) }
             failingSince = nil
-            progress.processed = min(progress.processed + Self.batchRows, progress.total)
+            progress.processed = min(progress.processed + batchRows, progress.total)
             report(then: readBatch)
         }
         guard !rows.isEmpty else { return proceed() }
