@@ -72,13 +72,12 @@ import Wire
             label: "Share my phone number", others: ["Skip", "‹ Back"])
         #expect(shop.sent.last?.keyboard == keyboard)
         if isBeforeReceipt {
-            shop.writeAtOnce("Skip") { $0.messageID = 100 }
-            try shop.world.checkRestart()
-            shop.deliver()
+            for id: Int64 in [100, 101] { shop.writeAtOnce("Skip") { $0.messageID = id } }
         } else {
             shop.write("Skip")
+            shop.writeAtOnce("Skip")
         }
-        shop.writeAtOnce("Skip")
+        try shop.world.checkRestart()
         shop.deliver()
         #expect(shop.step == "name" && shop.session.menuPlace?.hasUnreadMessage == false)
         shop.write("Ann")

@@ -162,6 +162,7 @@ extension Session {
         (session.writtenIndex, session.undelivered, session.refusedCalls) = (0, nil, [])
         (session.broadcastBox, session.hasStaleContactButton) = (.none, false)
         (session.menuProgress, session.ratingBox) = (nil, .none)
+        (session.chosenLanguage, session.isImported) = ("", false)
         session.deletedMessages = DeletedMessages()
         session.recentBotMessages = RecentBotMessages()
         session.forgetHandover()

@@ -55,7 +55,7 @@ import Wire
         session.translatedThrough = 7
         session.replyLanguage = ReplyLanguage()
         session.replyLanguage?.chosen = "es"
-        session.chosenLanguage = "fr"
+        (session.chosenLanguage, session.isImported) = ("fr", true)
         session.writtenIndex = 32
         session.deletedMessages.noteMessage(38)
         _ = session.deletedMessages.insert(37)

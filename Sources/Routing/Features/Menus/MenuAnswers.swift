@@ -76,6 +76,7 @@ extension RoutingState {
         let reply = hasMenu(session.project) ? answer ?? later.last : nil
         var others = receipt.held
         if let taken = others.firstIndex(where: { $0 == reply }) { others.remove(at: taken) }
+        if let label = reply?.label, label.choice != nil { others.removeAll { $0.label == label } }
         if !others.allSatisfy(run.mayBeSecondTap) { run.place.hasUnreadMessage = true }
         guard let reply else { return setMenuPlace(run.place, of: &session) }
         judge(reply, &run, &session)
