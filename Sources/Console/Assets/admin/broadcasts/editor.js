@@ -33,8 +33,8 @@ export class Editor {
 
     /**
      * `context` has the project's ID as `project`, its `segments`, `filterChoices` and customer
-     * `fields`, the names of its `menuSteps` by ID, and `reopen(id)`. `stored` is the saved draft or
-     * null; `content` fills the form.
+     * `fields`, the names of its `menuSteps` by ID, and `reopen(id)`. `stored` is the saved draft
+     * or null; `content` fills the form.
      */
     constructor(context, stored, content) {
         Object.assign(this, context);

@@ -28,7 +28,8 @@ function row(project, hasRevenue) {
     }
 
     return {
-        node: h('tr', h('td', link, audience), status, start, sent, answered, hasRevenue && revenue),
+        node: h('tr', h('td', link, audience), status, start, sent, answered,
+            hasRevenue && revenue),
         update,
     };
 }
