@@ -75,7 +75,7 @@ def test_an_agent_unsubscribes_and_cannot_undo_the_customers_choice(office: Offi
         facts.get_by_role("button", name=label).click()
         page.get_by_role("dialog").get_by_role("button", name=label).click()
         expect(facts.get_by_text(state, exact=True)).to_be_visible()
-    expect(page.locator(".event", has_text="You unsubscribed the customer")).to_be_visible()
+    expect(page.locator(".event", has_text="Unsubscribed from broadcasts by you")).to_be_visible()
     check(page, "panel")
     office.customer_writes("Marta Kowalska", "/stop", user=user)
     expect(facts).to_contain_text("Unsubscribed by the customer")
