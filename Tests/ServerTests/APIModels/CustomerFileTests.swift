@@ -71,7 +71,8 @@ import Wire
             + "Labels;Opted out;Total Spent;Birthday;PLAN\r\n\r\n"
             + "7;584.123.456;Zoë;Li;@zoe;pt_BR;vip|new;WAHR;1.234,50 €;25.03.1990;pro\r\n",
         "客户名单\n用户ID\t姓名\t用户名\t语言\t标签\t已退订\tfields.spent\tborn\tplan\t城市\n"
-            + "'584123456\tZoë Li\0\thttps://t.me/zoe\tPT-BR\tVIP、new\t是\t1,234.5\t1990年3月25日\tPro\tNULL",
+            + "'584123456\tZoë Li\0\thttps://t.me/zoe\tPT-BR\tVIP、new\t是\t"
+            + "1,234.5\t1990年3月25日\tPro\tNULL",
         "chat_id,name,surname,username,lang,tag,tag,subscribed,spent,born,plan\n"
             + "584123456.0,Zoë,Li,zoe,pt-BR,VIP,new,no,\"1234,5\",3/25/1990 0:00,Pro",
     ])
