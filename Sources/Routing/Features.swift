@@ -156,9 +156,11 @@ extension RoutingState {
         return takeComment(message, update.verdict, in: slot)
     }
 
-    /// A message begins with `/stop`. Nil if that has no meaning of its own in the chat.
+    /// A message begins with `/stop`. Nil if a program has the chat, and so gets the command.
     mutating func didRequestStop(_ update: InboundUpdate) -> StopReceipt? {
-        guard let chat = update.chat, let request = update.stop else { return nil }
+        guard let chat = update.chat, let request = update.stop,
+            !hasProgram(chat.project) || isWithPerson(chat)
+        else { return nil }
         return unsubscribe(chat, on: request)
     }
 

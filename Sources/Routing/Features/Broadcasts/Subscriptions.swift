@@ -71,10 +71,8 @@ extension RoutingState {
         return rest.count > address ? .withWords : .alone
     }
 
-    /// Unsubscribes the sender of `/stop`, whatever becomes of the message. Returns nil, and does
-    /// nothing, if a bot program has the chat.
-    mutating func unsubscribe(_ chat: Chat, on request: StopRequest) -> StopReceipt? {
-        guard !hasProgram(chat.project) || isWithPerson(chat) else { return nil }
+    /// Unsubscribes the sender of `/stop`, whatever becomes of the message.
+    mutating func unsubscribe(_ chat: Chat, on request: StopRequest) -> StopReceipt {
         var source = BroadcastID(0)
         if let last = lastBroadcast(of: chat),
             now.time < last.at.adding(milliseconds: Broadcast.Limits.answerMilliseconds)

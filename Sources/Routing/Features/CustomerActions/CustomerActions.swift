@@ -21,7 +21,7 @@ extension RoutingState {
 
     /// The present name of a change's tag; nil if it has none, or the tag was removed.
     public func tagName(of change: CustomerAction.Change, in project: ProjectID) -> Text? {
-        customerSchema(of: project).tags.first { $0.number == change.tag }?.name
+        name(of: RoutingTag(project: project, number: change.tag))
     }
 
     /// Whether a change would affect a customer who has these tags.
@@ -59,7 +59,7 @@ extension RoutingState {
         return .done(id: action.id.rawValue)
     }
 
-    /// A batch that was on its way when its action ended still takes effect, as it does in a replay.
+    /// A batch that was on its way when its action ended still takes effect, as in a replay.
     mutating func advanceCustomerAction(_ batch: CustomerBatch) -> Outcome {
         guard let lifecycle = project(batch.project)?.lifecycle else { return .refused(.notFound) }
         if let refusal = lifecycle.refusal { return .refused(refusal) }
@@ -83,8 +83,8 @@ extension RoutingState {
         return .done(id: changed)
     }
 
-    /// Returns whether the customer changed. A customer who was erased since the batch was read must
-    /// not get an entry again.
+    /// Returns whether the customer changed. A customer who was erased since the batch was read
+    /// must not get an entry again.
     private mutating func make(_ change: CustomerAction.Change, _ chat: Chat) -> Bool {
         guard latestSession(project: chat.project, user: chat.user) != nil else { return false }
         switch change.kind {
