@@ -49,7 +49,7 @@ extension Mailing {
         m.deliver(4, .failed(reason: "403", unreachable: .blockedBot))
         m.apply(.cancel(m.id, by: nil))
         m.world.write(m.project, user: 1)
-        m.press(m.button("Unsubscribe", 2), 2)
+        m.press(m.button("退订", 2), 2)
         let first = m.id
         m.draft()
         m.send()
