@@ -472,8 +472,8 @@ extension RoutingState {
 // MARK: Configuration
 
 extension RoutingState {
-    mutating func didChangeCustomerSchema(of project: ProjectID, from old: CustomerSchema) {
-        if level >= .fifth { renameTagsInMenus(of: project, after: old) }
+    mutating func didRenameCustomerTags(of project: ProjectID, _ names: [Text: Text]) {
+        if level >= .fifth { renameTagsInMenus(of: project, names) }
     }
 
     func featureRefusal(of settings: ProjectSettings, in project: ProjectID) -> Refusal? {

@@ -58,6 +58,12 @@ extension RoutingState {
         return TypedAnswer(arrival.message).value(as: isText ? .text : type)
     }
 
+    /// Stores what a button sets, which is an answer too (level 5). The caller stores the session.
+    mutating func apply(_ effect: Menu.Effect, to session: inout Session) {
+        if !effect.language.isEmpty { session.choose(language: effect.language) }
+        storeChoice(tag: effect.tag, value: effect.value, inField: effect.field, of: &session)
+    }
+
     /// The value for `AcceptedAnswer.digest`.
     func digest(ofField key: Text, in session: Session) -> Text {
         customerSchema(of: session.project).field(key).flatMap { session.profile[$0.number] }?

@@ -37,6 +37,16 @@ extension CustomerSchema {
         }
         return new
     }
+
+    /// The names of the renamed tags, by their names in `old`.
+    fileprivate func newTagNames(since old: CustomerSchema) -> [Text: Text] {
+        var names: [Text: Text] = [:]
+        for tag in tags {
+            let before = old.tags.first { $0.number == tag.number }?.name
+            if let before, before != tag.name { names[before] = tag.name }
+        }
+        return names
+    }
 }
 
 extension CustomerField {
@@ -71,7 +81,7 @@ extension RoutingState {
             features.profiles.schemas[id] = schema
             draft.applied.write(.customerSchema, id.rawValue, as: schema.encodedAlone())
             if level >= .fifth { purgeQueuedEvents(of: id, after: old) }
-            didChangeCustomerSchema(of: id, from: old)
+            didRenameCustomerTags(of: id, schema.newTagNames(since: old))
         }
         draft.applied.events.append(.projectChanged(id))
         return .done(id: id.rawValue)
