@@ -126,7 +126,7 @@ import Wire
         case .transactionIndex: true
         case .click: try! Click(value: value).encodedAlone().count == count
         // Any bytes are a chunk, and a page of pairs is loaded without being decoded.
-        case .fileChunk, .unsubscribed: true
+        case .fileChunk, .unsubscribed, .broadcastRecipients: true
         case .outbox:
             state.outbox(OutboxID(key.major))!.olderLengths.contains(count)
         default: false
