@@ -147,7 +147,7 @@ package enum API {
             json.field("isBlocked", isBlocked)
             json.field("unreachable", orNull: unreachable)
             json.field("isBarred", isBarred)
-            json.field("isUnsubscribed", ifAny: unsubscribedBy == nil ? nil : true)
+            json.field("isUnsubscribed", ifAny: isUnsubscribed)
             json.field("unsubscribedBy", ifAny: unsubscribedBy)
             json.field("firstSource", orNull: firstSource)
             json.field("lastSource", orNull: lastSource)

@@ -24,6 +24,7 @@ package struct CustomerFile: Sendable {
         /// By place. Nil for one that the schema lacks.
         fileprivate let tagNumbers: [UInt32?]
         fileprivate let fieldNumbers: [UInt32?]
+        fileprivate let optedOut: Set<TelegramID>
 
         /// The next rows; none at the end.
         package mutating func next(_ limit: Int) -> [(line: Int, customer: ImportedCustomer)] {
@@ -36,6 +37,7 @@ package struct CustomerFile: Sendable {
                     continue
                 }
                 var customer = row.customer
+                customer.isUnsubscribed = optedOut.contains(customer.user)
                 customer.tags = row.tags.compactMap { tagNumbers[$0] }
                 customer.values = row.values.compactMap { place, text in
                     fieldNumbers[place].map { CustomerProfile.Value(field: $0, text: text) }
@@ -63,11 +65,14 @@ package struct CustomerFile: Sendable {
     /// The project's schema, with the tags, fields and choices that the valid rows add.
     package private(set) var schema: CustomerSchema
     private var lines: [Int] = []
+    /// The customers whom any row unsubscribes, including a rejected one.
+    private var optedOut: Set<TelegramID> = []
     private let table: CustomerTable
     private let fields: [CustomerField]
     private var reader: CustomerRowReader
 
-    /// Checks every row. The first valid row of an ID counts, and later ones are rejected.
+    /// Checks every row. The first valid row of an ID counts, and later ones are rejected. It
+    /// unsubscribes the customer if any of their rows says so.
     package init(_ bytes: [UInt8], schema: CustomerSchema, _ options: Options) throws(Problem) {
         let idNames = options.mapping.filter { $1 == CustomerColumns.Part.telegramId.rawValue }.keys
         table = try CustomerTable(bytes, idNames: idNames.filter { !$0.hasPrefix("#") })
@@ -93,7 +98,7 @@ package struct CustomerFile: Sendable {
             tagNumbers: reader.words.tags.names.map { schema.tag($0)?.number },
             fieldNumbers: fields.map { field in
                 schema.field(field.key).flatMap { $0.kind == field.kind ? $0.number : nil }
-            })
+            }, optedOut: optedOut)
     }
 
     private mutating func checkRows() throws(Problem) {
@@ -108,6 +113,7 @@ package struct CustomerFile: Sendable {
             if preview.rows <= Self.sampledRows { addSamples(of: record) }
             do throws(CustomerRowReader.Rejection) {
                 let user = try reader.user(of: record)
+                if reader.unsubscribes(record) { optedOut.insert(user) }
                 if let first = firstLines[user] {
                     reject(record, .init(fault: .duplicateID, column: reader.idColumn), first)
                 } else {
@@ -117,6 +123,10 @@ package struct CustomerFile: Sendable {
             } catch {
                 reject(record, error)
             }
+        }
+        preview.unsubscribed = users.count(where: optedOut.contains)
+        for place in preview.sample.indices {
+            preview.sample[place].unsubscribed = optedOut.contains(users[place])
         }
     }
 
@@ -133,7 +143,6 @@ package struct CustomerFile: Sendable {
         users.append(customer.user)
         lines.append(line)
         preview.valid += 1
-        if customer.isUnsubscribed { preview.unsubscribed += 1 }
         guard preview.sample.count < Self.sampleRows else { return }
         let values = row.values.map { place, text in
             (fields[place].key.string, API.FieldValue(text, of: fields[place].kind))
@@ -144,7 +153,7 @@ package struct CustomerFile: Sendable {
                 line: line, telegramId: "\(customer.user)", name: customer.name.string,
                 username: customer.username.string, language: customer.language.string, tags: tags,
                 fields: Dictionary(uniqueKeysWithValues: values),
-                unsubscribed: customer.isUnsubscribed))
+                unsubscribed: false))
     }
 
     private mutating func reject(
@@ -164,7 +173,8 @@ package struct CustomerFile: Sendable {
         var row = API.RejectedRow(
             line: record.line, column: column, value: value, reason: fault.rawValue,
             detail: "\(subject) \(fault.explanation)"
-                + (firstLine.map { " Only line \($0) is imported." } ?? ""))
+                + (firstLine.map { " Only line \($0) is imported, but any row can unsubscribe." }
+                    ?? ""))
         row.firstLine = firstLine
         preview.rejected.append(row)
     }

@@ -6,7 +6,7 @@ import Wire
 struct CustomerRowReader: Sendable {
     /// A valid row. Its tags and fields are places, because new ones have no numbers yet.
     struct Row {
-        /// Without tags and values.
+        /// Without tags, values and `isUnsubscribed`.
         var customer: ImportedCustomer
         /// Places in `Words.tags`.
         var tags: [Int] = []
@@ -75,6 +75,17 @@ struct CustomerRowReader: Sendable {
         }
     }
 
+    /// Whether a row says that its customer gets no broadcasts, whatever its other cells contain.
+    func unsubscribes(_ record: CSVReader.Record) -> Bool {
+        targets.contains { column, target in
+            guard target == .part(.unsubscribed) || target == .part(.subscribed) else {
+                return false
+            }
+            // `read` rejects a cell that is neither yes nor no.
+            return (try? CustomerCells.boolean(record[column])) == (target == .part(.unsubscribed))
+        }
+    }
+
     /// Reads a row. Only a valid one adds to `words`.
     mutating func read(_ record: CSVReader.Record, of user: TelegramID) throws(Rejection) -> Row {
         var (row, words) = (Row(customer: ImportedCustomer(user: user)), words)
@@ -130,10 +141,7 @@ struct CustomerRowReader: Sendable {
                 let place = try words.tags.add(tag, limit: ProfileLimits.tags, full: .tooManyTags)
                 if !row.tags.contains(place) { row.tags.append(place) }
             }
-        case .unsubscribed, .subscribed:
-            if try CustomerCells.boolean(cell) == (part == .unsubscribed) {
-                row.customer.isUnsubscribed = true
-            }
+        case .unsubscribed, .subscribed: _ = try CustomerCells.boolean(cell)
         }
     }
 

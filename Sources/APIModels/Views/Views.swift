@@ -88,6 +88,7 @@ extension RoutingState {
     /// A session as lists show it to an agent.
     package func view(_ session: Session, for viewer: AgentID, at time: LogTime) -> API.Session {
         let opening = opening(of: session)
+        let unsubscriber = unsubscribedCustomers(of: session.project)[session.user]
         return API.Session(
             id: "\(session.id)", project: "\(session.project)", state: session.state.word,
             version: Int64(clamping: session.version), owner: session.owner.map { named($0) },
@@ -96,8 +97,8 @@ extension RoutingState {
                 username: session.username.string, language: session.language.string,
                 isBlocked: session.isBlocked, unreachable: session.unreachable?.word,
                 isBarred: isBarred(session.user, of: session.project),
-                isUnsubscribed: isUnsubscribed(session.user, of: session.project) ? true : nil,
-                unsubscribedBy: unsubscribedCustomers(of: session.project)[session.user]?.word,
+                isUnsubscribed: unsubscriber == nil ? nil : true,
+                unsubscribedBy: unsubscriber?.word,
                 firstSource: session.customersFirstTouch.map { source($0) },
                 lastSource: session.customersLastTouch.map { source($0) }),
             source: session.touches.last.map { source($0) },

@@ -165,4 +165,9 @@ def test_level_4_refuses_formatting_and_fallbacks(new_cluster: Any) -> None:
     desk.admin.put(path, {"welcome": "Hi {customer} {a|b}", "formatting": {"welcome": {}}})
     for change in ({"formatting": {"welcome": only(BOLD)}}, {"welcome": "{customer|you}"}):
         assert desk.admin.attempt("PUT", path, change).json()["code"] == "needs_level"
+    ratings = {"ratings": {"thanks": "Thanks, {customer|friend}"}}
+    new = {"name": "New", "botUsername": "new_bot", **ratings}
+    projects = "/api/v1/projects"
+    for request in (("PUT", f"{projects}/{desk.id}", ratings), ("POST", projects, new)):
+        assert desk.admin.attempt(*request).json()["code"] == "needs_level"
     desk.close()

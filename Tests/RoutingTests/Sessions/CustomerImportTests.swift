@@ -126,6 +126,10 @@ extension Mailing {
     @Test func `The journal keeps only what routing reads`() {
         let mailing = Mailing.withSchema
         let kept = mailing.row(9) { ($0.language, $0.tags) = ("pt-BR", [1]) }
-        #expect(mailing.row(9, full).of(ProfileCommand.self)?.forJournal == kept)
+        let row = mailing.row(9) {
+            full(&$0)
+            $0.isUnsubscribed = true
+        }
+        #expect(row.of(ProfileCommand.self)?.forJournal == kept)
     }
 }

@@ -113,6 +113,25 @@ import Wire
         #expect(rejected.map(\.firstLine) == [nil, 3])
     }
 
+    @Test func `A rejected row still unsubscribes the customer of a valid row`() throws {
+        let file = try read(
+            "id,subscribed,born\n1,yes\n1,no\n2,no,never\n2,yes\n3,no\n3,no\n4\n4,yes\n5,no,never")
+        #expect(customers(file).map(\.isUnsubscribed) == [true, true, true, false])
+        #expect(file.preview.sample.map(\.unsubscribed) == [true, true, true, false])
+        #expect(file.preview.unsubscribed == 3)
+        #expect(file.preview.rejected.map(\.line) == [3, 4, 7, 9, 10])
+    }
+
+    @Test func `An export quotes tags only where they would be misread`() {
+        let cells = [
+            ["VIP", "new"]: "VIP, new", [#""Hot" lead"#, #""q""#]: #""Hot" lead, "q""#,
+            ["a, b", "c"]: #""a, b", c"#, ["\"a", "b"]: "\"\"\"a\", b",
+        ]
+        for (names, cell) in cells {
+            #expect(TagList.text(names) == cell && TagList.names(in: cell, isExport: true) == names)
+        }
+    }
+
     @Test func `An ambiguous date or number needs another row or an option`() throws {
         #expect(try column("born", ["1/2/1990", "2/2/1990"]) == ["ambiguous_date", "1990-02-02"])
         #expect(try column("born", ["1/2/1990", "25/2/1990"]) == ["1990-02-01", "1990-02-25"])

@@ -59,6 +59,7 @@ extension ProfileCommand: CommandFamily {
         case .importCustomer(let project, let by, var customer):
             guard customer.isValid else { return .advance }
             (customer.name, customer.username, customer.values) = ("", "", [])
+            customer.isUnsubscribed = false
             return .profile(.importCustomer(project, by: by, customer))
         case .recordImport: return .advance
         }

@@ -3,15 +3,15 @@ import Routing
 import Wire
 
 extension RoutingState {
-    /// The placeholders of a project's automatic texts that can be empty, without values.
-    func emptyPlaceholders(of project: ProjectID) -> [Placeholder] {
+    /// The placeholders of automatic texts that can be empty, without values. A new project is nil.
+    func emptyPlaceholders(of project: ProjectID?) -> [Placeholder] {
         [Placeholder("customer", ""), Placeholder("minutes", "")]
-            + customerSchema(of: project).placeholders(of: CustomerProfile())
+            + (project.map { customerSchema(of: $0).placeholders(of: CustomerProfile()) } ?? [])
     }
 
     /// Refuses a fallback below level 5, where customers would get it with its braces.
     func checkFallbacks(
-        in texts: @autoclosure () -> [(field: String, text: Text)], of project: ProjectID
+        in texts: @autoclosure () -> [(field: String, text: Text)], of project: ProjectID?
     ) throws(Problem) {
         guard level < .fifth else { return }
         let placeholders = emptyPlaceholders(of: project)

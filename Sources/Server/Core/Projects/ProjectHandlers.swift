@@ -56,6 +56,7 @@ struct ProjectHandlers: Handlers {
             if node.level >= .third { settings.intake = .polling }
         }
         try body.apply(to: &settings, secrets: secrets)
+        try state.checkFallbacks(in: settings.ratings.outboundTexts(notIn: .init()), of: nil)
         recordBotID(of: body.token, in: &settings)
         let command = Command.createProject(by: call.caller.agent, settings)
         let check = botCheck(settings, for: nil)
@@ -74,6 +75,8 @@ struct ProjectHandlers: Handlers {
         var settings = project.settings
         try refuseOtherBot(body.token, than: settings)
         try body.apply(to: &settings, secrets: secrets)
+        try state.checkFallbacks(
+            in: settings.ratings.outboundTexts(notIn: project.settings.ratings), of: project.id)
         recordBotID(of: body.token, in: &settings)
         let command = Command.updateProject(project.id, by: call.caller.agent, settings)
         let check = botCheck(settings, for: project)
