@@ -97,7 +97,20 @@ extension Text {
         guard let end = utf8[start...].firstIndex(where: { "{}\n".utf8.contains($0) }),
             utf8[end] == UInt8(ascii: "}")
         else { return nil }
-        return (end + 1, found.value.isBlank ? Text(Array(utf8[start..<end])) : found.value)
+        return (end + 1, found.value.showsNothing ? Text(Array(utf8[start..<end])) : found.value)
+    }
+
+    /// Telegram requires a name, so people who want none use an invisible character. The list is
+    /// fixed, because `apply` must not depend on the Unicode version.
+    private var showsNothing: Bool {
+        string.unicodeScalars.allSatisfy { scalar in
+            switch scalar.value {
+            case 0x09...0x0d, 0x20, 0xa0, 0xad, 0x115f, 0x1160, 0x2000...0x200f, 0x2028...0x202f,
+                0x205f...0x206f, 0x2800, 0x3000, 0x3164, 0xfeff, 0xffa0:
+                true
+            default: false
+            }
+        }
     }
 
     /// The text without the lines in which a placeholder stands without a fallback.

@@ -16,6 +16,7 @@ APPLY = """async (inputs) => {
     const { filled } = await import('/assets/admin/placeholders.js');
     const values = {
         customer: '', 'customer.blank': ' ', 'customer.city': '😀{project}', project: 'Shop',
+        'customer.invisible': '\\u3164 \\u2800\\u200e',
     };
     const { stepForKeyword } = await import('/assets/admin/menus/keywords.js');
     const functions = {

@@ -55,7 +55,8 @@ extension Mailing {
             ("/stop", .alone), ("/STOP \n", .alone), ("/Stop@Shop_Bot", .alone),
             ("/stop now", .withWords), ("/stop，别发了", .withWords),
             ("/stop@shop_bot now", .withWords), ("/stop@other_bot", nil), ("/stopped", nil),
-            ("stop", nil), ("please /stop", nil),
+            ("stop", nil), ("please /stop", nil), ("/stop!!", .alone), ("/stop@shop_bot。", .alone),
+            ("/stop?", .withWords),
         ]
         for (text, request) in cases {
             let found = m.world.state.stopRequest(in: m.world.message(1, text), to: m.project)
@@ -121,6 +122,26 @@ extension Mailing {
         m.write("/stop", 3)
         #expect(m.unsubscriber(1) == nil && m.session(1).state == .bot)
         #expect(m.unsubscriber(3) == .customer && m.confirmations(3) == 1)
+    }
+
+    @Test func `A stop that is kept from the program unsubscribes`() {
+        var m = Mailing()
+        m.world.change(m.project) { $0.botProgram.enabled = true }
+        m.world.done(.bar(TelegramID(3), of: m.project, by: m.boss, true, version: nil))
+        m.write("/stop", 3)
+        m.world.ingest(.message(m.world.message(4, "/stop, idiots")), in: m.project) {
+            $0.verdict = Verdict(.block, version: 1, rule: "idiots")
+        }
+        #expect(m.unsubscriber(3) == .customer && m.unsubscriber(4) == .customer)
+    }
+
+    @Test func `Each quick change of mind is confirmed`() {
+        var m = Mailing()
+        for _ in 1...2 {
+            m.write("/stop", 1)
+            m.press(m.button("Subscribe again", 1), 1)
+        }
+        #expect(m.unsubscriber(1) == nil && m.confirmations(1) == 4)
     }
 
     @Test(arguments: [false, true])

@@ -47,6 +47,15 @@ import Wire
         #expect(other.visits.count == 1 && other.causes == [.freeText])
     }
 
+    @Test(arguments: [("where is my refund", true), ("退款", true), ("spring_sale-2", false)])
+    func `Words after the start command are a request`(payload: String, isRequest: Bool) throws {
+        var shop = MenuShop { $0.addChoices() }
+        shop.write(Text("/start \(payload)")) { $0.start = .text(Text(payload)) }
+        try shop.world.checkRestart()
+        shop.write("open")
+        #expect(shop.causes == (isRequest ? [.freeText] : []))
+    }
+
     @Test(arguments: [("number", "42"), ("name", "open")])
     func `A valid answer is no keyword`(step: String, answer: String) {
         var shop = MenuShop { menu in

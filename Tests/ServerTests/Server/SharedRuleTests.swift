@@ -98,6 +98,7 @@ import Testing
         let values = [
             Placeholder("customer", ""), Placeholder("customer.blank", " "),
             Placeholder("customer.city", "😀{project}"), Placeholder("project", "Shop"),
+            Placeholder("customer.invisible", "\u{3164} \u{2800}\u{200e}"),
         ]
         let result = FormattedText(Text(parts.joined()), bold).filled(values, at: .newest)
         var shown = Array(result.text.string.utf16)

@@ -8,6 +8,9 @@ await loadTexts('projects');
 
 /** A name and an optional fallback. */
 const PLACEHOLDER = /\{([^{}|\n]+)(?:\|([^{}\n]*))?\}/g;
+/** A value with only spaces and invisible characters, which the fallback replaces. */
+const BLANK = new RegExp('^[ \\t-\\r\\xa0\\xad\\u115f\\u1160\\u2000-\\u200f\\u2028-\\u202f'
+    + '\\u205f-\\u206f\\u2800\\u3000\\u3164\\ufeff\\uffa0]*$');
 
 /** The values for a hint that has `{example}`. */
 export const fallbackExample = () =>
@@ -29,7 +32,7 @@ export function filled({ text, entities }, lookUp) {
     const result = text.replace(PLACEHOLDER, (typed, name, fallback, from) => {
         const known = lookUp(name, typed);
         if (known === undefined) return typed;
-        const value = /^[ \t-\r]*$/.test(known) ? fallback ?? known : known;
+        const value = BLANK.test(known) ? fallback ?? known : known;
         values.push({ from, to: from + typed.length, offset: from + growth, length: value.length });
         growth += value.length - typed.length;
         return value;

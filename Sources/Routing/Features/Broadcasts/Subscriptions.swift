@@ -68,7 +68,9 @@ extension RoutingState {
         else { return nil }
         let rest = message.text.withoutSurroundingSpace.utf8.dropFirst(Self.stopCommand.utf8.count)
         let address = rest.first == UInt8(ascii: "@") ? 1 + settings.botUsername.utf8.count : 0
-        return rest.count > address ? .withWords : .alone
+        let isAlone = Text(Array(rest.dropFirst(address))).string.unicodeScalars.allSatisfy(
+            " .!。！".unicodeScalars.contains)
+        return isAlone ? .alone : .withWords
     }
 
     /// Unsubscribes the sender of `/stop`, whatever becomes of the message.
@@ -108,6 +110,8 @@ extension RoutingState {
     mutating func confirm(_ stop: StopReceipt, in session: inout Session) {
         let press = SubscriptionPress(
             BroadcastID(0), unsubscribes: true, language: session.spokenLanguage)
+        // The next press of "Subscribe again" is then no double tap of an earlier one.
+        _ = session.noteBroadcastPress(press.data, at: now.time)
         confirm(press, recording: stop.source, in: &session)
     }
 

@@ -126,6 +126,9 @@ extension Arrival {
 
     /// Whether a person could answer it, as with `/help my parcel is lost`.
     fileprivate var hasWords: Bool {
-        choice == nil && (isFreeText || (message.start == nil && reading?.answers.isEmpty == false))
+        guard choice == nil else { return false }
+        // Words after `/start` count from level 5, whose readings have details.
+        let mayHaveWords = message.start == nil || reading?.details != nil
+        return isFreeText || (mayHaveWords && reading?.answers.isEmpty == false)
     }
 }

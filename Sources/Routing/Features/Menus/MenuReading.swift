@@ -26,7 +26,16 @@ extension RoutingState {
                 answers: Menu.Answer.allCases.filter { $0.legacyValue(in: message) != nil })
         }
         let command = Text(Array(name.utf8.dropFirst()))
-        guard menu.commands.contains(where: { $0.command == command }) else { return MenuReading() }
+        let isOwn = menu.commands.contains { $0.command == command }
+        // A deep link's payload is ASCII without spaces, so the customer has typed this one.
+        if level >= .fifth, case .text(let payload) = message.start,
+            payload.utf8.contains(where: { $0 <= 0x20 || $0 >= 0x80 })
+        {
+            var reading = MenuReading(command: isOwn ? command : "", answers: [.text])
+            reading.details = MenuReading.Details(hasFile: false)
+            return reading
+        }
+        guard isOwn else { return MenuReading() }
         let hasWords = message.text.withoutSurroundingSpace.utf8.contains { $0 <= 0x20 }
         return MenuReading(command: command, answers: hasWords ? [.text] : [])
     }
