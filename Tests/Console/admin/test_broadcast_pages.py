@@ -84,6 +84,10 @@ def test_a_member_with_only_the_permission_sends_and_an_agent_sees_the_answer(of
     expect(label(page, "Name")).to_be_focused()
     page.keyboard.type("Spring")
     label(page, "Send to").select_option(label="Everyone")
+    label(page, "Message").fill("{customer|you} {customer｜朋友} ｛project｝ {customer name} {a b}")
+    expect(page.get_by_text("Not a placeholder")).to_have_text(
+        "Not a placeholder, so customers see it as typed: "
+        "{customer｜朋友} ｛project｝ {customer name}")
     label(page, "Message").fill("{customer}, pay {price} to TR7NHqjeKQxGTCi8q8ZY4pL8otSzgjLj6t")
     expect(page.get_by_text("Not a placeholder")).to_contain_text("as typed: {price}")
     button(page, "Save draft").click()

@@ -89,6 +89,33 @@ class Manager:
         expect(self.page.locator(".mn-status")).to_have_text("Version 1 is live")
 
 
+def test_a_sample_that_was_replaced_in_only_one_language_is_a_warning(office):
+    page = open_editor(office)
+    manager = Manager(page)
+    page.get_by_role("button", name="FAQ with handover").click()
+    manager.write("Message", "Welcome to Acme!")
+    manager.write("Button 2: label (Chinese)", "退货")
+    manager.open("When do you reply?")
+    manager.write("Message", "Orders arrive in two days.")
+    problems = page.locator(".mn-problems li")
+    expect(problems).to_contain_text([
+        "Welcome, button 2 The “Default” version is still the template's sample",
+        "When do you reply? The “Chinese” version is still the template's sample"])
+    expect(problems).to_have_count(2)
+
+    problems.first.get_by_role("button").click()
+    expect(label(page, "Button 2: label")).to_be_focused()
+    manager.write("Button 2: label", "Returns")
+    expect(problems).to_have_count(1)
+    manager.press("Publish")
+    expect(page.get_by_role("dialog")).to_contain_text("warning")
+    manager.press("Cancel")
+    problems.get_by_role("button").click()
+    expect(page.locator(".mn-error")).to_contain_text("“Chinese” version")
+    manager.write("Message (Chinese)", "订单两天内送达。")
+    expect(problems).to_have_count(0)
+
+
 def test_twelve_steps_in_two_languages_take_at_most_fifty_clicks(office):
     project = f"/api/v1/projects/{office.project}"
     office.admin.put(project, {"hours": HOURS})

@@ -6,6 +6,8 @@ import { fallbackExample, namesIn } from '../placeholders.js';
 await loadTexts('broadcast');
 
 const NAME = /^[\p{L}\p{N}_.]+$/u;
+/** What was meant as a placeholder, even if it has spaces or a Chinese keyboard's wide signs. */
+const ATTEMPT = /[{｛]\s*(?:customer|project|minutes)[^{}｛｝\n]*[}｝]/gi;
 
 const offered = (fields) =>
     ['{customer}', '{project}', ...fields.map(({ key }) => `{customer.${key}}`)];
@@ -17,8 +19,11 @@ export const placeholderHint = ({ fields }) =>
 /** Names the unknown placeholders in all language versions. Empty if there are none. */
 export function placeholderWarning({ draft, fields }) {
     const known = [...offered(fields), '{minutes}'];
-    const used = new Set(namesIn(Object.values(draft.text).join('\n'))
-        .filter((name) => NAME.test(name)).map((name) => `{${name}}`));
+    const text = Object.values(draft.text).join('\n');
+    const isName = (name) => NAME.test(name);
+    const used = new Set([
+        ...namesIn(text).filter(isName).map((name) => `{${name}}`),
+        ...(text.match(ATTEMPT) ?? []).filter((typed) => !namesIn(typed).some(isName))]);
     const names = [...used].filter((name) => !known.includes(name)).join(' ');
     return names && t('broadcast.placeholders.unknown', { names });
 }

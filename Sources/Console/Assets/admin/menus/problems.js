@@ -1,11 +1,13 @@
-// The server's findings about the working copy: as a list, and beside the controls they concern.
+// The findings about the working copy: as a list, and beside the controls they concern.
 
 import { post } from '../../lib/api.js';
 import { h, icon, set } from '../../lib/dom.js';
 import { has, t, textOr } from '../../lib/i18n.js';
 import { explain } from '../../lib/notice.js';
 import { toDocument } from './document.js';
-import { stepName, wayName } from './words.js';
+import { DEFAULT } from './model.js';
+import { leftoverSamples } from './templates.js';
+import { languageName, stepName, wayName } from './words.js';
 
 /** The pause in typing after which the menu is checked, in milliseconds. */
 const PAUSE = 400;
@@ -24,6 +26,17 @@ export function controlFor(form, path) {
 /** The path within a step. A text's formatting belongs to the text's control. */
 export const pathInStep = (field) => field.replace(STEP_PATH, '')
     .replace(/^formatting/, 'text').replace(/^retryFormatting/, 'retry');
+
+/** Warnings about a template's samples. All other findings are the server's. */
+function samplesIn(step) {
+    const labels = step.type === 'buttons'
+        ? step.buttons.map(({ label }, at) => [`buttons[${at}].label`, label]) : [];
+    return [['text', step.text], ...labels].flatMap(([path, text]) =>
+        leftoverSamples(text).map((language) => ({
+            step, path: language === DEFAULT ? path : `${path}.${language}`, isBlocking: false,
+            text: t('menu.sampleLeft', { name: languageName(language) }),
+        })));
+}
 
 export class Problems {
     /** As { step, path, text, isBlocking }. `step` is null for the menu as a whole. */
@@ -74,6 +87,7 @@ export class Problems {
             const { data } = await post(`/projects/${project}/menu/check`, toDocument(menu));
             found = data.problems.map(({ code, field, text, blocking }) => located(field,
                 textOr(`menu.problem.${code}`, text, { keyword: keywordAt(field) }), blocking));
+            found.push(...steps.flatMap(samplesIn));
         } catch (problem) {
             if (problem.code !== 'invalid') failure = problem;
             // The server checks nothing else while a value is invalid.

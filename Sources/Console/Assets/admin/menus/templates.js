@@ -46,6 +46,18 @@ export function templateText(key, isBilingual) {
     return { [DEFAULT]: own(key), ...(isBilingual && { [SECOND_LANGUAGE]: second }) };
 }
 
+/** The FAQ's texts that a manager is expected to replace. */
+const SAMPLES = ['replyLabel', 'reply', 'filesLabel', 'files'].map((key) => TEXTS[key]);
+
+/** The languages in which a text is still a sample, although it was replaced in another. */
+export function leftoverSamples(text) {
+    const filled = Object.keys(text).filter((language) => text[language].trim());
+    const left = filled.filter((language) => SAMPLES.flat().includes(text[language]));
+    const wasReplaced = (language) => filled.includes(language) && !left.includes(language);
+    // A template has no other languages, so a text in one of those is a translation of the sample.
+    return [DEFAULT, 'en', 'zh'].some(wasReplaced) ? left : [];
+}
+
 /** The server's default labels are English, so a menu in another language spells them out. */
 const ownLabel = (name, isBilingual) => (consoleLanguage === 'en' ? '' : {
     [DEFAULT]: builtIn(name, consoleLanguage), ...(isBilingual && { en: builtIn(name, 'en') }),
