@@ -206,7 +206,8 @@ def test_effects_keywords_and_formatting_are_edited_tried_and_checked(office, pa
     label(page, "Keywords").fill("menu，Hours")
     assert violations(page) == []
     button(chat, "Opening hours").click()
-    expect(chat.locator(".mn-note")).to_have_text("Tag: VIP · Order number: 1.5 · Language: Chinese")
+    expect(chat.locator(".mn-note")).to_have_text(
+        "Tag: VIP · Order number: 1.5 · Language: Chinese")
     expect(button(chat, "‹ 返回")).to_be_visible()
 
     page.get_by_text("More options").click()
