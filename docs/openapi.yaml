@@ -11910,6 +11910,10 @@ components:
         user: {$ref: '#/components/schemas/ID', description: The customer's Telegram user ID.}
         isBarred: {type: boolean, description: Whether the team has blocked the customer.}
         isUnsubscribed: {type: boolean, description: True if the customer has unsubscribed from broadcasts; otherwise absent.}
+        unsubscribedBy:
+          type: string
+          enum: [customer, staff, import]
+          description: Who unsubscribed the customer; absent if the customer is subscribed.
         lastBroadcast:
           type: object
           description: >-
@@ -11927,7 +11931,9 @@ components:
             required: [broadcast, lists, pressed]
             properties:
               broadcast: {$ref: '#/components/schemas/Named'}
-              lists: {type: array, items: {type: string, enum: [sent, uncertain, failed, blocked, skipped, answered]}}
+              lists:
+                type: array
+                items: {type: string, enum: [sent, uncertain, failed, blocked, skipped, answered, unsubscribed]}
               pressed: {type: array, items: {type: string}, description: The default labels of the buttons that they pressed.}
         whole: {type: boolean, description: False if more data follows this response.}
         next:

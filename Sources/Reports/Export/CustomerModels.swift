@@ -47,6 +47,8 @@ extension API {
         var isBarred: Bool
         /// Absent unless the customer has unsubscribed from broadcasts.
         var isUnsubscribed: Bool?
+        /// Absent if the customer is subscribed.
+        var unsubscribedBy: String?
         /// Absent if the customer got none. No history has those that reached an evicted session.
         var lastBroadcast: LastBroadcast?
         /// The broadcasts whose reports list the customer; absent if there are none.
@@ -120,7 +122,8 @@ extension API.CustomerData {
     /// What a scan found; nil: nothing.
     package init?(index: String, _ scan: CustomerScan, in state: RoutingState) {
         let queued = state.program(of: scan.project).backlog.updates(of: scan.user)
-        isUnsubscribed = state.isUnsubscribed(scan.user, of: scan.project) ? true : nil
+        unsubscribedBy = state.unsubscribedCustomers(of: scan.project)[scan.user]?.word
+        isUnsubscribed = unsubscribedBy == nil ? nil : true
         guard !scan.sessions.isEmpty || !queued.isEmpty || isUnsubscribed == true,
             let project = state.project(scan.project)
         else { return nil }

@@ -186,7 +186,9 @@ def test_answers_sales_and_unsubscribes_reach_the_agent_and_the_report(shop):
         assert (above["kind"], above["text"], below["text"]) == ("broadcast", "Kumquats", answer)
         assert (above["broadcast"]["name"], above["broadcast"]["event"]) == ("Sale", "answered")
     assert shop.admin.get("/api/v1/search", text="Kumquats", project=shop.desk.id)["items"] == []
-    assert shop.admin.get(f"{shop.project}/customers/{leaver}")["isUnsubscribed"]
+    export = shop.admin.get(f"{shop.project}/customers/{leaver}")
+    assert (export["isUnsubscribed"], export["unsubscribedBy"]) == (True, "customer")
+    assert export["broadcasts"][0]["lists"] == ["sent", "unsubscribed"]
 
     second = shop.draft()
     estimate = shop.admin.get(f"{second}/estimate")

@@ -58,6 +58,8 @@ extension Mailing {
         let progress = m.world.state.broadcast(first)!.progress
         #expect(RecipientList.named.map { $0.count(in: progress) } == [1, 1, 1, 1, 2, 1, 1])
         #expect(m.members(.sent) == [1, 3] && m.members(.skipped) == [2, 4])
+        let listings = m.world.state.listings(of: m.chat(2))
+        #expect(listings.map { $0.lists } == [[.uncertain, .unsubscribed], [.skipped]])
         try m.checkRestart()
     }
 

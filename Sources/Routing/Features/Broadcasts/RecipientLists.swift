@@ -79,11 +79,15 @@ extension RoutingState {
 
     /// The broadcasts that list a customer, oldest first, with the positions of pressed buttons.
     public func listings(of chat: Chat) -> [(Broadcast, lists: [RecipientList], pressed: [Int])] {
-        broadcasts(of: chat.project).compactMap { broadcast in
+        let source = features.broadcasts.unsubscribed[chat.project]?
+            .values(of: chat.user.rawValue).first
+        return broadcasts(of: chat.project).compactMap { broadcast in
             let bits = listBits(of: chat.user, in: broadcast.id)
-            guard bits != 0 else { return nil }
+            var lists = RecipientList.named.filter { $0.bit & bits != 0 }
+            if source == broadcast.id.rawValue { lists.append(.unsubscribed) }
+            guard bits != 0 || !lists.isEmpty else { return nil }
             return (
-                broadcast, RecipientList.named.filter { $0.bit & bits != 0 },
+                broadcast, lists,
                 broadcast.content.buttons.indices.filter {
                     RecipientList.pressed($0).bit & bits != 0
                 }
