@@ -6,6 +6,7 @@ import json
 import accessibility
 from office import Office
 from playwright.sync_api import Locator, Page, Route, expect
+from test_every_page import ALLOW_NOTIFICATIONS
 
 # The example of the customers guide.
 SHOP = """User ID,Name,Language,Tags,City,Unsubscribed
@@ -36,7 +37,8 @@ def expect_counts(page: Page, *counts: int) -> None:
 
 
 def test_a_manager_imports_a_list_into_an_empty_project(office: Office) -> None:
-    page = office.desk_of_admin(width=1440, height=1240)
+    page = office.desk_of_admin(
+        width=1440, height=1240, prepare=lambda page: page.add_init_script(ALLOW_NOTIFICATIONS))
     page.goto(f"{office.url}/#/admin/customers?project={office.project}")
     page.get_by_role("link", name="Import your customer list").click()
     choose(page, SHOP)

@@ -38,6 +38,23 @@ GREETING = {"text": "Hello {customer|there}! Shop", "entities": [
     BOLD, {"type": "text_link", "offset": 24, "length": 4, "url": "https://shop.example.com/"}]}
 
 
+def test_automatic_messages_and_menus_warn_of_a_mistyped_placeholder(office: Any) -> None:
+    office.admin.put(f"/api/v1/projects/{office.project}/desk", {"welcome": "Hi {customer name}"})
+    page = office.desk_of_admin(at=f"#/admin/projects/{office.project}/messages")
+    warning = page.get_by_text("Not a placeholder")
+    expect(warning).to_contain_text("as typed: {customer name}")
+    label(page, "Welcome").fill("Hi {customer|there}, {minutes} min")
+    expect(warning).to_have_count(0)
+    button(page, "Save").click()
+    expect(page.locator(".ps-savebar")).to_be_hidden()
+
+    page.goto(page.url.replace("/messages", "/menu"))
+    page.get_by_role("button", name="FAQ with handover").click()
+    label(page, "Message (Chinese)").fill("{customer｜朋友}")
+    expect(warning).to_contain_text("as typed: {customer｜朋友}")
+    check(page, "menu-warning")
+
+
 def test_an_automatic_message_is_formatted_and_the_others_keep_theirs(office: Any) -> None:
     path = f"/api/v1/projects/{office.project}/desk"
     closed = {"de": {"text": "*Zu*", "entities": [{**BOLD, "length": 4}]}}

@@ -77,10 +77,14 @@ def test_settings_and_rules_are_saved(office, link):
     pool = office.admin.post(pools, {"name": "Night shift", "only": {"tags": ["night"]}})["id"]
     page = open_link(office, link, "/settings")
     values = {"Source": "print", "Campaign": "may",
-              "Expires": "2090-01-01T10:30", "Preferred agent tags": "billing, lang:de"}
+              "Expires": "2090-01-01T10:30", "Preferred agent tags": "billing"}
     for label, value in values.items():
         page.get_by_label(label, exact=True).fill(value)
     page.get_by_label("Language", exact=True).select_option(label="Brazilian Portuguese")
+    page.get_by_role("button", name="Add language").click()
+    page.get_by_role("dialog").get_by_role("combobox").select_option(label="German")
+    page.get_by_role("dialog").get_by_role("button", name="Add language").click()
+    expect(page.get_by_role("group", name="Languages")).to_contain_text("German")
     page.get_by_label("Visitors' IP addresses").select_option("truncated")
     page.get_by_role("checkbox", name="Ana").check()
     page.get_by_role("button", name="Add rule").press("Enter")
@@ -96,6 +100,7 @@ def test_settings_and_rules_are_saved(office, link):
     expect(page.get_by_role("checkbox", name="Ana")).to_be_checked()
     stored = office.admin.get(link)
     assert (stored["addresses"], stored["language"]) == ("truncated", "pt-br")
+    assert set(stored["prefer"]["tags"]) == {"billing", "lang:de"}
     assert stored["rules"] == [
         {"name": "lang", "value": "zh", "project": office.project, "pool": pool, "language": "zh"}]
 

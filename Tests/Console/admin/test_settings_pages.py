@@ -185,8 +185,15 @@ def test_a_manager_orders_and_tags_the_team_and_makes_a_pool(office):
     assert violations(page) == []
     page.keyboard.press("Escape")
     page.get_by_role("dialog", name="Discard unsaved").get_by_role("button", name="Cancel").click()
+    button(page, "Add language").click()
+    picker = page.get_by_role("dialog", name="Add language")
+    picker.get_by_role("combobox").select_option(label="German")
+    button(picker, "Add language").click()
+    expect(page.get_by_role("dialog", name="New pool")).not_to_contain_text("Choose at least")
     field(page, "Member tags").fill("billing")
     button(page, "Create pool").click()
+    expect(page.get_by_role("row", name="Billing")).to_contain_text("German")
+    assert set(stored(office, "/pools")["items"][0]["only"]["tags"]) == {"billing", "lang:de"}
     expect(page.get_by_role("row", name="Billing")).to_contain_text("Ana")
     button(page, "Edit Billing").click()
     page.get_by_role("checkbox", name="Wei").check()

@@ -4,14 +4,14 @@
 // formatted version, as in the API. An entry counts only while its text is that of the version.
 
 import { field } from '../lib/dialog.js';
-import { h, icon, loadStyles, set } from '../lib/dom.js';
+import { h, icon, loadStyles, set, setText } from '../lib/dom.js';
 import { loadTexts, t } from '../lib/i18n.js';
 import { openEditor } from '../lib/richtext/editor.js';
 import { EMPTY, ENTITY_LIMIT } from '../lib/richtext/entities.js';
 import { formatted } from '../lib/richtext/format.js';
 import { linkError } from '../lib/richtext/formatdialogs.js';
 import { DEFAULT, textIn } from './menus/model.js';
-import { askPlaceholder, filled, isAboutCustomer } from './placeholders.js';
+import { askPlaceholder, filled, isAboutCustomer, unknownWarning } from './placeholders.js';
 
 await Promise.all([loadTexts('projects'), loadStyles('/assets/lib/richtext/editor.css')]);
 
@@ -54,8 +54,19 @@ export function previewNodes(value, { isNameless = false } = {}) {
  */
 export function formattedBox(first, fields, attributes, onChanged = () => {}) {
     const input = h('rich-text', attributes);
-    const editor = openEditor(input, onChanged);
+    const warning = h('p.confirm', { role: 'status' });
+    const editor = openEditor(input, () => {
+        warn();
+        onChanged();
+    });
+
+    function warn() {
+        setText(warning, unknownWarning(editor.value().text, fields));
+        warning.hidden = !warning.textContent;
+    }
+
     editor.load(first);
+    warn();
     const placeholder = h('button.quiet', {
         type: 'button', 'aria-haspopup': 'dialog',
         onclick: () => {
@@ -64,7 +75,7 @@ export function formattedBox(first, fields, attributes, onChanged = () => {}) {
         },
     }, icon('plus'), t('projects.placeholder.name'));
     return {
-        node: h('div.formatted', input, h('div.edit-tools', editor.toolbar, placeholder)),
+        node: h('div.formatted', input, h('div.edit-tools', editor.toolbar, placeholder), warning),
         input, value: editor.value,
     };
 }

@@ -11,6 +11,9 @@ const PLACEHOLDER = /\{([^{}|\n]+)(?:\|([^{}\n]*))?\}/g;
 /** A value with only spaces and invisible characters, which the fallback replaces. */
 const BLANK = new RegExp('^[ \\t-\\r\\xa0\\xad\\u115f\\u1160\\u2000-\\u200f\\u2028-\\u202f'
     + '\\u205f-\\u206f\\u2800\\u3000\\u3164\\ufeff\\uffa0]*$');
+const NAME = /^[\p{L}\p{N}_.]+$/u;
+/** What was meant as a placeholder, even if it has spaces or a Chinese keyboard's wide signs. */
+const ATTEMPT = /[{｛]\s*(?:customer|project|minutes)[^{}｛｝\n]*[}｝]/gi;
 
 /** The values for a hint that has `{example}`. */
 export const fallbackExample = () =>
@@ -18,6 +21,21 @@ export const fallbackExample = () =>
 
 /** The names in braces in a text. */
 export const namesIn = (text) => [...text.matchAll(PLACEHOLDER)].map(([, name]) => name);
+
+/** The placeholders to suggest. `fields` are those of the customer schema. */
+export const offered = (fields) =>
+    ['{customer}', '{project}', ...fields.map(({ key }) => `{customer.${key}}`)];
+
+/** Names what looks like a placeholder in a text but is none. Empty if there is nothing. */
+export function unknownWarning(text, fields) {
+    const known = [...offered(fields), '{minutes}'];
+    const isName = (name) => NAME.test(name);
+    const used = new Set([
+        ...namesIn(text).filter(isName).map((name) => `{${name}}`),
+        ...(text.match(ATTEMPT) ?? []).filter((typed) => !namesIn(typed).some(isName))]);
+    const names = [...used].filter((name) => !known.includes(name)).join(' ');
+    return names && t('projects.placeholder.unknown', { names });
+}
 
 /** Whether a placeholder is empty for a customer who is known only by their ID. */
 export const isAboutCustomer = (name) => /^customer(\.\w+)?$/.test(name);

@@ -1,6 +1,6 @@
 // The editor of a draft: its form, its preview and the toolbar that saves and sends it.
 
-import { h, setText } from '../../lib/dom.js';
+import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { guardEdits } from '../../lib/unsaved.js';
 import { languageBar } from '../menus/languages.js';
@@ -13,7 +13,6 @@ import { attachmentControl } from './attachment.js';
 import { audienceControl } from './audience.js';
 import { firstFault, fromDocument, textsOf } from './draft.js';
 import { draftForm } from './form.js';
-import { placeholderWarning } from './placeholders.js';
 import { preview } from './preview.js';
 import { toolbar } from './toolbar.js';
 import { problemNote } from './words.js';
@@ -25,7 +24,6 @@ export class Editor {
         novalidate: true, 'aria-label': t('broadcast.form'), oninput: () => this.edited(),
         onsubmit: (event) => event.preventDefault(),
     });
-    warning = h('p.confirm', { role: 'status' });
     #uploads = new Set();
     #languages;
     #preview;
@@ -76,8 +74,6 @@ export class Editor {
 
     edited() {
         revalidate(this.form);
-        setText(this.warning, placeholderWarning(this));
-        this.warning.hidden = !this.warning.textContent;
         this.#preview.draw(this.draft, this.language);
         this.#toolbar.draw();
     }

@@ -84,7 +84,7 @@ export function draftForm(editor) {
         editor.audience.conditions,
         formattedControl(editor, draft.text, draft.formatting, 'text',
             { label: t('menu.step.text'), hint: placeholderHint(editor) }),
-        editor.warning, h('div.field', editor.attachment), buttonFields(editor),
+        h('div.field', editor.attachment), buttonFields(editor),
         field(t('broadcast.unsubscribe.label'),
             textControl(editor, draft.unsubscribeLabel, 'unsubscribeLabel',
                 { fallback: builtIn('unsubscribe', language) }),

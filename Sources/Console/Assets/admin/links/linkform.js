@@ -9,6 +9,7 @@ import { t } from '../../lib/i18n.js';
 import { tell } from '../../lib/notice.js';
 import { guardEdits } from '../../lib/unsaved.js';
 import { state } from '../../state/store.js';
+import { agentTags, agentTagsField } from '../agenttags.js';
 import { languagePicker } from '../languagepicker.js';
 import { codeInput, explainTakenCode } from './linkparts.js';
 import { keeping, rulesField } from './linkrules.js';
@@ -107,15 +108,15 @@ function preference(link, project, deleted) {
     }));
     const name = (id) => project.members?.find((each) => each.agent?.id === id)?.agent.name
         ?? state.agents.get(id)?.name ?? t('link.agentNumber', { id });
-    const tags = h('input', { value: (link.prefer?.tags ?? []).join(', ') });
+    const tags = agentTags(link.prefer?.tags ?? []);
     return {
         node: h('fieldset.link-wide', h('legend', t('link.form.prefer')),
             h('p.hint', t('link.form.preferHint')),
             h('div.link-agents', boxes.map((box) => h('label.check', box, name(box.value)))),
-            field(t('link.form.tags'), tags, t('link.form.tagsHint'))),
+            agentTagsField(t('link.form.tags'), tags, t('link.form.tagsHint'))),
         value: () => ({
             agents: boxes.filter((box) => box.checked).map((box) => box.value),
-            tags: tags.value.split(/[,，]/).map((tag) => tag.trim()).filter(Boolean),
+            tags: tags.value(),
         }),
     };
 }

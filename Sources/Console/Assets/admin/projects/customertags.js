@@ -3,7 +3,8 @@
 import { field } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
-import { choice, line, rowList, tagsError, tagsIn } from './controls.js';
+import { agentTags, agentTagsField } from '../agenttags.js';
+import { choice, line, rowList } from './controls.js';
 import { textError } from './validation.js';
 
 await Promise.all([loadTexts('projects'), loadTexts('schema')]);
@@ -20,16 +21,15 @@ function preference({ agents = [], tags = [] }, members) {
     // Former members stay listed, so that they are preferred again if they return.
     const chosen = () => [...new Set([...agents, ...boxes.map((box) => box.value)])]
         .filter((id) => isChecked(id) ?? true);
-    const skills = line(tags.join(', '), (text) => tagsError(tagsIn(text))
-        || !tagsIn(text).length && !chosen().length && t('projects.error.emptyPool'),
-    { autocapitalize: 'none' });
+    const skills = agentTags(tags,
+        (current) => !current.length && !chosen().length && t('projects.error.emptyPool'));
     return {
         node: h('div.schema-wide.schema-prefer',
             h('fieldset', { hidden: !members.length }, h('legend', t('schema.preferredAgents')),
                 h('div.ps-boxes',
                     members.map(({ agent }, at) => h('label.check', boxes[at], agent.name)))),
-            field(t('schema.preferredSkills'), skills.node, t('schema.preferredSkillsHint'))),
-        value: () => ({ agents: chosen(), tags: tagsIn(skills.value()) }),
+            agentTagsField(t('schema.preferredSkills'), skills, t('schema.preferredSkillsHint'))),
+        value: () => ({ agents: chosen(), tags: skills.value() }),
     };
 }
 

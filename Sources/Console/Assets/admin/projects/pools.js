@@ -7,7 +7,8 @@ import { duration } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { tell } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
-import { DAY, line, period, tagsError, tagsIn } from './controls.js';
+import { agentTags, tagName } from '../agenttags.js';
+import { DAY, line, period } from './controls.js';
 import { deleteDialog, section, settingsDialog } from './form.js';
 import { reject, textError } from './validation.js';
 
@@ -23,8 +24,8 @@ function edit(project, pool, refresh) {
         h('input', { type: 'checkbox', value: id, checked: listed.includes(id) }));
     const chosen = () => [...former, ...boxes.filter((box) => box.checked).map((box) => box.value)];
     const name = line(pool?.name ?? '', (text) => textError(text, 100));
-    const tags = line((pool?.only.tags ?? []).join(', '), (text) => tagsError(tagsIn(text))
-        || !tagsIn(text).length && !chosen().length && t('projects.error.emptyPool'));
+    const tags = agentTags(pool?.only.tags ?? [],
+        (current) => !current.length && !chosen().length && t('projects.error.emptyPool'));
     settingsDialog(pool ? t('projects.pools.edit') : t('projects.pools.new'), (fields) => [
         fields.row('poolName', name),
         fields.track('agents', {
@@ -33,7 +34,7 @@ function edit(project, pool, refresh) {
                     agents.map((each, at) => h('label.check', boxes[at], each.name)))),
             value: chosen,
         }),
-        fields.row('poolTags', tags),
+        fields.row('poolTags', { ...tags, node: h('div', tags.input, tags.languages) }),
         fields.row('untilSeconds',
             period(pool?.untilSeconds, { max: 7 * DAY, off: [-1, t('projects.never')] })),
     ], {
@@ -41,7 +42,7 @@ function edit(project, pool, refresh) {
         reload: refresh,
         submit: async (fields) => {
             const body = {
-                name: name.value(), only: { agents: chosen(), tags: tagsIn(tags.value()) },
+                name: name.value(), only: { agents: chosen(), tags: tags.value() },
                 untilSeconds: fields.value('untilSeconds'),
             };
             try {
@@ -83,7 +84,8 @@ export async function poolsTab({ project }) {
             t('common.name'), t('projects.team.members'), t('projects.label.poolTags'),
             t('projects.label.untilSeconds'), '',
         ], drawEach(pools, (pool) => [
-            pool.name, memberNames(pool), (pool.only.tags ?? []).map((tag) => [pill(tag), ' ']),
+            pool.name, memberNames(pool),
+            (pool.only.tags ?? []).map((tag) => [pill(tagName(tag)), ' ']),
             pool.untilSeconds === null ? t('projects.never') : duration(pool.untilSeconds),
             h('div.ps-inline',
                 h('button', {

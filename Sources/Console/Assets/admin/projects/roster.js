@@ -2,57 +2,24 @@
 
 import { empty, pill } from '../page.js';
 import { face, h, icon, iconButton, set, setText } from '../../lib/dom.js';
-import { languageName } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
-import { addLanguage } from '../languagepicker.js';
-import { announceEdit, line, tagsError, tagsIn } from './controls.js';
+import { agentTags } from '../agenttags.js';
+import { announceEdit } from './controls.js';
 import { facts } from './form.js';
 import { reorderable, step } from './reorder.js';
 
 const PERMISSIONS = ['reply', 'transfer', 'view', 'manage', 'broadcast'];
-const LANGUAGE = 'lang:';
 const MAX_TAGS = 64;
-
-/** The languages that a member speaks. `named` adds the member's name to a label. */
-function languageList(codes, named) {
-    const chosen = new Set(codes);
-    const label = t('projects.team.languages');
-    const node = h('div.ps-languages', { role: 'group', 'aria-label': named(label) });
-    const add = iconButton('plus', named(t('projects.localized.add')),
-        () => addLanguage([...chosen], (code) => change(() => chosen.add(code))));
-    const entry = (code) => h('span.ps-language', languageName(code),
-        iconButton('close', t('projects.team.removeLanguage', { name: languageName(code) }),
-            () => change(() => chosen.delete(code))));
-    const draw = () => node.replaceChildren(h('span', label), ...[...chosen].map(entry), add);
-
-    function change(edit) {
-        edit();
-        draw();
-        add.focus();
-        announceEdit(node);
-    }
-
-    draw();
-    return { node, value: () => [...chosen] };
-}
 
 /** A member's tags as two fields. `countError` checks the number of tags in the whole project. */
 function tagFields(name, tags, countError) {
-    const namesLanguage = (tag) => tag.startsWith(LANGUAGE);
     const named = (label) => t('projects.team.fieldOf', { name, label });
-    const languages = languageList(
-        tags.filter(namesLanguage).map((tag) => tag.slice(LANGUAGE.length)), named);
-    const skills = line(tags.filter((tag) => !namesLanguage(tag)).join(', '),
-        (text) => tagsError(tagsIn(text)) || isEdited() && countError(),
-        { 'aria-label': named(t('projects.team.skills')), autocapitalize: 'none' });
-    const typed = () => [...new Set([
-        ...languages.value().map((code) => LANGUAGE + code), ...tagsIn(skills.value())])];
-    const first = String(typed());
-    const isEdited = () => String(typed()) !== first;
+    const { input, languages, value } = agentTags(
+        tags, (current) => current !== tags && countError(), named);
+    set(input, { 'aria-label': named(t('projects.team.skills')) });
     return {
-        node: h('div.ps-membertags', languages.node,
-            h('label', t('projects.team.skills'), skills.node)),
-        value: () => (isEdited() ? typed() : tags),
+        node: h('div.ps-membertags', languages, h('label', t('projects.team.skills'), input)),
+        value,
     };
 }
 
