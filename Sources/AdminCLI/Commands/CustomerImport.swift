@@ -146,7 +146,10 @@ struct CustomerImport {
         if let error = last["error"], let status = error["status"]?.int {
             let response = HTTPResponse(
                 status: Int(status), contentType: "application/json", body: error.serialized())
-            throw AdminFailure(response, of: "the import")
+            var failure = AdminFailure(response, of: "the import")
+            // A script that repeated this import would add the erased customer again.
+            if failure.errorCode == "import_interrupted" { failure.code = EX_DATAERR }
+            throw failure
         }
         guard last["done"]?.bool == true else {
             throw AdminFailure("the response ended before the import did", code: EX_PROTOCOL)
