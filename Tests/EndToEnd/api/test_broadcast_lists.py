@@ -105,3 +105,16 @@ def test_imported_customers_are_recipients_and_lists_follow_erasure(shop: Shop) 
     shop.admin.send("DELETE", f"{shop.project}/customers/{writer}")
     assert listed(shop, path, list="sent") == [imported]
     assert shop.admin.get(f"{path}/customers", list="pressed", button=1)["unlisted"] == 1
+
+
+def test_a_button_names_a_customer_who_is_known_by_id(shop: Shop) -> None:
+    standin, bot, user = shop.desk.standin, shop.desk.bot, new_user()
+    standin.set_language(user, "pt")
+    standin.customer_opens(bot, user)
+    shop.admin.patch(f"{shop.project}/customers/{user}/profile", {"tags": ["vip"]})
+    shop.send(shop.draft(buttons=[{"label": "Yes"}]))
+    [before] = shop.admin.get(f"{shop.project}/customers")["items"]
+    assert not before["name"] and not before["language"]
+    standin.press(bot, user, "Yes")
+    [after] = shop.admin.get(f"{shop.project}/customers", fresh=1)["items"]
+    assert after["name"] and after["language"] == "pt"

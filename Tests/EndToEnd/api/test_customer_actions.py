@@ -1,12 +1,14 @@
 """Actions on the customers of a filter, unsubscribing by staff, /stop, and names from presses."""
 
 from collections.abc import Callable
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 import pytest
 from desk import Desk, new_update_id, new_user
 from driver import telegram
 from driver.api import Api, request
+from driver.menus import buttons, handover, publish
 from driver.waiting import wait_until
 from node_control import next_leader
 
@@ -169,3 +171,39 @@ def test_a_stop_is_confirmed_and_a_press_names_the_customer(shop: Shop) -> None:
         "data": desk.standin.button(desk.bot, user, "Abonnieren")["data"]}))
     [listed] = shop.customers(filter='{"tags":["VIP"]}', fresh=1)["items"]
     assert (listed["name"], listed["username"], listed["language"]) == ("Ida", "ida", "pt")
+
+
+def test_a_stop_ends_a_snooze(shop: Shop) -> None:
+    desk, user = shop.desk, new_user()
+    desk.standin.customer_opens(desk.bot, user)
+    desk.open_console("Ana")
+    desk.write(user, "Hello")
+    session, until = desk.session_of(user), datetime.now(UTC) + timedelta(hours=1)
+    desk.browser("Ana").post(f"/api/v1/sessions/{session['id']}/snooze", {
+        "version": session["version"], "until": until.isoformat(timespec="milliseconds")})
+    path = f"/api/v1/sessions/{session['id']}"
+    assert "snoozedUntil" in shop.admin.get(path)
+    desk.write(user, "/stop")
+    woken = shop.admin.get(path, fresh=1)
+    assert "snoozedUntil" not in woken
+    assert (woken["owner"]["name"], woken["lastMessage"]["text"]) == ("Ana", "/stop")
+    assert woken["customer"]["unsubscribedBy"] == "customer"
+    assert desk.standin.button(desk.bot, user, "Subscribe again")
+
+
+def test_a_menu_button_names_a_customer_who_is_known_by_id(shop: Shop) -> None:
+    desk, user, known_by_id = shop.desk, new_user(), 1
+    publish(shop.admin, desk.id, {"start": "main", "steps": [
+        buttons("main", "Hello", ("Person", "person")), handover("person")]})
+    desk.wait_known()
+    desk.standin.customer_opens(desk.bot, user)
+    shop.add(1)
+    desk.write(user, "/start")
+    sender = {"id": known_by_id, "is_bot": False, "first_name": "Ida", "language_code": "pt"}
+    button = desk.standin.button(desk.bot, user, "Person")
+    desk.post_update(telegram.update(new_update_id(), "callback_query", {
+        "id": "1", "chat_instance": "1", "from": sender, "data": button["data"],
+        "message": {"message_id": button["message_id"], "date": 1,
+                    "chat": {"id": known_by_id, "type": "private"}}}))
+    listed = shop.customers(fresh=1)["items"][0]
+    assert (listed["telegramId"], listed["name"], listed["language"]) == ("1", "Ida", "pt")

@@ -2,8 +2,10 @@
 
 import contextlib
 import http.client
+import http.server
 import json
 import subprocess
+import threading
 import urllib.parse
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime, timedelta
@@ -157,8 +159,45 @@ def test_an_erasure_ends_an_import_that_lists_the_customer(shop: Shop) -> None:
         next(lines)
         shop.admin.send("DELETE", f"{shop.path}/customers/20099")
         *_, last = lines
-    assert last["error"]["code"] == "import_interrupted"
+    assert (last["error"]["status"], last["error"]["code"]) == (409, "import_interrupted")
     assert shop.admin.attempt("GET", f"{shop.path}/customers/20099").status == 404
+
+
+class InterruptedNode(http.server.BaseHTTPRequestHandler):
+    """Responds like the node in the test above. A real import could end before the erasure."""
+
+    def respond(self, *lines: Json) -> None:
+        body = "".join(json.dumps(line) + "\n" for line in lines).encode()
+        self.send_response(200)
+        self.send_header("Content-Length", str(len(body)))
+        self.end_headers()
+        self.wfile.write(body)
+
+    def do_GET(self) -> None:
+        self.respond({"items": [{"id": "1", "name": "Shop"}]})
+
+    def do_POST(self) -> None:
+        self.rfile.read(int(self.headers["Content-Length"]))
+        progress = {"total": 2, "processed": 1, "created": 1, "done": False}
+        error = {"status": 409, "code": "import_interrupted"}
+        self.respond(progress, {**progress, "error": error})
+
+
+def test_the_command_does_not_invite_a_retry_after_an_erasure(tmp_path: Path) -> None:
+    file = tmp_path / "list.csv"
+    file.write_bytes(numbered(2))
+    with http.server.HTTPServer(("127.0.0.1", 0), InterruptedNode) as server:
+        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
+        try:
+            run = subprocess.run(
+                [binary("roundhouse"), "customer", "import", "1", str(file)],
+                env={"ROUNDHOUSE_URL": f"http://127.0.0.1:{server.server_port}",
+                     "ROUNDHOUSE_TOKEN": "unchecked"},
+                capture_output=True, text=True, timeout=60, check=False)
+        finally:
+            server.shutdown()
+    assert "[import_interrupted]" in run.stderr and "resuming" not in run.stderr
+    assert run.returncode == 65
 
 
 def test_the_command_maps_previews_and_reports(shop: Shop, tmp_path: Path) -> None:

@@ -160,3 +160,20 @@ def test_pending_events_outlive_the_leader_but_not_an_erasure_or_an_opt_out(desk
     assert int(first["session"]["customer"]) < 0
     assert second["message"]["text"] == "Keep me"
     assert "Keep me" not in json.dumps(received(revoked, 2))
+
+
+def test_an_import_of_customers_sends_no_event(desk, subscribe):
+    known, new, last = new_user(), new_user(), new_user()
+    project = f"/api/v1/projects/{desk.id}"
+    desk.write(known, "Hello")
+    assert desk.session_of(known)["owner"]["name"] == "Ana"
+    receiver = subscribe([*EVENTS, "customer.updated"])
+    headers = {"Cookie": desk.admin.cookie, "Origin": desk.admin.url, "Content-Type": "text/csv"}
+    file = f"telegramId,tags,fields.city,unsubscribed\n{known},a,Oslo,yes\n{new},a,Rome,yes\n"
+    response = request(
+        desk.admin.url, "POST", f"{project}/customers/import", headers, file.encode())
+    result = json.loads(response.body.splitlines()[-1])
+    assert (result["done"], result["created"], result["updated"]) == (True, 1, 1)
+    # Events arrive in order, so those of the import would come before this one.
+    desk.admin.patch(f"{project}/customers/{last}/profile", {"tags": ["a"]})
+    assert [each["session"]["customer"] for each in received(receiver, 1)] == [str(last)]

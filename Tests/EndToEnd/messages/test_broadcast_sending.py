@@ -9,7 +9,7 @@ from desk import Desk, new_user
 from driver.api import request
 from driver.menus import store_picture
 from driver.waiting import wait_until
-from hurrying import hurry_until, log_time
+from hurrying import button, hurry_until, log_time
 from setup_folders import roundhouse
 
 EVICTING = {"limits": {"evictionSeconds": 1}}
@@ -139,7 +139,7 @@ def test_a_429_and_an_outage_lose_only_the_call_in_doubt(desk):
         "recipients": 5, "excluded": 1, "seconds": 1}
 
 
-def test_no_session_is_restored_until_its_customer_answers(new_cluster):
+def test_no_session_is_restored_until_its_customer_answers_or_sends_stop(new_cluster):
     cluster = new_cluster(nodes=1, own_telegram=True, changes=EVICTING)
     cluster.advance(1)
     desk = Desk(cluster, cluster.standin, ["Ana"], project={"reopenSeconds": 0})
@@ -168,8 +168,17 @@ def test_no_session_is_restored_until_its_customer_answers(new_cluster):
     assert desk.admin.get(customers[0])["lastBroadcast"]["broadcast"] == {
         "id": broadcast["id"], "name": "Sale"}
 
+    evicted = latest(customers[1])["id"]
+    assert in_memory() == 0
+    desk.write(mailing.users[1], "/stop")
+    button(desk, mailing.users[1], "Subscribe again")
+    assert desk.admin.get(f"{customers[1]}/subscription")["unsubscribedBy"] == "customer"
+    assert mailing.report() == {"sent": 3, "unsubscribed": 1}
+    session = latest(customers[1])
+    assert (session["id"], session["state"]) == (evicted, "completed")
+
     desk.write(mailing.users[0], "How much?")
-    assert mailing.report() == {"sent": 3, "answered": 1}
+    assert mailing.report() == {"sent": 3, "answered": 1, "unsubscribed": 1}
     items = desk.admin.history(latest(customers[0])["id"])
     above, below = sorted(items, key=lambda item: int(item["ordinal"]))[:2]
     assert (above["kind"], above["text"], below["text"]) == ("broadcast", "Sale", "How much?")

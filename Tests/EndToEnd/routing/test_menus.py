@@ -244,6 +244,39 @@ def test_effects_keywords_back_and_skip_work_and_a_what_if_replays_them(desk):
     assert (names["step1"], names["step2"]) == ("Language?", "Order number")
 
 
+def test_a_chosen_language_outranks_a_links_and_decides_a_broadcasts_version(desk):
+    choice = buttons("main", "Language?", ("中文", "done"))
+    choice["buttons"][0]["sets"] = {"language": "zh"}
+    publish(desk.admin, desk.id, {
+        "start": "main", "links": [{"linkId": desk.seeded.links[0]["id"], "step": "team"}],
+        "steps": [choice, end("done", "Saved"),
+                  handover("team", {"default": "One moment", "de": "Moment", "zh": "请稍候"})]})
+    chooser = Customer(desk)
+    chooser.presses("中文")
+    chooser.sees("Saved")
+    latest = f"{desk.project}/customers/{chooser.id}/summary"
+    first = desk.admin.get(latest, fresh=1)["session"]
+    assert first["state"] == "completed"
+    desk.admin.put(desk.project, {"reopenSeconds": 0})
+
+    def german_start():
+        click = request(desk.cluster[1].url, "GET", f"/{desk.links['call']}?lang=de",
+                        {"User-Agent": "Mozilla/5.0"})
+        return "/start " + click.headers["Location"].split("start=")[1]
+
+    chooser.writes(german_start())
+    chooser.sees("请稍候")
+    assert chooser.handed_over()[0]["id"] != first["id"]
+    newcomer = Customer(desk, german_start())
+    newcomer.sees("Moment")
+    broadcast = desk.admin.post(f"{desk.project}/broadcasts", {
+        "name": "Sale", "audience": "all",
+        "text": {"default": "Sale", "de": "Angebot", "zh": "促销"}})
+    desk.admin.post(f"{desk.project}/broadcasts/{broadcast['id']}/start")
+    chooser.sees("促销")
+    newcomer.sees("Angebot")
+
+
 @pytest.mark.parametrize("kind", ["text", "file"])
 def test_an_agents_first_reply_removes_the_contact_button(desk, kind):
     desk.open_console("Ana")

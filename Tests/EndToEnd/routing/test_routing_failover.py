@@ -1,4 +1,4 @@
-"""Menus, ratings, snoozes, phones and the routing journal outlast a killed node."""
+"""Menus, broadcast lists, ratings, snoozes, phones and the journal outlast a killed node."""
 
 import pytest
 from desk import Desk, new_user
@@ -30,14 +30,40 @@ def assert_nodes_agree(cluster):
     assert len({status["digest"] for status in cluster.wait_level()}) == 1
 
 
-def test_a_menu_goes_on(cluster):
+def broadcast_with_reactions(desk):
+    """Returns a sent broadcast's path, the customer who pressed and the one who unsubscribed."""
+    presser, leaver = new_user(), new_user()
+    for user in (presser, leaver):
+        desk.standin.customer_opens(desk.bot, user)
+        desk.admin.patch(f"{desk.project}/customers/{user}/profile", {"fields": {"order": 1}})
+    made = desk.admin.post(f"{desk.project}/broadcasts", {
+        "name": "Sale", "audience": "all", "text": "Sale", "buttons": [{"label": "Yes"}]})
+    path = f"{desk.project}/broadcasts/{made['id']}"
+    desk.admin.post(f"{path}/start")
+    hurry_until(desk, "the broadcast is done", lambda: desk.admin.get(path)["state"] == "done")
+    press(desk, presser, "Yes")
+    desk.standin.customer_writes(desk.bot, leaver, "/stop")
+    hurry_until(desk, "the /stop counts", lambda: desk.admin.get(path)["report"]["unsubscribed"])
+    return path, presser, leaver
+
+
+def listed(desk, broadcast, **query):
+    page = desk.admin.get(f"{broadcast}/customers", **query)
+    return [int(each["telegramId"]) for each in page["items"]]
+
+
+def test_a_menu_goes_on_and_features_and_broadcast_lists_survive(cluster):
     desk = with_menu(Desk(cluster, cluster.standin, ["Ana"]))
+    features = desk.admin.put(desk.project, {"features": ["broadcasts", "menu"]})["features"]
+    assert sorted(features) == ["broadcasts", "menu"]
+    broadcast, presser, leaver = broadcast_with_reactions(desk)
     customer = Customer(desk)
     customer.presses("Order")
     customer.sees("Number?")
     customer.writes("4711")
     customer.sees("Phone?")
-    [session] = desk.admin.get("/api/v1/sessions", state="bot", project=desk.id, fresh=1)["items"]
+    session = desk.admin.get(f"{desk.project}/customers/{customer.id}/summary", fresh=1)["session"]
+    assert session["state"] == "bot"
     wait_until("the question is confirmed", lambda: desk.admin.history(
         session["id"])[-1]["delivery"] == "sent")
     # The answer races with the failover.
@@ -48,6 +74,10 @@ def test_a_menu_goes_on(cluster):
     assert session["tags"] == ["order"]
     customer.sees("One moment")
     assert len(set(customer.received())) == len(customer.received())
+    assert desk.admin.get(desk.project, fresh=1)["features"] == features
+    assert listed(desk, broadcast, list="sent") == [presser, leaver]
+    assert listed(desk, broadcast, list="pressed", button=0) == [presser]
+    assert listed(desk, broadcast, list="unsubscribed") == [leaver]
     assert_nodes_agree(cluster)
 
 
