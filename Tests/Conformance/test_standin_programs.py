@@ -55,6 +55,13 @@ def test_html_becomes_entities(standin):
     assert standin.call("sendMessage", chat_id=7, parse_mode="HTML", text="<b>open")[0] == 400
 
 
+def test_entities_are_cut_to_the_trimmed_text(standin):
+    sent = standin.result("sendMessage", chat_id=7, text=" a 😀  ", entities=[
+        {"type": "bold", "offset": 3, "length": 3}, {"type": "italic", "offset": 6, "length": 1}])
+    assert sent["text"] == "a 😀"
+    assert sent["entities"] == [{"type": "bold", "offset": 2, "length": 2}]
+
+
 def test_keyboards(standin):
     def send(**markup):
         return standin.call("sendMessage", chat_id=7, text="Choose", reply_markup=markup)[1]

@@ -265,23 +265,26 @@ struct MessageMethods {
         return ["inline_keyboard": rows]
     }
 
-    /// The entities of the text or the caption, counted from where the trimmed text begins.
+    /// The entities of the text or the caption, cut to the trimmed text.
     private func entities() -> JSONValue? {
         let isText = arguments.has("entities")
         guard let list = arguments.json(isText ? "entities" : "caption_entities")?.elements,
             !list.isEmpty
         else { return nil }
-        let dropped = Int64(arguments[isText ? "text" : "caption"].utf8.prefix { $0 <= 0x20 }.count)
-        guard dropped > 0 else { return .array(list) }
-        return .array(
-            list.map { entity in
-                .object(
-                    (entity.members ?? []).map { member in
-                        member.name == "offset"
-                            ? .init("offset", .int(max(0, (member.value.int ?? 0) - dropped)))
-                            : member
-                    })
-            })
+        let text = arguments[isText ? "text" : "caption"]
+        let dropped = Int64(text.utf8.prefix { $0 <= 0x20 }.count)
+        let units = Int64(MessageText.utf16Units(Self.trimmed(text)))
+        let kept: [JSONValue] = list.compactMap { entity in
+            let offset = (entity["offset"]?.int ?? 0) - dropped
+            let (start, end) = (max(0, offset), min(units, offset + (entity["length"]?.int ?? 0)))
+            guard start < end else { return nil }
+            let range: [Text: Int64] = ["offset": start, "length": end - start]
+            return .object(
+                (entity.members ?? []).map { member in
+                    range[member.name].map { .init(member.name, .int($0)) } ?? member
+                })
+        }
+        return kept.isEmpty ? nil : .array(kept)
     }
 
     private static func problem(inText text: Text) -> Reply? {
