@@ -160,9 +160,18 @@ def test_integrations(reader):
     assert log.read_bytes() == event, "the receiver handled a duplicate"
 
 
+def test_customers(reader):
+    with reader.page("guides/customers.md") as page:
+        (reader.directory / "customers.csv").write_text(page.blocks.pop(0).text)
+        preview = page.run_through("--dry-run")
+    for part in ("new tag: VIP", "new tag: Workshop", "new field: city (text)", "5.84E+08",
+                 "4 rows: 3 new customers, 0 existing, 1 rejected"):
+        assert part in preview
+
+
 def test_menus(reader):
     Page(reader, "guides/integrations.md").run_through("api() {")
-    with reader.page("guides/menus.md") as page:
+    with reader.page("reference/menus.md") as page:
         page.run_through("menu/publish")
     reader.telegram.customer_writes(BOT, DANIEL, "/start")
     reader.telegram.press(BOT, DANIEL, "Opening hours")
