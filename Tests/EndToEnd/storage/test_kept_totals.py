@@ -29,7 +29,8 @@ def kept_rows(node):
 
 
 def moment(cluster, **delta):
-    now = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=cluster.skipped)
+    """Counts from log time, which can be ahead of the wall clock after a hurried election."""
+    now = datetime.datetime.fromisoformat(cluster[1].status()["logTime"])
     return (now + datetime.timedelta(**delta)).isoformat()
 
 
