@@ -103,9 +103,14 @@ public struct RoutingState: Sendable {
         swap(&draft.applied, &applied)
         // A new leader expires nothing before one full lease in office.
         if case .beginEpoch(let epoch) = command, epoch > self.epoch { extendLeases() }
-        fireDue()
         var budget = Limits.drainPerEntry
-        settle(&budget)
+        if case .resetTime = command, level >= .fifth {
+            // Nothing may run before the state's times are reset. A node that has just loaded its
+            // rows has additional triggers, which are harmless only while time moves forward.
+        } else {
+            fireDue()
+            settle(&budget)
+        }
         if !draft.overdue.isEmpty { moveOverdue() }
         if !draft.woken.isEmpty { rerouteWoken() }
         if !draft.unopened.isEmpty {
