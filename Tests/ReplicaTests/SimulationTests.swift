@@ -89,12 +89,12 @@ import Testing
         try run((.swarm, 21_129, 30, false))
     }
 
-    /// Two paused founders missed that their link had opened, and never exchanged a frame.
     /// The first entry that a restarted node applies sets log time back.
     @Test func `A seed that diverged after a restart stays`() throws {
         try run((.swarm, 98_627_348, 30, false))
     }
 
+    /// Two paused founders missed that their link had opened, and never exchanged a frame.
     @Test func `A seed that never elected a first leader stays`() throws {
         try run((.swarm, 20_121_394, 30, false))
     }
