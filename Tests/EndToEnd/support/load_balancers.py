@@ -125,11 +125,23 @@ class Nginx(LoadBalancer):
     def set_in_service(self, node: Node, is_in_service: bool) -> None:
         up, down = f"server {node.public} ", f"server {node.public} down "
         text = self.configuration.read_text()
-        # nginx may still be reloading, and would stop listening if it read an empty file.
-        draft = self.configuration.with_suffix(".new")
-        draft.write_text(text.replace(down, up) if is_in_service else text.replace(up, down))
-        draft.replace(self.configuration)
+        self.configuration.write_text(
+            text.replace(down, up) if is_in_service else text.replace(up, down))
+        old = self._workers()
         self.process.send_signal(signal.SIGHUP)
+        # Until they shut down, the old workers accept requests and send them to the old nodes.
+        wait_until("nginx has reloaded", lambda: old.isdisjoint(self._workers()))
+
+    def _workers(self) -> set[str]:
+        """The process IDs of the workers that accept connections."""
+        workers = set()
+        for process in pathlib.Path("/proc").glob("[0-9]*"):
+            # A process can exit while it is being read.
+            with contextlib.suppress(OSError):
+                if (f"\nPPid:\t{self.process.pid}\n" in (process / "status").read_text()
+                        and b"shutting down" not in (process / "cmdline").read_bytes()):
+                    workers.add(process.name)
+        return workers
 
 
 class HAProxy(LoadBalancer):
