@@ -26,7 +26,7 @@ extension ReportAggregate {
 
 /// The current value of a row of state.db that was added or changed; nil if it was deleted.
 enum ReportChange {
-    case session(SessionID, Session?, SessionHistory)
+    case session(SessionChange)
     /// The reader finds the link of the click.
     case click(ClickKey, Click?, StateReader)
     case onlineSpan(AgentID, from: Int64, OnlineSpan?)
@@ -43,7 +43,7 @@ enum ReportChange {
         if key.table == .session {
             let id = SessionID(key.major)
             let session = value.flatMap { try? Session(id: id, value: $0) }
-            self = .session(id, session, SessionHistory(session, reader))
+            self = .session(SessionChange(id, session, reader))
         } else if key.table == .click {
             let click = ClickKey(
                 epoch: UInt64(bitPattern: key.major), sequence: UInt64(bitPattern: key.minor))
@@ -58,6 +58,29 @@ enum ReportChange {
             let span = value.flatMap { try? OnlineSpan(from: key.minor, value: $0) }
             self = .onlineSpan(AgentID(key.major), from: key.minor, span)
         }
+    }
+}
+
+/// A changed or deleted session. All aggregates share one instance, and most read only its summary,
+/// because a copy of a `Session` is expensive.
+final class SessionChange {
+    let id: SessionID
+    /// Nil if the session was deleted.
+    let session: Session?
+    let history: SessionHistory
+    /// Nil if the session was deleted.
+    let project: ProjectID?
+    /// A session never loses an outcome or a rating, so these are true for a deleted one.
+    let mayHaveOutcomes: Bool
+    let mayHaveRatings: Bool
+
+    init(_ id: SessionID, _ session: Session?, _ reader: StateReader) {
+        self.id = id
+        history = SessionHistory(session, reader)
+        project = session?.project
+        mayHaveOutcomes = session?.hasOutcomes ?? true
+        mayHaveRatings = session?.wasAskedForRating ?? true
+        self.session = session
     }
 }
 

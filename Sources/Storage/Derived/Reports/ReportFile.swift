@@ -201,7 +201,7 @@ struct ReportFile: DerivedConnection {
             totalsIndex = max(totalsIndex, UInt64(clamping: index))
         }
         for place in aggregates.indices { try aggregates[place].take(change) }
-        if case .session(_, _, let history) = change, history.lacksItems {
+        if case .session(let change) = change, change.history.lacksItems {
             // Aggregates never read an item twice. Without its layout, the next open rebuilds the
             // file.
             try database.execute("UPDATE layout SET body = x''")

@@ -26,11 +26,12 @@ struct AssignmentTable: ReportAggregate {
     init(_ database: Database) { sql = StatementCache(database) }
 
     mutating func take(_ change: ReportChange) throws(StorageError) {
-        guard case .session(let id, let session, let history) = change else { return }
+        guard case .session(let change) = change else { return }
+        let (id, history) = (change.id, change.history)
         var (start, undos) = itemsRead.removeValue(forKey: id) ?? (0, UndoTracker())
         if start > history.count { (start, undos) = (0, UndoTracker()) }
         var records: [AssignmentRecord] = []
-        if let session {
+        if let session = change.session {
             var ordinal = start
             try history.forEach(from: start) { item in
                 if undos.take(item) != .withoutAssignment,
@@ -41,11 +42,14 @@ struct AssignmentTable: ReportAggregate {
                 ordinal += 1
             }
         }
-        let rows = "assignments WHERE session = ? AND ordinal >= ?"
-        let stored = try select("\(rows) ORDER BY ordinal", [id.rawValue, start])
+        let stored = try select(
+            "SELECT * FROM assignments WHERE session = ? AND ordinal >= ? ORDER BY ordinal",
+            [id.rawValue, start])
         let kept = zip(stored, records).prefix { $0 == $1 }.count
         if kept < stored.count {
-            try sql.run("DELETE FROM \(rows)", [id.rawValue, stored[kept].position.ordinal])
+            try sql.run(
+                "DELETE FROM assignments WHERE session = ? AND ordinal >= ?",
+                [id.rawValue, stored[kept].position.ordinal])
         }
         for record in records[kept...] { try insert(record) }
         guard history.count >= Self.longHistory else { return }
@@ -67,7 +71,8 @@ struct AssignmentTable: ReportAggregate {
             end.ordinal, Int64(limit),
         ]
         return try select(
-            "\(source) project = ? AND cause = ? AND at >= ? AND (at, session, ordinal) < (?, ?, ?)"
+            "SELECT * FROM \(source) project = ? AND cause = ? AND at >= ?"
+                + " AND (at, session, ordinal) < (?, ?, ?)"
                 + " ORDER BY at DESC, session DESC, ordinal DESC LIMIT ?",
             (query.agent.map { [$0.rawValue] } ?? []) + numbers)
     }
@@ -86,10 +91,10 @@ struct AssignmentTable: ReportAggregate {
     }
 
     private func select(
-        _ source: String, _ numbers: [Int64]
+        _ query: String, _ numbers: [Int64]
     ) throws(StorageError) -> [AssignmentRecord] {
         var records: [AssignmentRecord] = []
-        try sql.run("SELECT * FROM \(source)", numbers) { row in
+        try sql.run(query, numbers) { row in
             func agent(_ column: Int32) -> AgentID? {
                 row.integer(column) == Self.absent ? nil : AgentID(row.integer(column))
             }

@@ -55,6 +55,8 @@ struct CustomerTables: ReportAggregate {
     ]
     private static let columns =
         "session, user, active, link, language, name, username, reachable, known"
+    private static let selectCustomer =
+        "SELECT \(columns), profiled FROM customers WHERE project = ? AND user = ?"
 
     private let database: Database
     private let sql: StatementCache
@@ -63,16 +65,16 @@ struct CustomerTables: ReportAggregate {
     init(_ database: Database) { (self.database, sql) = (database, StatementCache(database)) }
 
     mutating func take(_ change: ReportChange) throws(StorageError) {
-        guard case .session(let id, let session, _) = change else { return }
-        guard let session, !session.isErased else {
+        guard case .session(let change) = change else { return }
+        let id = change.id
+        guard let session = change.session, !session.isErased else {
             try removeOutcomes(id)
             return try remove(id)
         }
         // A session never loses its outcomes, so most changes need not touch their table.
         if session.hasOutcomes { try replaceOutcomes(of: session) }
         let known = try sql.one(
-            "SELECT \(Self.columns), profiled FROM customers WHERE project = ? AND user = ?",
-            [session.project.rawValue, session.user.rawValue]
+            Self.selectCustomer, [session.project.rawValue, session.user.rawValue]
         ) { (record: CustomerRecord($0), hasProfile: $0.integer(9) != 0) }
         guard var old = known?.record else { return try insert(session) }
         guard old.session <= id else { return }

@@ -25,8 +25,8 @@ struct LinkTables: ReportAggregate {
     mutating func take(_ change: ReportChange) throws(StorageError) {
         switch change {
         case .click(let key, let click, let reader): try replace(key, click, reader)
-        case .session(let id, let session, let history):
-            try claims.replace(id, session, history, &counters)
+        case .session(let change):
+            try claims.replace(change.id, change.session, change.history, &counters)
         case .keptTotals(let project, let minor, let totals, _, let reader):
             let homes = try projects.projects(ofLinksIn: totals, reader)
             try kept.replace(project, minor, totals, homes: homes, &counters)

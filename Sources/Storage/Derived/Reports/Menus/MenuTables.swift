@@ -41,7 +41,8 @@ struct MenuTables: ReportAggregate {
     var buffered: Int { pending.count }
 
     mutating func take(_ change: ReportChange) throws(StorageError) {
-        guard case .session(let id, let session, let history) = change else { return }
+        guard case .session(let change) = change else { return }
+        let (id, history) = (change.id, change.history)
         var start = settled.removeValue(forKey: id) ?? 0
         if start > history.count { start = 0 }
         var passages = MenuPassages(from: start)
@@ -51,7 +52,7 @@ struct MenuTables: ReportAggregate {
             settled[id] = passages.settledBefore
         }
         // A visit disappears only with its session.
-        guard session == nil || !passages.stops.isEmpty else { return }
+        guard change.project == nil || !passages.stops.isEmpty else { return }
         var added = Set(passages.stops)
         for (project, stop) in try stored(id, from: start) where added.remove(stop) == nil {
             try sql.run(
@@ -59,7 +60,7 @@ struct MenuTables: ReportAggregate {
                 [id.rawValue, stop.ordinal], [stop.step])
             count(stop, in: project, -1)
         }
-        guard let project = session?.project.rawValue else { return }
+        guard let project = change.project?.rawValue else { return }
         for stop in added {
             try sql.run(
                 "INSERT INTO menu_stops VALUES(?, ?, ?, ?, ?, ?)",

@@ -30,11 +30,12 @@ struct RatingTables: ReportAggregate {
     init(_ database: Database) { sql = StatementCache(database) }
 
     mutating func take(_ change: ReportChange) throws(StorageError) {
-        if case .session(let id, let session, let history) = change {
-            guard session?.wasAskedForRating ?? true else { return }
+        if case .session(let change) = change {
+            guard change.mayHaveRatings else { return }
+            let (id, history) = (change.id, change.history)
             try sql.run("DELETE FROM ratings WHERE source = ?", [id.rawValue])
             try sql.run("DELETE FROM rating_comments WHERE session = ?", [id.rawValue])
-            guard let session else { return }
+            guard let session = change.session else { return }
             for (place, record) in try histories.facts(of: id, history).ratings.enumerated() {
                 try insert(record, place, of: session)
             }

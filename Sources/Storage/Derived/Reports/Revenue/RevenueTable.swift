@@ -34,11 +34,11 @@ struct RevenueTable: ReportAggregate {
     init(_ database: Database) { sql = StatementCache(database) }
 
     func take(_ change: ReportChange) throws(StorageError) {
-        if case .session(let id, let session, _) = change {
-            // A session never loses an outcome.
-            guard session?.hasOutcomes ?? true else { return }
+        if case .session(let change) = change {
+            guard change.mayHaveOutcomes else { return }
+            let id = change.id
             try sql.run("DELETE FROM revenue WHERE source = ?", [id.rawValue])
-            guard let session else { return }
+            guard let session = change.session else { return }
             for outcome in session.outcomes {
                 guard let total = OutcomeTotal(outcome) else { continue }
                 let when = [session.project.rawValue, outcome.at.milliseconds]

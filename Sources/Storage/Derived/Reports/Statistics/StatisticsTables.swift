@@ -99,9 +99,10 @@ struct StatisticsTables: ReportAggregate {
             try replace(
                 [-project.rawValue, minor], with: totals?.facts ?? [], in: project,
                 moments: totals?.moments ?? 0)
-        case .session(let id, let session, let history):
-            let facts = try longHistories.facts(of: id, history)
-            try replace([id.rawValue, Self.sessionMinor], with: facts.all, in: session?.project)
+        case .session(let change):
+            let facts = try longHistories.facts(of: change.id, change.history)
+            let key = [change.id.rawValue, Self.sessionMinor]
+            try replace(key, with: facts.all, in: change.project)
         case .onlineSpan(let agent, let from, let span):
             let facts = span.map {
                 [Fact(.began, at: $0.from, agent: agent), Fact(.ended, at: $0.to, agent: agent)]
