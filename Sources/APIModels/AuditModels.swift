@@ -136,6 +136,9 @@ extension API.AuditView.Subject {
             kind = "conversionDestination"
             known =
                 state.conversionDestination(ConversionDestinationID(number))?.settings.name.string
+        case .approvedChat, .changedChat, .declinedChat, .removedChat:
+            kind = "chat"
+            known = state.connectedChat(ConnectedChatID(number))?.title.unlessEmpty
         case .erasedCustomer: kind = "erasure"
         case .raisedLevel, .rotatedKey: kind = "cluster"
         }

@@ -111,6 +111,9 @@ extension API {
                 return { settings throws(Problem) in
                     settings.ratings = try ratings.settings(replacing: settings.ratings)
                 }
+            case .chats:
+                let chats = try body.decode(ChatSettingsBody.self, forKey: key)
+                return { chats.apply(to: &$0.chats) }
             case .optionalFeatures:
                 let given = try body.decode([String].self, forKey: key)
                 return { settings throws(Problem) in
@@ -151,6 +154,7 @@ extension SettingField {
         case .botProgram: try put(API.BotProgramBody(settings.botProgram))
         case .ratings: try put(API.RatingsBody(settings.ratings))
         case .optionalFeatures: try put(settings.optionalFeatures.map(\.word))
+        case .chats: try put(API.ChatSettingsBody(settings.chats))
         }
     }
 }

@@ -589,6 +589,7 @@ extension RoutingState {
             outcomeTypes(of: id) != OutcomeTypes() || hasDestinations(id)
                 || !adSpend(of: id).isEmpty
         case .botProgram: project.settings.botProgram != BotProgramSettings()
+        case .chats: usesConnectedChats(project)
         }
     }
 

@@ -267,7 +267,7 @@ extension SettingField {
     /// What a request must send for the value that a response shows as null.
     fileprivate var requestNull: JSONValue {
         switch kind {
-        case .flag, .word, .seconds, .text, .botProgram, .ratings, .optionalFeatures: .null
+        case .flag, .word, .seconds, .text, .botProgram, .ratings, .optionalFeatures, .chats: .null
         case .count, .optionalCount: 0
         case .timeout(_, _, let never): .int(Int64(never))
         case .assignOffline: "default"

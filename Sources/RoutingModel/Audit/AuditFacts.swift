@@ -89,6 +89,11 @@ extension AuditFacts {
             case .optionalFeatures:
                 guard !settings.optionalFeatures.isEmpty else { continue }
                 add(name, Text(settings.optionalFeatures.map(\.word).joined(", ")))
+            case .chats:
+                let kinds = [
+                    ("business", settings.chats.business), ("groups", settings.chats.groups),
+                ]
+                add(name, Text(kinds.filter(\.1).map(\.0).joined(", ")))
             }
         }
     }

@@ -61,6 +61,14 @@ public struct AuditLine: Hashable, Sendable {
         case cancelledCustomerAction = 144
         /// A customer was unsubscribed from broadcasts, or that was undone.
         case changedSubscription = 146
+        /// A Business account or a client group was approved.
+        case approvedChat = 150
+        /// Its options were changed.
+        case changedChat = 151
+        /// Its request was declined, or its approval was revoked.
+        case declinedChat = 152
+        /// It was removed from the list.
+        case removedChat = 153
         /// A new project.
         case createdProject = 4
         /// A project's settings were changed.

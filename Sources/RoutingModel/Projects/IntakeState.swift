@@ -90,6 +90,6 @@ extension ProjectSettings {
     /// Whether Telegram must be told of the change from `before`.
     public func needsSync(after before: ProjectSettings) -> Bool {
         sealedToken != before.sealedToken || sealedSecret != before.sealedSecret
-            || intake != before.intake
+            || intake != before.intake || chats.business != before.chats.business
     }
 }

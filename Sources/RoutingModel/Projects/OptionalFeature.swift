@@ -9,6 +9,7 @@ public enum OptionalFeature: UInt8, SettingChoice, Coded {
     case translation = 4
     case revenue = 5
     case botProgram = 6
+    case chats = 7
 
     /// The API's name of the case.
     public var word: String {
@@ -20,6 +21,7 @@ public enum OptionalFeature: UInt8, SettingChoice, Coded {
         case .translation: "translation"
         case .revenue: "revenue"
         case .botProgram: "botProgram"
+        case .chats: "chats"
         }
     }
 

@@ -143,6 +143,8 @@ public struct ProjectSettings: Hashable, Sendable {
     public var phoneOpenMilliseconds: Int64? = 120_000
     /// The features that are turned on in the console's navigation, in the order of their cases.
     public var optionalFeatures: [OptionalFeature] = []
+    /// Whether Business accounts and client groups are served.
+    public var chats = ChatSettings()
     /// Settings with defaults.
     public init(
         name: Text, botUsername: Text, sealedToken: [UInt8] = [], sealedSecret: [UInt8] = []
@@ -228,6 +230,7 @@ extension ProjectSettings {
             "phoneOpenSeconds", .timeout(\.phoneOpenMilliseconds, max: 3_600, never: 0), number: 27,
             since: .fourth),
         SettingField("features", .optionalFeatures, number: 31, since: .fifth),
+        SettingField("chats", .chats, number: 32, since: .fifth),
     ]
     private static let year = 31_536_000
 

@@ -34,6 +34,8 @@ public struct SettingField: Sendable {
         case ratings
         /// `ProjectSettings.optionalFeatures`.
         case optionalFeatures
+        /// `ProjectSettings.chats`.
+        case chats
 
         /// One of the cases of an enum.
         package static func choice<Choice: SettingChoice>(_ path: Path<Choice>) -> Kind {
@@ -96,6 +98,7 @@ extension SettingField {
         case .botProgram: return coded(\.botProgram)
         case .ratings: return coded(\.ratings)
         case .optionalFeatures: return coded(\.optionalFeatures)
+        case .chats: return coded(\.chats)
         case .word(let words, let get, let set):
             // Stored as the word, so that the order of the cases can change.
             let standard = words.firstIndex(of: get(Self.defaults))!
@@ -115,7 +118,7 @@ extension SettingField {
     /// Whether the value is within the declared range.
     package func isInRange(in settings: ProjectSettings) -> Bool {
         switch kind {
-        case .flag, .word, .assignOffline, .hours: true
+        case .flag, .word, .assignOffline, .hours, .chats: true
         case .botProgram: settings.botProgram.isInRange
         case .ratings: settings.ratings.isInRange
         case .optionalFeatures:
@@ -138,7 +141,7 @@ extension SettingField {
         case .botProgram: settings.botProgram.handoverCommands = []
         case .ratings: settings.ratings = settings.ratings.forJournal
         case .flag, .word, .count, .optionalCount, .seconds, .timeout, .assignOffline, .hours,
-            .optionalFeatures:
+            .optionalFeatures, .chats:
             break
         }
     }

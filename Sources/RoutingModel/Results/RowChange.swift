@@ -194,4 +194,8 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case customerAction = 217
     /// Pages of a broadcast's recipients and their results: (broadcast, first customer).
     case broadcastRecipients = 219
+    /// Business accounts and client groups: (chat).
+    case connectedChat = 226
+    /// Where the customers of those chats are reached: (project, customer number).
+    case chatCustomer = 227
 }

@@ -34,6 +34,7 @@ public struct FamilyCommand: Hashable, Sendable {
     static let families = Features.all.flatMap { $0.commands } + coreFamilies
     private static let coreFamilies: [any CommandFamily.Type] = [
         BotCommand.self,
+        ChatCommand.self,
         CommandListCommand.self,
         ErasureCommand.self,
         EvictionCommand.self,

@@ -75,6 +75,14 @@ public struct JournalBase: Sendable {
         return message.origin == nil ? message.forJournal.encoded() : nil
     }
 
+    static func connectedChat(_: inout Self, _ row: LoadedRow) throws(WireError) -> [UInt8]? {
+        try ConnectedChat(id: ConnectedChatID(row.major), value: row.value).forJournal.encoded()
+    }
+
+    static func chatCustomer(_: inout Self, _ row: LoadedRow) throws(WireError) -> [UInt8]? {
+        try ChatAddress(alone: row.value).forJournal.encodedAlone()
+    }
+
     static func deskBook(_: inout Self, _ row: LoadedRow) throws(WireError) -> [UInt8]? {
         let book = try DeskBook(row: row.value).forJournal
         return book == DeskBook() ? nil : book.encodedAlone()

@@ -71,6 +71,12 @@ extension JournalBase {
         } else if table == .customer {
             let chat = Chat(project: ProjectID(major), user: TelegramID(minor))
             minor = replace(chat, index).rawValue
+        } else if table == .connectedChat {
+            var chat = try ConnectedChat(id: ConnectedChatID(major), value: value)
+            guard chat.kind == .business, chat.telegramID != 0 else { return }
+            let owner = Chat(project: chat.project, user: TelegramID(chat.telegramID))
+            chat.telegramID = replace(owner, index).rawValue
+            value = chat.encoded()
         } else if table == .erasure {
             var erasure = try Erasure(id: ErasureID(major), value: value)
             guard let user = erasure.user else { return }

@@ -81,6 +81,7 @@ extension RoutingState {
             announceDeletion(of: project.id, .early)
             removeFiles(of: project.id)
             announceDeletion(of: project.id, .late)
+            removeConnectedChats(of: project.id)
             if frontDoor.points.removeValue(forKey: project.id) != nil {
                 draft.applied.write(.webhookPoint, project.id.rawValue, as: nil)
             }

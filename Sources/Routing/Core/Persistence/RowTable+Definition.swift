@@ -247,6 +247,18 @@ extension RowTable {
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
                 state.records.keyRotation = try KeyRotation(alone: row.value)
             }
+        case .connectedChat:
+            .loaded(.major, journal: .redact(JournalBase.connectedChat), customerData: false) {
+                state, row throws(WireError) in
+                state.chats.put(try ConnectedChat(id: ConnectedChatID(row.major), value: row.value))
+            }
+        case .chatCustomer:
+            .loaded(.majorAndMinor, journal: .redact(JournalBase.chatCustomer), customerData: true)
+            {
+                state, row throws(WireError) in
+                let customer = Chat(project: ProjectID(row.major), user: TelegramID(row.minor))
+                state.load(try ChatAddress(alone: row.value), of: customer)
+            }
         default: Features.definition(of: self)  // Traps unless exactly one feature has the table.
         }
     }

@@ -6,9 +6,13 @@ extension RoutingState {
     mutating func receive(_ update: InboundUpdate, isPayment: Bool = false) -> Outcome {
         guard let slot = roomSlots[update.project] else { return .refused(.notFound) }
         if let refusal = rooms[slot].project.lifecycle.refusal { return .refused(refusal) }
+        if level >= .fifth, let chat = update.chat, let refusal = refusal(ofCustomer: chat) {
+            return .refused(refusal)
+        }
         if noteSeen(update.updateID, in: slot) { return .duplicate }
         switch update.content {
         case .message(let message):
+            if message.user.isOfConnectedChat { noteIncoming(message, in: update.project) }
             let stop = update.stop == nil ? nil : didRequestStop(update)
             if let verdict = update.verdict, verdict.action == .block {
                 return note(nil, verdict, message.user, in: slot)

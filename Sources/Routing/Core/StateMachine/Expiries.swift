@@ -62,6 +62,7 @@ extension RoutingState {
         case .phone(let agent): endPhoneTimers(of: agent)
         case .bot(let project): endIdle(project)
         case .feature(let timer): fire(timer)
+        case .provisionalCustomer(let customer): endProvisionalTime(of: customer)
         }
     }
 }

@@ -10,6 +10,7 @@ extension RoutingState {
         checkPhones()
         checkEviction()
         checkUndelivered()
+        checkConnectedChats()
         var waiting = 0
         var owned = 0
         var completed = 0

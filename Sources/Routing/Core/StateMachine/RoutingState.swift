@@ -55,6 +55,7 @@ public struct RoutingState: Sendable {
     var undelivered = UndeliveredSessions()
     var records = DeskRecords()
     var frontDoor = FrontDoor()
+    var chats = ConnectedChats()
     var trail = AuditTrail()
     var features = Features()
     /// Of settings that were changed since they were made.
@@ -245,7 +246,7 @@ extension RoutingState: Equatable {
             && a.deskSlots == b.deskSlots
             && a.linkSlots == b.linkSlots && a.logins == b.logins && a.codes == b.codes
             && a.cleanups == b.cleanups && a.restorations == b.restorations
-            && a.parked == b.parked
+            && a.parked == b.parked && a.chats == b.chats
             && a.sessions == b.sessions && a.latest == b.latest && a.started == b.started
             && a.seenClicks == b.seenClicks && a.signIns == b.signIns
             && a.tokens == b.tokens && a.twoFactors == b.twoFactors
@@ -296,6 +297,7 @@ enum Expiry: Hashable, Comparable, Sendable {
     case phone(AgentID)
     case bot(ProjectID)
     case feature(FeatureTimer)
+    case provisionalCustomer(Chat)
 }
 
 /// A moment at which a decision may turn out otherwise although nothing stored changes.

@@ -9,6 +9,7 @@ extension RoutingState {
         resetFileTimes()
         announceTimeReset(.early)
         resetPhoneTimes()
+        resetCustomerTimes()
         for desk in desks.indices { resetAgent(desk) }
         for slot in rooms.indices { resetProject(slot) }
         for (epoch, interval) in seenClicks.cap(at: now.time) {

@@ -1,0 +1,112 @@
+import Wire
+
+// The customers of connected chats. A customer's row lasts as long as their sessions.
+extension RoutingState {
+    /// How long a new customer is kept without a session. A moderation rule can discard the message
+    /// for which they were registered, and retention finds customers only through their sessions.
+    private static let provisionalMilliseconds: Int64 = 3_600_000
+
+    mutating func registerCustomer(
+        in id: ConnectedChatID, person: TelegramID?, topic: Int64, named name: Text
+    ) -> Outcome {
+        guard let chat = connectedChat(id) else { return .refused(.wrongState) }
+        if let refusal = lifecycle(of: .project(chat.project))?.refusal { return .refused(refusal) }
+        guard isServed(chat) else { return .refused(.wrongState) }
+        guard chat.kind == .business ? person != nil && topic == 0 : person == nil && topic >= 0
+        else { return .refused(.invalid("address")) }
+        if let known = customer(at: id, person: person, topic: topic) {
+            return .done(id: known.rawValue)
+        }
+        var address = ChatAddress(chat: id, person: person, topic: topic)
+        address.topicName = name.asChatText
+        address.provisionalUntil = now.time.adding(milliseconds: Self.provisionalMilliseconds)
+        let number = TelegramID(customerAt: now.index)
+        store(address, of: Chat(project: chat.project, user: number))
+        return .done(id: number.rawValue)
+    }
+
+    /// Why nothing can be recorded for a customer number; nil for a Telegram user ID. The node that
+    /// chose the number had an outdated state, and decides again when Telegram repeats the update.
+    func refusal(ofCustomer customer: Chat) -> Refusal? {
+        guard customer.user.isOfConnectedChat else { return nil }
+        return connectedChat(of: customer).map(isServed) == true ? nil : .wrongState
+    }
+
+    /// A customer's message ends a pause, and opens a Business chat's 24-hour window.
+    mutating func noteIncoming(_ message: InboundMessage, in project: ProjectID) {
+        let customer = Chat(project: project, user: message.user)
+        guard var address = address(of: customer) else { return }
+        address.isPaused = false
+        if address.person != nil {
+            let writtenAt = min(message.extras.context?.writtenAt ?? now.time, now.time)
+            address.lastIncomingAt = max(address.lastIncomingAt ?? writtenAt, writtenAt)
+        }
+        store(address, of: customer)
+    }
+
+    mutating func noteCustomer(_ fact: CustomerFact, of customer: Chat, updateID: Int64 = 0) {
+        guard var address = address(of: customer) else { return }
+        let before = address
+        switch fact {
+        case .topicName(let name): address.topicName = name.asChatText
+        case .topic(let state):
+            guard address.topicState != .deleted, !updateID.isUpdate(before: address.topicUpdate)
+            else { return }
+            address.topicState = state
+            if updateID != 0 { address.topicUpdate = updateID }
+        case .paused(let isPaused): address.isPaused = isPaused
+        }
+        guard address != before else { return }
+        store(address, of: customer)
+        if let id = openSession(of: customer) { announce([id]) }
+    }
+
+    mutating func endProvisionalTime(of customer: Chat) {
+        guard latestSession(project: customer.project, user: customer.user) != nil else {
+            return removeCustomer(customer)
+        }
+        var address = chats.addresses[customer]!
+        address.provisionalUntil = nil
+        store(address, of: customer)
+    }
+
+    /// Moves the customers' times out of the future, after log time was set back.
+    mutating func resetCustomerTimes() {
+        let latest = now.time.adding(milliseconds: Self.provisionalMilliseconds)
+        for customer in chats.addresses.keys.sorted() {
+            var address = chats.addresses[customer]!
+            address.lastIncomingAt = address.lastIncomingAt.map { min($0, now.time) }
+            address.provisionalUntil = address.provisionalUntil.map { min($0, latest) }
+            store(address, of: customer)
+        }
+    }
+
+    // MARK: Rows
+
+    mutating func load(_ address: ChatAddress, of customer: Chat) {
+        chats.put(address, of: customer)
+        expiries.set(.provisionalCustomer(customer), address.provisionalUntil)
+    }
+
+    mutating func store(_ address: ChatAddress, of customer: Chat) {
+        guard chats.addresses[customer] != address else { return }
+        load(address, of: customer)
+        draft.applied.write(
+            .chatCustomer, customer.project.rawValue, customer.user.rawValue,
+            as: address.encodedAlone())
+    }
+
+    /// Forgets where a customer of a connected chat is reached. It does nothing for anybody else.
+    mutating func removeCustomer(_ customer: Chat) {
+        guard customer.user.isOfConnectedChat, let address = chats.removeAddress(of: customer)
+        else { return }
+        expiries.set(.provisionalCustomer(customer), nil)
+        draft.applied.write(
+            .chatCustomer, customer.project.rawValue, customer.user.rawValue, as: nil)
+        if lifecycle(of: .project(customer.project)) == .deleted,
+            customerCount(of: address.chat) == 0
+        {
+            remove(connectedChat: address.chat)
+        }
+    }
+}
