@@ -35,6 +35,8 @@ public enum BotMethod: Hashable, Sendable {
     case answerCallbackQuery(id: Text, text: Text? = nil, showsAlert: Bool = false)
     /// Prepares the download of a file of at most 20 MB.
     case getFile(id: Text)
+    /// Whose Business connection this is, and its rights.
+    case getBusinessConnection(id: Text)
     /// Confirms the updates below `offset`, and waits for more of these kinds.
     case getUpdates(
         offset: Int64?, limit: Int, timeoutSeconds: Int,
@@ -61,6 +63,7 @@ public enum BotMethod: Hashable, Sendable {
         case .sendChatAction: "sendChatAction"
         case .answerCallbackQuery: "answerCallbackQuery"
         case .getFile: "getFile"
+        case .getBusinessConnection: "getBusinessConnection"
         case .getUpdates: "getUpdates"
         case .setWebhook: "setWebhook"
         case .getWebhookInfo: "getWebhookInfo"
@@ -145,6 +148,7 @@ public enum BotMethod: Hashable, Sendable {
             if let text { json.field("text", text) }
             if showsAlert { json.field("show_alert", true) }
         case .getFile(let id): json.field("file_id", id)
+        case .getBusinessConnection(let id): json.field("business_connection_id", id)
         case .getUpdates(let offset, let limit, let timeoutSeconds, let kinds):
             if let offset { json.field("offset", offset) }
             json.field("limit", limit)

@@ -35,10 +35,14 @@ struct MessageDecoder {
     private var referenceValues: [(field: Text, value: JSONScanner)] = []
 
     /// The next value as a message, or as the kind to file it under when it is none for the desk.
-    static func decode(_ json: inout JSONScanner, kind: Text) throws(WireError) -> Decoded {
+    /// With `readsOnlyContent`, it accepts any chat and leaves the chat and the sender unset.
+    static func decode(
+        _ json: inout JSONScanner, kind: Text, readsOnlyContent: Bool = false
+    ) throws(WireError) -> Decoded {
         guard try json.beginObjectOrSkip() else { return .other(kind) }
         var decoder = MessageDecoder()
         while try json.nextKey() { try decoder.field(&json) }
+        if readsOnlyContent { (decoder.chat, decoder.from) = (Chat(id: 0), User(id: 0)) }
         return try decoder.finish(kind, isTruncated: &json.hasTruncated)
     }
 

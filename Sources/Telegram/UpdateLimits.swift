@@ -17,6 +17,8 @@ public enum UpdateLimits {
     /// The URLs and language names of one message's entities together. An entity that does not
     /// fit is dropped, since a truncated URL would lead somewhere else.
     public static let entityValues = 32 << 10
+    /// Not bytes: the message IDs of one deletion in a Business chat.
+    public static let deletedIDs = 1_000
     /// Not bytes: the fields and list elements that are examined in one update. A message with an
     /// entity for every character has about half as many.
     public static let items = 10_000

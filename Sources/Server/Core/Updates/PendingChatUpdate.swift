@@ -1,0 +1,203 @@
+import Routing
+import Telegram
+import Wire
+
+/// An update of a Business account or group on its way into the log. It decides its next step from
+/// the state and from the steps that `ChatIntake` has taken for it.
+struct PendingChatUpdate {
+    enum Step {
+        /// Wait until this node's state is current.
+        case catchUp
+        /// Ask Telegram about a Business connection.
+        case lookUp(Text)
+        case submit(ChatCommand)
+        /// The last step of an update for the agents.
+        case commit(InboundUpdate.Content)
+        /// The last step of any other.
+        case ignore(isServed: Bool)
+    }
+
+    let project: ProjectID
+    let id: Int64
+    let content: ChatUpdate
+    /// Whether the state has every entry that was committed before the update arrived.
+    var isStateCurrent = false
+    var hasLookedUp = false
+    var foundConnection: BusinessConnectionInfo?
+    private var hasMigrated = false
+    private var hasObserved = false
+    private var hasNoted = false
+
+    init(_ content: ChatUpdate, id: Int64, of project: ProjectID) {
+        (self.content, self.id, self.project) = (content, id, project)
+    }
+
+    mutating func didApply(_ command: ChatCommand) {
+        isStateCurrent = true
+        switch command {
+        case .migrate: hasMigrated = true
+        case .observe: hasObserved = true
+        case .note: hasNoted = true
+        case .register, .decide: break
+        }
+    }
+
+    /// A node that lags behind an approval must not drop a message, so only a current state can
+    /// justify any other step than the commit. `apply` checks that one again.
+    func nextStep(in state: RoutingState, now: LogTime) -> Step {
+        let step = step(in: state, now: now)
+        if case .commit = step { return step }
+        return isStateCurrent ? step : .catchUp
+    }
+
+    private func step(in state: RoutingState, now: LogTime) -> Step {
+        guard state.lifecycle(of: .project(project)) == .active else {
+            return .ignore(isServed: false)
+        }
+        let chat = connectedChat(in: state)
+        if let step = stepToLearn(about: chat, in: state) { return step }
+        guard let chat, state.isServed(chat) else { return .ignore(isServed: false) }
+        guard let place = place(in: chat) else { return .ignore(isServed: true) }
+        let conversion = ChatConversion(chat: chat, state: state, now: now)
+        guard let user = state.customer(at: chat.id, person: place.person, topic: place.topic)
+        else {
+            guard case .message(let message, isEdit: false) = content,
+                conversion.isRecorded(message)
+            else { return .ignore(isServed: true) }
+            return .submit(
+                .register(
+                    chat.id, person: place.person, topic: place.topic,
+                    topicName: message.firstTopicName))
+        }
+        let customer = Routing.Chat(project: project, user: user)
+        let topicName = state.address(of: customer)?.topicName ?? ""
+        if !hasNoted, let fact = fact(knowing: topicName) {
+            return .submit(.note(customer, fact, updateID: id))
+        }
+        return conversion.content(of: content, for: user, topicName: topicName).map(Step.commit)
+            ?? .ignore(isServed: true)
+    }
+
+    // MARK: The account or group
+
+    private var connectionID: Text? {
+        switch content {
+        case .message(let message, _): message.connection
+        case .deletion(_, let connection, _): connection
+        case .connection, .membership, .reaction: nil
+        }
+    }
+
+    private func connectedChat(in state: RoutingState) -> ConnectedChat? {
+        guard let connectionID else {
+            return state.connectedChat(telegramID: content.chatID, in: project)
+        }
+        // An outdated connection is not stored, but its owner is the same.
+        return state.connectedChat(connectionID: connectionID, in: project)
+            ?? foundConnection.flatMap { state.connectedChat(telegramID: $0.owner.id, in: project) }
+    }
+
+    /// The step that brings the state's account or group up to date, if one is needed.
+    private func stepToLearn(about chat: ConnectedChat?, in state: RoutingState) -> Step? {
+        // A message on a disconnected account suggests that an update about it was missed.
+        if let connectionID, !hasLookedUp,
+            chat.map({ state.isServed($0) && !$0.isConnected }) ?? true,
+            state.project(project)?.settings.chats.business == true
+        {
+            return .lookUp(connectionID)
+        }
+        if !hasMigrated, case .message(let message, _) = content,
+            case .migration(let old, let new) = message.content,
+            state.connectedChat(telegramID: old, in: project)?.telegramID == old
+        {
+            return .submit(.migrate(project, from: old, to: new))
+        }
+        guard !hasObserved, let sighting, state.isNews(sighting, in: project) else { return nil }
+        return .submit(.observe(project, sighting))
+    }
+
+    /// What the update says about its account or group.
+    private var sighting: ChatSighting? {
+        if connectionID != nil { return foundConnection.map { ChatSighting($0, updateID: id) } }
+        switch content {
+        case .connection(let connection): return ChatSighting(connection, updateID: id)
+        case .membership(let group, let status, let person):
+            var sighting = ChatSighting(group: group, updateID: id)
+            sighting.membership = GroupMembership(status)
+            sighting.addedBy = person.map {
+                ChatInviter(id: TelegramID($0.id), name: $0.name, username: $0.username)
+            }
+            return sighting
+        case .message(let message, _):
+            switch message.content {
+            // These can be a chat's last message, so they do not show that the bot is a member.
+            case .memberLeft: return nil
+            case .migration(let old, _) where old == message.chat.id: return nil
+            case .written, .migration, .topicNamed, .topicClosed, .service:
+                return ChatSighting(group: message.chat, updateID: id)
+            }
+        case .reaction, .deletion: return nil
+        }
+    }
+
+    // MARK: The customer
+
+    /// Which of the chat's customers the update is about; nil if none.
+    private func place(in chat: ConnectedChat) -> (person: TelegramID?, topic: Int64)? {
+        switch content {
+        case .connection, .membership: nil
+        case .message(let message, _) where message.connection == nil: (nil, message.topic)
+        // Telegram does not say in which topic a reaction is.
+        case .reaction(let group, _, _): group.isForum ? nil : (nil, 0)
+        // An owner's notes to themselves have no customer.
+        case .message, .deletion:
+            content.chatID == chat.telegramID ? nil : (TelegramID(content.chatID), 0)
+        }
+    }
+
+    /// What the update says about its topic.
+    private func fact(knowing topicName: Text) -> CustomerFact? {
+        guard case .message(let message, _) = content, message.connection == nil else { return nil }
+        switch message.content {
+        case .topicNamed(let name): return message.topic == 0 ? nil : .topicName(name)
+        case .topicClosed(let isClosed): return .topic(isClosed ? .closed : .open)
+        case .written where message.topic != 0 && topicName.isEmpty:
+            return message.firstTopicName.isEmpty ? nil : .topicName(message.firstTopicName)
+        case .written, .migration, .memberLeft, .service: return nil
+        }
+    }
+}
+
+extension ChatSighting {
+    fileprivate init(group: ChatParty, updateID: Int64) {
+        self.init(
+            .group, telegramID: group.id, title: group.name, username: group.username,
+            updateID: updateID)
+        isForum = group.isForum
+    }
+
+    fileprivate init(_ info: BusinessConnectionInfo, updateID: Int64) {
+        self.init(
+            .business, telegramID: info.owner.id, title: info.owner.name,
+            username: info.owner.username, updateID: updateID)
+        var rights: BusinessRights = []
+        if info.canReply { rights.insert(.reply) }
+        if info.canRead { rights.insert(.read) }
+        if info.canDeleteSent { rights.insert(.deleteSent) }
+        if info.canDeleteAll { rights.insert(.deleteAll) }
+        connection = BusinessConnection(
+            id: info.id, isEnabled: info.isEnabled, rights: rights, date: info.date)
+    }
+}
+
+extension GroupMembership {
+    fileprivate init(_ status: ChatUpdate.BotStatus) {
+        self =
+            switch status {
+            case .member: .member
+            case .administrator: .administrator
+            case .restricted: .restricted
+            case .removed: .removed
+            }
+    }
+}
