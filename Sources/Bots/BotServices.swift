@@ -17,6 +17,7 @@ package final class BotServices {
     package let files: BotFiles
     package let inquiries: BotInquiries
     package let callbackAnswers: CallbackAnswers
+    package let connections: ConnectionLookups
     package let typing: TypingIndicator
     package let programCalls: ProgramCalls
     package var webhooks: WebhookRegistrar { WebhookRegistrar(node: node) }
@@ -42,6 +43,7 @@ package final class BotServices {
             stall: .seconds(node.configuration.limits.transferStallSeconds))
         inquiries = BotInquiries(loop: node.loop, client: client)
         callbackAnswers = CallbackAnswers(client: client)
+        connections = ConnectionLookups(loop: node.loop, client: client)
         typing = TypingIndicator(client: client)
         programCalls = ProgramCalls(node: node, client: client)
         webhookCertificates = WebhookCertificates(node: node, listenerTLS: listenerTLS)

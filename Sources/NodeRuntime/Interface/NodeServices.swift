@@ -49,6 +49,8 @@ package struct NodeServices {
     package let botInquiries: BotInquiries
     /// Answers callback queries.
     package let callbackAnswers: CallbackAnswers
+    /// Looks up Business connections.
+    package let connections: ConnectionLookups
     /// Sends typing indicators.
     package let typing: TypingIndicator
     /// Passes the calls of bot programs on to Telegram.
@@ -78,6 +80,7 @@ package struct NodeServices {
         botFiles = bots.files
         botInquiries = bots.inquiries
         callbackAnswers = bots.callbackAnswers
+        connections = bots.connections
         typing = bots.typing
         programCalls = bots.programCalls
     }

@@ -87,12 +87,13 @@ extension RoutingState {
 
     /// Adds what the bot did to a chat's latest session, which must not be evicted. A chat without
     /// one gets a completed session. This affects no routing, so the journal need not have it.
-    /// Returns nil, and records nothing, unless it is a private chat of an active project.
+    /// Returns nil, and records nothing, unless the project is active and the chat is private or
+    /// has a session.
     @discardableResult mutating func recordForBot(
         _ what: HistoryItem.What, preview: (text: Text, kind: Text)?, in chat: Chat
     ) -> SessionID? {
         guard let slot = roomSlots[chat.project], rooms[slot].project.lifecycle == .active,
-            chat.user.rawValue > 0
+            chat.user.rawValue > 0, !chat.user.isOfConnectedChat || latest[chat] != nil
         else { return nil }
         var session = latest[chat].flatMap { sessions[$0] } ?? newHolder(chat, after: nil, in: slot)
         if let preview, session.previewsBot {

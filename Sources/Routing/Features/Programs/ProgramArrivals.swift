@@ -28,7 +28,8 @@ extension RoutingState {
             rooms[slot].project.settings.botProgram.enabled
         else { return withheld }
         let passed = BotReceipt(outcome: outcome, isForBot: true)
-        guard let chat = update.chat else { return passed }
+        // A program never has the conversation in a Business chat or a group.
+        guard let chat = update.chat, !chat.user.isOfConnectedChat else { return passed }
         if case .blocked = update.content { return passed }
         if let presser = update.presser, case .callback(_, let data) = update.content,
             !rooms[slot].barred.contains(chat.user)

@@ -216,6 +216,7 @@ final class BotAPIHandler: ContextUser {
         _ method: ProgramMethod, _ arguments: BotArguments, _ request: HTTPRequest,
         of bot: ProgramBot, client: Exchange?, respond: @escaping (HTTPResponse) -> Void
     ) {
+        if let refusal = refusalOfCustomerNumber(in: arguments) { return respond(refusal) }
         guard method.name != "requestagent" else {
             return requestAgent(arguments, in: bot.project, respond: respond)
         }
@@ -239,6 +240,7 @@ final class BotAPIHandler: ContextUser {
             for (user, message) in BotMessage.all(by: method, arguments, response) {
                 history.record(message, in: Chat(project: bot.project, user: user))
             }
+            recordInServedChat(method, arguments, response, in: bot.project)
             respond(response.relayed)
         }
         // Telegram sells a higher rate to a bot that asks for it.
@@ -254,6 +256,7 @@ final class BotAPIHandler: ContextUser {
     private func refusalToSpeak(
         _ method: ProgramMethod, _ arguments: BotArguments, in project: ProjectID
     ) -> HTTPResponse? {
+        if let refusal = refusalToAnswer(arguments, in: project) { return refusal }
         guard state.project(project)?.settings.botProgram.duringHandover == .refuse,
             let user = arguments.customer, state.isWithPerson(Chat(project: project, user: user))
         else { return nil }

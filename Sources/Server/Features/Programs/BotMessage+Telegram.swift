@@ -6,7 +6,7 @@ import Wire
 
 extension BotMessage {
     /// The most messages of one call: the limit of `deleteMessages` and `copyMessages`.
-    private static let maxMessages = 100
+    static let maxMessages = 100
     /// Buttons are kept until there are this many, or their texts have `maxButtonBytes`.
     private static let maxButtons = 300
     private static let maxButtonBytes = 32 << 10
@@ -54,7 +54,7 @@ extension BotMessage {
         }
     }
 
-    private init(_ action: Action, _ message: Message) {
+    init(_ action: Action, _ message: Message) {
         self.init(action, messageID: message.messageID, kind: message.knownKind, text: message.text)
         fileID = message.fileID
         extras = MessageExtras(message, keptText: message.text)

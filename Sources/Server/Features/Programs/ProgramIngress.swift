@@ -4,9 +4,6 @@ import Wire
 
 /// Converts a Telegram update into the command of a project with a bot program.
 extension UpdateHandler {
-    /// Updates without a chat are ordered per person, apart from that person's private chat.
-    private static let chatlessLanes: Int64 = 1 << 60
-
     /// Who pressed a button; nil for other updates.
     func presser(in update: Update) -> Presser? {
         guard case .callbackQuery(let query) = update.content, query.from.id > 0,
@@ -19,6 +16,11 @@ extension UpdateHandler {
     /// The command for an update whose JSON is `body`.
     func programCommand(for inbound: InboundUpdate, presser: Presser?, body: [UInt8]) -> Command {
         let raw = RawUpdate(body)
+        if inbound.chat?.user.isOfConnectedChat == true {
+            // The program gets these whatever becomes of them in a session.
+            let copy = raw.map { ProgramUpdate($0).withinSizeLimit }
+            return .program(.update(state.storedPart(of: inbound), asks: nil, copy))
+        }
         let update = raw.flatMap { programUpdate($0, inbound) }
         guard inbound.verdict?.action != .block else {
             // A rule keeps a Mini App's order from the agents, but not from the program.
@@ -38,9 +40,7 @@ extension UpdateHandler {
 
     /// Nil for a press of one of Roundhouse's buttons.
     private func programUpdate(_ raw: RawUpdate, _ inbound: InboundUpdate) -> ProgramUpdate? {
-        var update = ProgramUpdate(
-            kind: raw.kind, role: .other, lane: raw.chat ?? Self.chatlessLanes | (raw.user ?? 0),
-            user: raw.user.map { TelegramID($0) }, fields: raw.fields)
+        var update = ProgramUpdate(raw)
         switch inbound.content {
         case .message(let message):
             update.role = message.isProgramInput ? .press : .message
@@ -56,7 +56,24 @@ extension UpdateHandler {
         case .blocked, .unsupported: break
         }
         if raw.isPayment { update.role = .payment }
-        if update.fields.count > ProgramBacklog.Limits.updateBytes { update.fields = [] }
+        return update.withinSizeLimit
+    }
+}
+
+extension ProgramUpdate {
+    /// Updates without a chat are ordered per person, apart from that person's private chat.
+    private static let chatlessLanes: Int64 = 1 << 60
+
+    fileprivate init(_ raw: RawUpdate) {
+        self.init(
+            kind: raw.kind, role: .other, lane: raw.chat ?? Self.chatlessLanes | (raw.user ?? 0),
+            user: raw.user.map { TelegramID($0) }, fields: raw.fields)
+    }
+
+    /// The update, without its fields if they are too large to store.
+    fileprivate var withinSizeLimit: ProgramUpdate {
+        var update = self
+        if fields.count > ProgramBacklog.Limits.updateBytes { update.fields = [] }
         return update
     }
 }
