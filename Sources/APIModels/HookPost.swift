@@ -26,6 +26,7 @@ package struct HookPost: Encodable {
             var delivery: String?
             var failure: String?
             var failureCode: String?
+            var author: API.Author?
         }
         struct Tags: Encodable {
             var added: [String]
@@ -145,6 +146,8 @@ extension HookPost.Data.Message {
         self.init(ordinal: "\(message.ordinal)", from: message.from.word, kind: message.kind.string)
         text = content?.text.unlessEmpty
         fileName = content?.fileName.unlessEmpty
+        author = content?.author.map(API.Author.init)
+        if author?.name == "" { author?.name = nil }
         guard event.kind == .messageFailed else { return }
         let reason = content?.failure ?? ""
         let state: DeliveryState =
@@ -174,6 +177,7 @@ extension ConversationEvent.Speaker {
         case .agent: "agent"
         case .system: "system"
         case .bot: "bot"
+        case .staff: "staff"
         }
     }
 }

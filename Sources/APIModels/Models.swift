@@ -178,6 +178,8 @@ package enum API {
         var summary: Bool?
         /// True if the customer forwarded the message.
         var forwarded: Bool?
+        /// The name of a group's client, or of staff who wrote in Telegram.
+        var author: String?
 
         func writeFields(to json: inout JSONWriter) {
             json.field("text", text)
@@ -186,6 +188,7 @@ package enum API {
             json.field("from", from)
             json.field("summary", ifAny: summary)
             json.field("forwarded", ifAny: forwarded)
+            json.field("author", ifAny: author)
         }
     }
     /// A session's replies that did not arrive and await a decision.
@@ -457,7 +460,7 @@ package enum API {
         var ofNumber: String?
         /// True when the text was changed before it went.
         var changed: Bool?
-        /// True for a customer's message that the bot program has deleted, and for its edits.
+        /// True for a message that the bot program or a side of a Business chat has deleted.
         var deleted: Bool?
         /// True where a person gave or took the session although load or presence spoke against it.
         var override: Bool?
@@ -482,6 +485,10 @@ package enum API {
         /// What the project's rules say of the text of the item before, or of one not taken.
         var moderation: ModerationMark?
         var replyTarget: TargetResult?
+        var author: Author?
+        var staff: StaffDetails?
+        /// Telegram's numbers of the messages that were deleted in a Business chat.
+        var numbers: [String]?
         package var decision: Decision?
 
         package func writeFields(to json: inout JSONWriter) {
@@ -536,6 +543,9 @@ package enum API {
             json.field("removed", texts: removed)
             json.field("moderation", encoding: moderation)
             json.field("replyTarget", encoding: replyTarget)
+            json.field("author", encoding: author)
+            json.field("staff", encoding: staff)
+            json.field("numbers", texts: numbers)
             json.field("decision", object: decision)
         }
     }

@@ -69,8 +69,9 @@ package struct PushPayload: Encodable {
         // These are about something other than the customer's last message.
         if [.mention, .edited, .ratedPoor, .undelivered].contains(notice.kind) { return }
         // The preview is empty for a text that moderation withholds.
-        if let last = session.last, last.from == .customer, !last.text.isEmpty {
-            body = short(last.text)
+        if let last = session.last, last.from == .customer, !last.words.isEmpty {
+            let author = last.authorName
+            body = short(author.isEmpty ? last.words : Text("\(author): \(last.words)"))
         }
     }
 }

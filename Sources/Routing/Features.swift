@@ -207,6 +207,10 @@ extension RoutingState {
         tellHooks(received: arrival.message, arrival.verdict, in: session)
     }
 
+    mutating func willRecord(_ message: StaffMessage, in session: Session) {
+        tellHooks(fromStaff: message, in: session)
+    }
+
     mutating func didEditMessage(_ edit: Arrival, in slot: Int) {
         if level >= .fifth { followEditInMenu(edit, in: slot) }
     }

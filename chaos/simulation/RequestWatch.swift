@@ -197,7 +197,7 @@ struct RequestWatch {
             if personButtons.contains(data), outcome != .done(id: PressResult.repeated.rawValue) {
                 try noteAsking(in: chat)
             }
-        case .edit, .blocked, .unsupported: break
+        case .edit, .blocked, .unsupported, .staff, .deletion: break
         }
     }
 

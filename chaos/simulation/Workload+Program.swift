@@ -73,6 +73,8 @@ extension Workload {
         case .edit(let message): copy("edited_message", .change, message.user)
         case .callback(let user, let data):
             data == BotButton.agent ? nil : copy("callback_query", .press, user)
+        case .staff: copy("business_message", .other, nil)
+        case .deletion: copy("deleted_business_messages", .other, nil)
         case .blocked(let user, _): copy("my_chat_member", .other, user)
         case .unsupported(let kind): copy(kind, kind == "shipping_query" ? .payment : .other, nil)
         }

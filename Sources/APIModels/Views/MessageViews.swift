@@ -4,7 +4,7 @@ import Wire
 
 /// What customers and agents wrote, as the API shows it.
 extension RoutingState {
-    /// An item of a session, with the effect of the bot program's deletions.
+    /// An item of a session, with the effect of deletions in Telegram.
     package func view(_ item: HistoryItem, ordinal: Int64, in session: Session?) -> API.Item {
         var view = view(item, ordinal: ordinal)
         if session?.isDeleted(item) == true { view.deleted = true }
@@ -50,6 +50,7 @@ extension RoutingState {
     private func show(_ context: MessageContext, in view: inout API.Item) {
         view.writtenAt = context.writtenAt?.text
         view.topic = number(context.topic)
+        view.author = context.author.map(API.Author.init)
         view.forwardedFrom = context.forwardedFrom.map(API.Origin.init)
         view.externalReply = context.repliedOrigin.map {
             API.ExternalReply(
@@ -76,10 +77,12 @@ extension RoutingState {
     func view(_ last: Session.Preview) -> API.LastMessage {
         // Below level 3 the stored text may end inside a character, up to 3 bytes before the limit.
         let limit = Session.Preview.previewBytes - (level < .third ? 4 : 0)
+        let words = last.words
         return API.LastMessage(
-            text: last.text.shortened(toBytes: limit).string, kind: last.kind.string,
+            text: words.shortened(toBytes: limit).string, kind: last.kind.string,
             at: last.at.text, from: last.from.word,
-            summary: isSummary(last.text, of: last.kind), forwarded: last.isForwarded ? true : nil)
+            summary: isSummary(words, of: last.kind), forwarded: last.isForwarded ? true : nil,
+            author: last.authorBytes == 0 ? nil : last.authorName.unlessEmpty)
     }
 
     /// True if the text is a summary; otherwise nil, which omits the field.

@@ -190,6 +190,9 @@ extension RoutingState {
             view.original = original.map(API.Original.init)
         case .edited(let edited): show(edited, in: &view)
         case .bot(let message): show(message, in: &view)
+        case .staff(let message): show(message, in: &view)
+        case .messagesDeleted(let numbers):
+            (view.kind, view.numbers) = ("messagesDeleted", numbers.compactMap(number))
         case .callback(let data):
             (view.kind, view.from, view.text) = ("callback", "customer", data.string)
         case .blocked(let isBlocked):

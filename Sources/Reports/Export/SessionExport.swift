@@ -153,8 +153,10 @@ extension API {
             var index: Int64
             var kind: String
             var from: String
-            /// Telegram's number of a customer's message.
+            /// Telegram's number of a message that a customer or staff wrote there.
             var message: Int64?
+            /// The Telegram ID of its author, in a group or from a Business account.
+            var author: String?
             /// Who acted.
             var agent: String?
             /// Who was given the session.
@@ -172,7 +174,9 @@ extension API {
                 from = view.from
                 agent = view.agent?.id
                 to = view.to?.id ?? item.decision?.chosen.map { "\($0)" }
-                if case .inbound(let inbound) = item.what { message = inbound.messageID }
+                if case .inbound(let inbound) = item.content { message = inbound.messageID }
+                author = item.author.map { "\($0.id)" }
+                if case .staff(let written) = item.what { text = written.text.string }
                 if case .outbound(let outbound) = item.what { text = outbound.text.string }
                 if case .bot(let sent) = item.what { text = sent.text.string }
                 if case .unreachable(let why) = item.what { text = why.word }

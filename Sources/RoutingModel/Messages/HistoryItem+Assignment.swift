@@ -8,7 +8,7 @@ extension HistoryItem {
             agent
         case .rating, .outcome, .translation: nil
         case .snoozed, .woke, .returnedToBot, .botEnded: nil
-        case .bot, .menu, .broadcast: nil
+        case .bot, .menu, .broadcast, .staff, .messagesDeleted: nil
         case .outbound, .revised, .rewritten, .edited, .callback, .alerted, .replyTarget, .barred,
             .flooded,
             .autoCompleted, .completed, .blocked, .unreachable, .noted, .remarked, .tagged,

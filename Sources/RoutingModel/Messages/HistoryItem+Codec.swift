@@ -94,6 +94,8 @@ private enum HistoryTag: UInt8 {
     case translation = 148
     /// An agent's edit with their own words. A flag tells `rewritten` from `revised`.
     case editWithOriginal = 149
+    case staff = 175
+    case messagesDeleted = 176
 }
 
 extension ByteWriter {
@@ -149,6 +151,8 @@ extension HistoryItem.What: Coded {
                 .editedWithEntities, edited.messageID, edited.text, edited.extras.entities)
         case .edited(let edited): writer.put(.edited, edited.messageID, edited.text)
         case .bot(let message): writer.put(.bot, message)
+        case .staff(let message): writer.put(.staff, message)
+        case .messagesDeleted(let numbers): writer.put(.messagesDeleted, numbers)
         case .menu(let visit): writer.put(.menu, visit)
         case .broadcast(let item): writer.put(.broadcast, item)
         case .callback(let data): writer.put(.callback, data)
@@ -263,6 +267,8 @@ extension HistoryItem.What: Coded {
                 self = .revised(message, of: try r.take(), isDeletion: false)
             }
         case .bot: self = .bot(try r.take())
+        case .staff: self = .staff(try r.take())
+        case .messagesDeleted: self = .messagesDeleted(try r.take())
         case .menu: self = .menu(try r.take())
         case .broadcast: self = .broadcast(try r.take())
         case .callback: self = .callback(data: try r.take())

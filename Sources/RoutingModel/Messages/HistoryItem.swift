@@ -85,6 +85,10 @@ public struct HistoryItem: Hashable, Sendable {
         case outcome(OutcomeItem)
         /// A customer's text was translated (level 4).
         case translation(TranslationItem)
+        /// Staff wrote or edited a message in Telegram, in a connected chat (level 5).
+        indirect case staff(StaffMessage)
+        /// Either side of a Business chat deleted the messages with these numbers (level 5).
+        case messagesDeleted([Int64])
     }
     /// Why a session was taken from its agent.
     public enum Neglect: UInt8, Hashable, Sendable, CaseIterable {

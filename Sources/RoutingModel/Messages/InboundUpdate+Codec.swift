@@ -59,6 +59,16 @@ extension InboundUpdate: Coded {
         case .unsupported(let kind):
             writer.u8(5)
             writer.text(kind)
+        case .staff(let message, let sender, let isEdit):
+            writer.u8(175)
+            writer.put(message)
+            writer.put(AnyExtras(message.extras))
+            writer.put(sender)
+            return writer.bool(isEdit)
+        case .deletion(let user, let messageIDs):
+            writer.u8(176)
+            writer.put(user)
+            return writer.put(messageIDs)
         }
         if !extras.isEmpty {
             if extras.context != nil {
@@ -129,6 +139,11 @@ extension InboundUpdate: Coded {
         case 3: content = .blocked(try reader.take(), try reader.bool())
         case 4: content = .callback(user: try reader.take(), data: try reader.text())
         case 5: content = .unsupported(kind: try reader.text())
+        case 175:
+            var message: InboundMessage = try reader.take()
+            message.extras = try AnyExtras(from: &reader).extras
+            content = .staff(message, try reader.take(), isEdit: try reader.bool())
+        case 176: content = .deletion(try reader.take(), messageIDs: try reader.take())
         default: throw reader.unknown(tag, at: start)
         }
         self.init(project: project, updateID: updateID, content: content)
@@ -158,7 +173,7 @@ extension InboundUpdate {
         switch content {
         case .message(let message), .edit(let message):
             message.extras.isEmpty ? nil : message.extras
-        case .blocked, .callback, .unsupported: nil
+        case .blocked, .callback, .unsupported, .staff, .deletion: nil
         }
     }
 
@@ -167,7 +182,7 @@ extension InboundUpdate {
         switch content {
         case .message(let message), .edit(let message):
             if case .code(let start) = message.start { start } else { nil }
-        case .blocked, .callback, .unsupported: nil
+        case .blocked, .callback, .unsupported, .staff, .deletion: nil
         }
     }
 
@@ -179,7 +194,7 @@ extension InboundUpdate {
                 return false
             }
             return !language.isEmpty || pool != nil || project != nil
-        case .blocked, .callback, .unsupported: return false
+        case .blocked, .callback, .unsupported, .staff, .deletion: return false
         }
     }
 }

@@ -33,6 +33,11 @@ public struct InboundUpdate: Hashable, Sendable {
         case callback(user: TelegramID, data: Text)
         /// Acknowledged and counted, nothing else.
         case unsupported(kind: Text)
+        /// Staff wrote or edited a message in a connected chat (level 5). The message's user and
+        /// names are the customer's, and the writer is the author of its context.
+        indirect case staff(InboundMessage, Staff, isEdit: Bool)
+        /// Either side deleted messages in a customer's Business chat (level 5).
+        indirect case deletion(TelegramID, messageIDs: [Int64])
     }
     /// An update of these parts.
     public init(project: ProjectID, updateID: Int64, content: Content) {
@@ -85,6 +90,10 @@ extension InboundUpdate {
     /// The lowest level that can encode the update.
     package var level: FeatureLevel {
         if presser != nil || repliedButton != nil || stop != nil { return .fifth }
+        if case .staff = content { return .fifth }
+        if case .deletion = content { return .fifth }
+        let extras = extras
+        if extras?.context?.needsFifthLevel == true { return .fifth }
         if let codeStart { return codeStart.clickHash == nil ? .fourth : .fifth }
         if reading?.details != nil { return .fifth }
         if reading != nil || extras?.ownPhoneNumber != nil { return .fourth }
@@ -101,6 +110,8 @@ extension InboundUpdate {
         switch content {
         case .message(let message), .edit(let message): Chat(project: project, user: message.user)
         case .blocked(let user, _), .callback(let user, _): Chat(project: project, user: user)
+        case .staff(let message, _, _): Chat(project: project, user: message.user)
+        case .deletion(let user, _): Chat(project: project, user: user)
         case .unsupported: nil
         }
     }
@@ -111,6 +122,7 @@ extension InboundUpdate {
             let feature = ButtonPress(data: data)?.feature
             return feature == .broadcast || feature == .subscription
         }
-        return if case .message = content { verdict?.action != .block } else { false }
+        if case .message = content { return verdict?.action != .block }
+        return if case .staff(_, _, let isEdit) = content { !isEdit } else { false }
     }
 }

@@ -15,12 +15,25 @@ public struct MessageContext: Hashable, Sendable {
     public var repliedSummary: Text = ""
     /// The quoted part of the message that this one replies to; may be empty.
     public var quote: Text = ""
+    /// The kind of chat. This and the following fields exist from level 5 on.
+    public var chatKind = ChatKind.bot
+    /// Who wrote a message in a group, or the owner of a Business account.
+    public var author: Author?
+    /// The Telegram ID of the author of the message that this one replies to; 0 if it is not noted.
+    public var repliedAuthor: Int64 = 0
+    /// The Telegram ID of the first sender of a forwarded message; 0 if it is not noted.
+    public var forwardedAuthor: Int64 = 0
 
     /// An empty context.
     public init() {}
 
     /// Whether nothing is set.
     public var isEmpty: Bool { self == MessageContext() }
+
+    /// Whether it has a field that level 4 cannot encode.
+    var needsFifthLevel: Bool {
+        chatKind != .bot || author != nil || repliedAuthor != 0 || forwardedAuthor != 0
+    }
 
     /// All of its text, for search and moderation.
     public var words: Text {
@@ -59,23 +72,40 @@ public struct Origin: Hashable, Sendable {
 
 extension MessageContext: Coded {
     package func encode(into writer: inout ByteWriter) {
-        writer.put(writtenAt)
+        let isLonger = needsFifthLevel
+        writer.u8(writtenAt == nil ? 0 : 1, isLonger: isLonger)
+        if let writtenAt { writer.put(writtenAt) }
         writer.put(topic)
         writer.put(forwardedFrom)
         writer.put(repliedOrigin)
         writer.text(repliedSummary)
         writer.text(quote)
+        guard isLonger else { return }
+        writer.u8(chatKind.rawValue)
+        writer.put(author)
+        writer.put(repliedAuthor)
+        writer.put(forwardedAuthor)
     }
 
     package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
-        writtenAt = try reader.take()
+        let (hasTime, isLonger) = try reader.u8OrLonger()
+        guard hasTime <= 1 else { throw WireError(.badValue("message context"), offset: start) }
+        if hasTime == 1 { writtenAt = try LogTime(from: &reader) }
         topic = try reader.take()
         forwardedFrom = try reader.take()
         repliedOrigin = try reader.take()
         repliedSummary = try reader.text()
         quote = try reader.text()
-        if isEmpty { throw WireError(.badValue("message context"), offset: start) }
+        if isLonger {
+            chatKind = try reader.takeCase()
+            author = try reader.take()
+            repliedAuthor = try reader.take()
+            forwardedAuthor = try reader.take()
+        }
+        guard !isEmpty, isLonger == needsFifthLevel else {
+            throw WireError(.badValue("message context"), offset: start)
+        }
     }
 }
 

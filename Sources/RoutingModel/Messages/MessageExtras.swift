@@ -59,6 +59,12 @@ public struct MessageExtras: Hashable, Sendable {
     /// The topic of the context, without a copy of the context; 0 outside topics.
     package var topic: Int64 { isEmpty ? 0 : parts.context?.topic ?? 0 }
 
+    /// The kind of chat in which it was written.
+    public var chatKind: ChatKind { isEmpty ? .bot : parts.context?.chatKind ?? .bot }
+
+    /// The author of the context.
+    public var author: Author? { isEmpty ? nil : parts.context?.author }
+
     /// The sender's phone number, if the message is their own contact.
     public var ownPhoneNumber: Text? {
         guard case .contact(let person) = enclosure, person.isOwn else { return nil }
@@ -139,6 +145,22 @@ struct ContextExtras: Coded {
     init(from reader: inout ByteReader) throws(WireError) {
         extras = try WholeExtras(from: &reader).extras
         extras.context = try MessageContext(from: &reader)
+    }
+}
+
+/// Extras with or without a context.
+struct AnyExtras: Coded {
+    var extras: MessageExtras
+    init(_ extras: MessageExtras) { self.extras = extras }
+
+    func encode(into writer: inout ByteWriter) {
+        writer.put(WholeExtras(extras))
+        writer.put(extras.context)
+    }
+
+    init(from reader: inout ByteReader) throws(WireError) {
+        extras = try WholeExtras(from: &reader).extras
+        extras.context = try reader.take()
     }
 }
 

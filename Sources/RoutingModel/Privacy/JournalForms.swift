@@ -118,8 +118,10 @@ extension InboundUpdate {
             // The data of a menu or rating button has only numbers.
             case .callback(let user, let data) where ButtonPress(data: data) != nil:
                 .callback(user: user, data: ButtonPress(data: data)!.forJournal.data)
+            case .staff(let message, let sender, false):
+                .staff(message.forJournal(keepsID: false), sender, isEdit: false)
             // They join a history, which no decision looks at, and count apart from messages.
-            case .edit, .callback, .unsupported: .unsupported(kind: "")
+            case .edit, .callback, .unsupported, .staff, .deletion: .unsupported(kind: "")
             }
         var update = InboundUpdate(project: project, updateID: updateID, content: kept)
         update.reading = reading?.forJournal
@@ -145,10 +147,11 @@ extension InboundMessage {
         if let target = commentTarget { (message.kind, message.extras.replyTo) = (kind, target) }
         // The parts of an album count as one towards the flood limit.
         message.extras.album = extras.album.masked
-        // The flood limit counts a late message by its time of writing.
-        if let writtenAt = extras.context?.writtenAt {
+        // The flood limit counts a late message by its time of writing, and by its author.
+        if let whole = extras.context {
             var context = MessageContext()
-            context.writtenAt = writtenAt
+            (context.writtenAt, context.chatKind) = (whole.writtenAt, whole.chatKind)
+            context.author = whole.author.map { Author(id: Int64($0.floodKey), name: "") }
             message.extras.context = context
         }
         return message
@@ -177,7 +180,8 @@ extension Session {
         if hasProfile { session.profile.values = [] }
         session.packedOutcomes = []
         // When it was says since when an answered session rests.
-        session.last?.text = ""
+        session.last?.forgetAuthor()
+        session.last?.messageID = 0
         session.last?.isForwarded = false
         (session.topic, session.lastKey, session.withheldThrough) = (0, nil, 0)
         (session.translatedThrough, session.replyLanguage) = (0, nil)
@@ -195,6 +199,7 @@ extension Session {
     /// may answer.
     package func affectsNextSession(at time: LogTime) -> Bool {
         !profile.tags.isEmpty || !chosenLanguage.isEmpty || rating.request?.isOpen(at: time) == true
+            || (chatKind == .group && !language.isEmpty)
     }
 }
 

@@ -31,6 +31,8 @@ extension HistoryItem.What {
         case .broadcast(let item):
             .broadcast(
                 BroadcastItem(event: item.event, broadcast: item.broadcast, agent: item.agent))
+        case .staff(let message): .staff(message.withoutWords)
+        case .messagesDeleted: .messagesDeleted([])
         case .callback: .callback(data: "")
         case .transferred(let from, let to, let by, _):
             .transferred(from: from, to: to, by: by, remark: "")
@@ -51,6 +53,15 @@ extension HistoryItem.What {
             .unreachable, .noted:
             self
         }
+    }
+}
+
+extension StaffMessage {
+    fileprivate var withoutWords: StaffMessage {
+        var message = self
+        (message.messageID, message.text, message.fileID) = (0, "", "")
+        message.extras = MessageExtras()
+        return message
     }
 }
 
@@ -101,7 +112,8 @@ extension Session {
     package mutating func forget(_ pseudonym: TelegramID) {
         user = pseudonym
         (name, username, language, fixedLanguage) = ("", "", "", "")
-        last?.text = ""
+        last?.forgetAuthor()
+        last?.messageID = 0
         (flood, asides, moving, lastUpdate) = (Flood(), Flood(), nil, 0)
         (topic, lastKey, editedAt, withheldThrough) = (0, nil, nil, 0)
         (packedProfile, routingTag, refusedCalls) = ([], nil, [])

@@ -93,7 +93,7 @@ extension ProjectSettings {
         switch update.content {
         case .message(let message): isHandoverCommand(message) ? .command : nil
         case .callback(_, let data): data == BotButton.agent ? .button : nil
-        case .edit, .blocked, .unsupported: nil
+        case .edit, .blocked, .unsupported, .staff, .deletion: nil
         }
     }
 

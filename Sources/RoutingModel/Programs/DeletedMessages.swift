@@ -1,7 +1,7 @@
 import Wire
 
-/// The Telegram IDs of the messages that a bot program has deleted, as one session knows them
-/// (level 5).
+/// The Telegram IDs of the messages that a bot program, or either side of a Business chat, has
+/// deleted, as one session knows them (level 5).
 ///
 /// The state machine cannot read histories, so the items stay as they are and readers compare them
 /// with these IDs. A deletion does not say whose message it was, so some IDs are the bot's own.
@@ -12,6 +12,8 @@ package struct DeletedMessages: Hashable, Sendable {
         static let runs = 1_000
         /// The customer's sessions, from the latest one back, that a deletion can reach.
         package static let sessions = 10
+        /// The IDs of one update that are used. Telegram sends at most 100.
+        package static let perUpdate = 1_000
     }
 
     /// The lowest and highest ID of the customer's messages in the session; 0 if none was noted.
@@ -40,7 +42,12 @@ package struct DeletedMessages: Hashable, Sendable {
 
     /// Returns false if the ID is known already, or is newer than all of the customer's messages.
     package mutating func insert(_ id: Int64) -> Bool {
-        guard id > 0, last == 0 || id <= last, !contains(id) else { return false }
+        (last == 0 || id <= last) && insertExisting(id)
+    }
+
+    /// Adds the ID of a message that Telegram says existed. Returns false if it is known already.
+    package mutating func insertExisting(_ id: Int64) -> Bool {
+        guard id > 0, !contains(id) else { return false }
         let place = runs.firstIndex { $0.lowerBound > id } ?? runs.count
         runs.insert(id...id, at: place)
         if place + 1 < runs.count, runs[place + 1].lowerBound - 1 == id { joinRuns(at: place) }
@@ -92,12 +99,18 @@ extension DeletedMessages: Coded {
 }
 
 extension Session {
-    /// Whether an item is a customer's message that the bot program has deleted, or an edit of one.
+    /// Whether an item is a message in `deletedMessages`, or an edit of one. A bot program deletes
+    /// only customers' messages; in a Business chat, anybody's can be deleted.
     public func isDeleted(_ item: HistoryItem) -> Bool {
-        if case .inbound(let message) = item.what {
-            return deletedMessages.contains(message.messageID)
+        func isDeleted(_ reply: HistoryItem.Outbound) -> Bool {
+            guard chatKind == .business, case .sent(let id) = reply.state else { return false }
+            return deletedMessages.contains(id)
         }
-        guard case .edited(let edited) = item.what else { return false }
+        let what = item.content
+        if case .inbound(let message) = what { return deletedMessages.contains(message.messageID) }
+        if case .outbound(let reply) = what { return isDeleted(reply) }
+        if case .revised(let reply, _, false) = what { return isDeleted(reply) }
+        guard case .edited(let edited) = what else { return false }
         return edited.kind != HistoryItem.Edited.reactionKind
             && deletedMessages.contains(edited.messageID)
     }
@@ -107,17 +120,18 @@ extension Session {
         func quotes(_ extras: MessageExtras) -> Bool {
             extras.context?.quote.isEmpty == false && deletedMessages.contains(extras.replyTo)
         }
-        if case .inbound(let message) = item.what, quotes(message.extras) { return message.text }
-        if case .edited(let edited) = item.what, quotes(edited.extras) { return edited.text }
+        if case .inbound(let message) = item.content, quotes(message.extras) { return message.text }
+        if case .edited(let edited) = item.content, quotes(edited.extras) { return edited.text }
         if case .bot(let message) = item.what, quotes(message.extras) { return message.text }
         return nil
     }
 
-    /// Empties the preview if it shows this message of the customer.
+    /// Empties the preview if it shows this deleted message.
     package mutating func withholdPreview(of messageID: Int64) {
-        guard last?.from == .customer, lastKey ?? messageID == messageID else { return }
-        last?.text = ""
-        last?.kind = "withheld"
+        let shown = last?.from == .customer ? lastKey ?? messageID : last?.messageID
+        guard shown == messageID else { return }
+        last?.forgetAuthor()
+        last?.kind = chatKind == .business ? "deleted" : "withheld"
         last?.isForwarded = false
     }
 }

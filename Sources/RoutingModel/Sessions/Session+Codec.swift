@@ -110,6 +110,7 @@ extension Session {
         static let imported = Extras(rawValue: 1 << 19)
         static let chosenLanguage = Extras(rawValue: 1 << 22)
         static let staleContactButton = Extras(rawValue: 1 << 30)
+        static let connectedChat = Extras(rawValue: 1 << 31)
     }
 
     private var extras: Extras {
@@ -125,6 +126,7 @@ extension Session {
         if earlierOwner != nil { extras.insert(.earlierOwner) }
         if !chosenLanguage.isEmpty { extras.insert(.chosenLanguage) }
         if isBotOnly { extras.insert(.botOnly) }
+        if chatKind != .bot { extras.insert(.connectedChat) }
         if withheldThrough != 0 { extras.insert(.withheldThrough) }
         if hasProfile { extras.insert(.profile) }
         if routingTag != nil { extras.insert(.routingTag) }
@@ -176,6 +178,24 @@ extension Session {
         if !deletedMessages.isEmpty { writer.put(deletedMessages) }
         if !recentBotMessages.isEmpty { writer.put(recentBotMessages) }
         if !chosenLanguage.isEmpty { writer.text(chosenLanguage) }
+        if chatKind != .bot { encodeConnectedChat(into: &writer) }
+    }
+
+    private func encodeConnectedChat(into writer: inout ByteWriter) {
+        writer.u8(chatKind.rawValue)
+        guard let last else { return }
+        writer.put(last.authorID)
+        writer.u8(last.authorBytes)
+        writer.put(last.messageID)
+    }
+
+    private mutating func takeConnectedChat(from reader: inout ByteReader) throws(WireError) {
+        chatKind = try reader.takeCase()
+        guard var preview = last else { return }
+        preview.authorID = try reader.take()
+        preview.authorBytes = try reader.u8()
+        preview.messageID = try reader.take()
+        last = preview
     }
 
     private mutating func takeExtras(from reader: inout ByteReader) throws(WireError) {
@@ -207,6 +227,7 @@ extension Session {
         if found.contains(.deletedMessages) { deletedMessages = try reader.take() }
         if found.contains(.recentBotMessages) { recentBotMessages = try reader.take() }
         if found.contains(.chosenLanguage) { chosenLanguage = try reader.text() }
+        if found.contains(.connectedChat) { try takeConnectedChat(from: &reader) }
         isBotOnly = found.contains(.botOnly)
         isImported = found.contains(.imported)
         isSilentSinceHandover = found.contains(.silentSinceHandover)

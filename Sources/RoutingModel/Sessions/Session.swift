@@ -34,6 +34,13 @@ public struct Session: Hashable, Sendable {
         public var from: Side
         /// Whether the customer forwarded it.
         public var isForwarded = false
+        /// `Author.id` of a message in a connected chat; 0 if it names no author (level 5).
+        public var authorID: Int64 = 0
+        /// The length of the author's name, with which `text` then begins. A text of its own would
+        /// slow down every copy of every session.
+        package var authorBytes: UInt8 = 0
+        /// Telegram's number of an answer in a connected chat; 0 if it is not known.
+        package var messageID: Int64 = 0
         /// How much of a message is shown.
         public static let previewBytes = 160
     }
@@ -55,6 +62,8 @@ public struct Session: Hashable, Sendable {
     public let project: ProjectID
     /// With whom; in a private chat also the chat.
     public package(set) var user: TelegramID
+    /// The kind of chat (level 5). It outlasts an erasure, which replaces `user`.
+    public package(set) var chatKind = ChatKind.bot
     /// The customer's name, as last seen.
     public package(set) var name: Text
     /// Username without `@`; may be empty.
@@ -327,8 +336,31 @@ extension Session.Preview {
         self.init(
             of: isWithheld ? "" : message.text, kind: isWithheld ? "withheld" : message.kind,
             at: at, from: .customer, level: level)
-        if !message.extras.isEmpty { isForwarded = message.extras.context?.forwardedFrom != nil }
+        guard !message.extras.isEmpty, let context = message.extras.context else { return }
+        isForwarded = context.forwardedFrom != nil
+        if let author = context.author { name(author) }
     }
+
+    /// The longest name of an author that is kept, in bytes.
+    private static let maxAuthorBytes = 64
+
+    /// Adds the author to a preview that has none.
+    package mutating func name(_ author: Author) {
+        let name = author.name.characterPrefix(bytes: Self.maxAuthorBytes)
+        (authorID, authorBytes) = (author.id, UInt8(name.utf8.count))
+        text = Text(name.utf8 + text.utf8)
+    }
+
+    /// The author's name; empty if it names none.
+    public var authorName: Text { Text(Array(text.utf8.prefix(Int(authorBytes)))) }
+
+    /// `text` without the author's name.
+    public var words: Text {
+        authorBytes == 0 ? text : Text(Array(text.utf8.dropFirst(Int(authorBytes))))
+    }
+
+    /// Removes the text and its author.
+    package mutating func forgetAuthor() { (text, authorID, authorBytes) = ("", 0, 0) }
 }
 
 extension Session {
@@ -336,9 +368,11 @@ extension Session {
     package static func opened(by message: borrowing InboundMessage, in chat: Chat, at now: Moment)
         -> Session
     {
-        Session(
+        var session = Session(
             id: SessionID(now.index), project: chat.project, user: chat.user, name: message.name,
             username: message.username, language: message.language, openedAt: now.time,
             place: now.time)
+        session.chatKind = message.extras.chatKind
+        return session
     }
 }

@@ -94,7 +94,8 @@ public struct SessionFacts: Sendable {
             release(at)
             assign(item.decision, at)
         case .outbound(let outbound): answer(outbound.agent, at)
-        case .bot, .menu, .broadcast: return
+        case .staff(let message): if message.isAnswer { answer(message.sender.agent, at) }
+        case .bot, .menu, .broadcast, .messagesDeleted: return
         case .replyTarget(let result):
             targets[result.since] = Fact(
                 result.isMet ? .targetMet : .targetMissed, at: result.since, agent: result.agent)
@@ -165,7 +166,7 @@ public struct SessionFacts: Sendable {
         }
     }
 
-    private mutating func answer(_ agent: AgentID, _ at: LogTime) {
+    private mutating func answer(_ agent: AgentID?, _ at: LogTime) {
         guard agent != .automatic else { return }
         hasReply = true
         if let ownership, ownership.agent == agent, !ownership.isAnswered {

@@ -92,7 +92,8 @@ struct NumbersWalk: Sendable {
             release(at, &numbers)
             give(item.decision, at, &numbers)
         case .outbound(let outbound): answer(outbound.agent, at, &numbers)
-        case .bot, .menu: return
+        case .staff(let message): if message.isAnswer { answer(message.sender.agent, at, &numbers) }
+        case .bot, .menu, .messagesDeleted: return
         case .replyTarget(let result): targets[result.since] = result
         case .completed: resolve(at, &numbers)
         case .snoozed, .woke: break
@@ -154,9 +155,10 @@ struct NumbersWalk: Sendable {
         numbers.judge(opening.at, of: agent, isInTime: isInTime)
     }
 
-    private mutating func answer(_ agent: AgentID, _ at: LogTime, _ numbers: inout ScannedNumbers) {
+    private mutating func answer(_ agent: AgentID?, _ at: LogTime, _ numbers: inout ScannedNumbers)
+    {
         guard agent != .automatic else { return }
-        if let owning, owning.agent == agent, !owning.isAnswered {
+        if let agent, let owning, owning.agent == agent, !owning.isAnswered {
             self.owning!.isAnswered = true
             if numbers.span.contains(owning.since) {
                 numbers.agents[agent, default: .init()].firstReply.take(

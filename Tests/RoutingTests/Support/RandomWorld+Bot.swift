@@ -25,7 +25,7 @@ extension RandomWorld {
             switch update.content {
             case .message: dice.once(in: 3) ? .command : nil
             case .callback: dice.once(in: 2) ? .button : nil
-            case .edit, .blocked, .unsupported: nil
+            case .edit, .blocked, .unsupported, .staff, .deletion: nil
             }
         var update = update
         if case .callback = update.content, world.state.level >= .fifth {

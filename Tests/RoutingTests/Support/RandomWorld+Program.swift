@@ -11,7 +11,7 @@ extension RandomWorld {
             case .message: dice.once(in: 8) ? .payment : .message
             case .edit: .change
             case .callback: .press
-            case .blocked, .unsupported: .other
+            case .blocked, .unsupported, .staff, .deletion: .other
             }
         let user = update.chat?.user
         let kind: Text = role == .press ? "callback_query" : "message"

@@ -370,7 +370,7 @@ struct RandomWorld {
             message.extras = MessageExtras(
                 enclosure: .location(Location(latitude: number, longitude: -number)))
             return .edit(message)
-        case .message, .edit, .blocked, .callback, .unsupported: return content
+        case .message, .edit, .blocked, .callback, .unsupported, .staff, .deletion: return content
         }
     }
 

@@ -30,6 +30,11 @@ extension RoutingState {
         guard !sessions.evicted.isEmpty else { return [] }
         switch command {
         case .update(let update):
+            if case .deletion(_, let ids) = update.content, let chat = update.chat,
+                sessions.evicted.latest(of: chat) == nil, let oldest = ids.min()
+            {
+                return sessionsReached(byDeleting: oldest, in: chat).evicted.map { [$0] } ?? []
+            }
             var ids = update.chat.flatMap(sessions.evicted.latest).map { [$0] } ?? []
             if case .message(let message) = update.content, let key = message.start?.clickKey,
                 let first = evictedStart(of: key), !ids.contains(first)

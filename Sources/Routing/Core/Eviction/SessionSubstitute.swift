@@ -39,6 +39,7 @@ extension RoutingState {
         (session.state, session.completedAt) = (.completed, remains.lastAt ?? opened)
         (session.lastOwner, session.isBotOnly) = (stub.lastOwner, stub.isBotOnly)
         (session.previous, session.historyCount) = (remains.previous, remains.historyCount)
+        session.chatKind = connectedChat(of: session.chat)?.kind ?? .bot
         // Any item may be a translation, which must not be paid for again.
         session.translatedThrough = remains.historyCount
         return EvictedSession(id, row: session.encoded(), tags: nil)

@@ -37,6 +37,11 @@ extension Command {
                 update.content = .blocked(replaced(user, update.project), isBlocked)
             case .callback(let user, let data):
                 update.content = .callback(user: replaced(user, update.project), data: data)
+            case .staff(var message, let sender, let isEdit):
+                message.user = replaced(message.user, update.project)
+                update.content = .staff(message, sender, isEdit: isEdit)
+            case .deletion(let user, let ids):
+                update.content = .deletion(replaced(user, update.project), messageIDs: ids)
             case .unsupported: break
             }
             return .update(update)

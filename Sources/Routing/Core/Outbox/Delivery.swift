@@ -171,8 +171,9 @@ extension RoutingState {
         message.state = state
         message.sentFile = sent
         switch state {
-        case .sent:
+        case .sent(let messageID):
             outgoing.remove(id)
+            if message.chat.isOfConnectedChat { notePreviewNumber(messageID, of: message) }
             if let target = message.act.target {
                 let mark = RevisionMark(
                     ordinal: message.ordinal, isDeleted: message.act == .delete(target))

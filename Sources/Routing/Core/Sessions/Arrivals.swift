@@ -9,6 +9,11 @@ extension RoutingState {
         if level >= .fifth, let chat = update.chat, let refusal = refusal(ofCustomer: chat) {
             return .refused(refusal)
         }
+        if case .staff(let message, _, false) = update.content,
+            let refusal = refusal(ofCustomer: Chat(project: update.project, user: message.user))
+        {
+            return .refused(refusal)
+        }
         if noteSeen(update.updateID, in: slot) { return .duplicate }
         switch update.content {
         case .message(let message):
@@ -43,6 +48,12 @@ extension RoutingState {
             return note(.callback(data: data), nil, user, in: slot)
         case .blocked(let user, let isBlocked):
             return block(user, isBlocked, update.updateID, in: slot)
+        case .staff(let message, let sender, let isEdit):
+            if isEdit { return receive(edit: message, from: sender, in: slot) }
+            return receive(message, from: sender, update: update.updateID, in: slot)
+        case .deletion(let user, let messageIDs):
+            let chat = Chat(project: update.project, user: user)
+            return receiveDeletion(of: messageIDs, in: chat, slot)
         case .unsupported:
             return .done(id: 0)
         }
@@ -135,7 +146,7 @@ extension RoutingState {
         {
             return false
         }
-        guard !session.isCrowdedWithOutcomes else { return false }
+        guard !session.isCrowdedWithOutcomes, !session.precedesFirstRequest else { return false }
         let span = rooms[slot].project.settings.reopenMilliseconds
         // A session is completed in the future only after `resetTime`; when it really was is lost.
         return session.completedAt! <= now.time
@@ -155,6 +166,10 @@ extension RoutingState {
     mutating func makeLatest(_ session: inout Session, after previous: Session?) {
         if let previous {
             session.flood = previous.flood
+            if previous.chatKind != .bot { session.chatKind = previous.chatKind }
+            if previous.chatKind == .group, !previous.language.isEmpty {
+                session.language = previous.language
+            }
             session.hasStaleContactButton = previous.hasStaleContactButton
             if !previous.chosenLanguage.isEmpty {
                 session.choose(language: previous.chosenLanguage)
@@ -262,12 +277,18 @@ extension RoutingState {
         into session: inout Session
     ) {
         let (message, verdict) = (arrival.message, arrival.verdict)
-        if level >= .second { session.lastUpdate = arrival.update }
+        if level >= .second, session.chatKind == .bot || !session.isOutdated(arrival.update) {
+            session.lastUpdate = arrival.update
+        }
         session.name = message.name
         session.username = message.username
         session.isImported = false
-        if session.language != message.language, level >= .second { session.fixLanguage() }
-        session.language = message.language
+        // A group keeps the language of the client who wrote first.
+        if session.chatKind != .group {
+            if session.language != message.language, level >= .second { session.fixLanguage() }
+            session.language = message.language
+        }
+        if session.chatKind == .business { session.deletedMessages.noteMessage(message.messageID) }
         session.unreachable = nil
         let slot = roomSlots[session.project]!
         resumeReply(&session, in: slot)
@@ -319,7 +340,6 @@ extension RoutingState {
         edited.kind = message.kind
         edited.fileID = message.fileID
         edited.extras = message.extras
-        let writtenAt = message.extras.context?.writtenAt
         if level >= .fourth, message.isCorrection {
             let (outcome, isKept) = correct(message, edited, verdict, in: slot)
             var arrival = Arrival(
@@ -331,7 +351,7 @@ extension RoutingState {
             return outcome
         }
         guard case .location = message.extras.enclosure else {
-            return note(.edited(edited), verdict, message.user, writtenAt: writtenAt, in: slot)
+            return note(.edited(edited), verdict, message.user, message.extras, in: slot)
         }
         let chat = Chat(project: rooms[slot].project.id, user: message.user)
         guard let id = latest[chat], var session = sessions[id] else { return .done(id: 0) }
@@ -341,7 +361,7 @@ extension RoutingState {
             write(item, id, ordinal: moving.ordinal)
             return .done(id: id.rawValue)
         }
-        guard !isFloodingAside(&session, writtenAt: writtenAt, in: slot) else {
+        guard !isFloodingAside(&session, message.extras, in: slot) else {
             return .done(id: id.rawValue)
         }
         session.moving = MovingPlace(
@@ -360,8 +380,7 @@ extension RoutingState {
         guard let id = latest[chat], var session = sessions[id] else {
             return (.done(id: 0), false)
         }
-        let writtenAt = message.extras.context?.writtenAt
-        let isKept = !isFloodingAside(&session, writtenAt: writtenAt, in: slot)
+        let isKept = !isFloodingAside(&session, message.extras, in: slot)
         // An edit beyond the flood limit still ends the answer: a replay cannot repeat the limit.
         noteWriting(in: &session)
         guard isKept || session.isAnswered || session.answer != nil else {
@@ -389,11 +408,11 @@ extension RoutingState {
     /// Something that joins the customer's latest session and never opens one.
     private mutating func note(
         _ what: HistoryItem.What?, _ verdict: Verdict?, _ user: TelegramID,
-        writtenAt: LogTime? = nil, in slot: Int
+        _ extras: MessageExtras = MessageExtras(), in slot: Int
     ) -> Outcome {
         let chat = Chat(project: rooms[slot].project.id, user: user)
         guard let id = latest[chat], var session = sessions[id] else { return .done(id: 0) }
-        if level >= .second, isFloodingAside(&session, writtenAt: writtenAt, in: slot) {
+        if level >= .second, isFloodingAside(&session, extras, in: slot) {
             return .done(id: id.rawValue)
         }
         if let what { record(what, in: &session) }

@@ -55,7 +55,8 @@ extension RoutingState {
         _ session: inout Session, _ extras: MessageExtras, in slot: Int
     ) -> Bool {
         if extras.isEmpty { return isTooMuch(&session, \.flood, "", nil, in: slot) }
-        return isTooMuch(&session, \.flood, extras.album, extras.context?.writtenAt, in: slot)
+        let flood = Self.counter(\.flood, of: extras)
+        return isTooMuch(&session, flood, extras.album, extras.context?.writtenAt, in: slot)
     }
 
     /// The same for what joins a history and opens no session: changes of messages and pressed
@@ -64,6 +65,22 @@ extension RoutingState {
         _ session: inout Session, writtenAt: LogTime?, in slot: Int
     ) -> Bool {
         isTooMuch(&session, \.asides, "", writtenAt, in: slot)
+    }
+
+    /// The same for an edit or a reaction with these extras.
+    mutating func isFloodingAside(
+        _ session: inout Session, _ extras: MessageExtras, in slot: Int
+    ) -> Bool {
+        let asides = Self.counter(\.asides, of: extras)
+        return isTooMuch(&session, asides, "", extras.context?.writtenAt, in: slot)
+    }
+
+    /// In a group each author has a counter, so that one cannot silence the others.
+    private static func counter(_ flood: WritableKeyPath<Session, Flood>, of extras: MessageExtras)
+        -> WritableKeyPath<Session, Flood>
+    {
+        guard extras.chatKind == .group, let key = extras.author?.floodKey else { return flood }
+        return flood.appending(path: \Flood.[author: key])
     }
 
     private mutating func isTooMuch(

@@ -47,7 +47,7 @@ extension RoutingState {
     }
 
     /// Records whether an answer is in time, unless the miss is already recorded.
-    mutating func judgeAnswer(_ session: inout Session, by agent: AgentID) {
+    mutating func judgeAnswer(_ session: inout Session, by agent: AgentID?) {
         let slot = roomSlots[session.project]!
         guard let target = rooms[slot].project.settings.replyTargetMilliseconds,
             session.targetTimer?.isMissed != true

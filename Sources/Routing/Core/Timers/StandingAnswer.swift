@@ -114,6 +114,7 @@ extension RoutingState {
         else { return }
         session.last = Session.Preview(
             of: text, kind: kind ?? last.kind, at: last.at, from: .agent, level: level)
+        session.last?.messageID = last.messageID
     }
 
     /// Gives the preview a customer's edited message, if it shows that message or a reply.

@@ -17,22 +17,6 @@ extension RoutingState {
         return sessionsReached(byDeleting: message.messageID, in: chat).evicted.map { [$0] } ?? []
     }
 
-    /// The sessions from the customer's latest back to the one in which a message arrived. The walk
-    /// ends early at an evicted session.
-    private func sessionsReached(byDeleting messageID: Int64, in chat: Chat)
-        -> (inMemory: [Session], evicted: SessionID?)
-    {
-        var found: [Session] = []
-        var next = latest[chat]
-        while let id = next, found.count < DeletedMessages.Limits.sessions {
-            if isEvicted(id) { return (found, id) }
-            guard let session = sessions[id] else { break }
-            found.append(session)
-            next = session.deletedMessages.mayPrecede(messageID) ? sessionBefore(session) : nil
-        }
-        return (found, nil)
-    }
-
     /// Notes a customer's message, so that its session is found if the program deletes it.
     func noteDeletable(_ message: InboundMessage, in session: inout Session, _ slot: Int) {
         if level >= .fifth,

@@ -107,7 +107,7 @@ extension RoutingState {
         case .edit(let message):
             (counted, writtenAt) = (session?.asides, message.extras.context?.writtenAt)
         case .callback: (counted, writtenAt) = (session?.asides, nil)
-        case .blocked, .unsupported: (counted, writtenAt) = (nil, nil)
+        case .blocked, .unsupported, .staff, .deletion: (counted, writtenAt) = (nil, nil)
         }
         if let counted, counted.count > limit, counted.isRunning(at: now.time) { return false }
         var rates = program(of: inbound.project).rates

@@ -67,7 +67,7 @@ extension RoutingState {
             }
             if level >= .fifth, ButtonPress(data: data) == nil { closeCommentPrompt(of: chat) }
             isForBot = !BotButton.isReserved(data)
-        case .blocked, .unsupported: isForBot = true
+        case .blocked, .unsupported, .staff, .deletion: isForBot = true
         }
         if let asks { handOver(chat, HandoverRequest(asks), presser: update.presser) }
         if asks == .command { noteHandoverCommand(in: update) }

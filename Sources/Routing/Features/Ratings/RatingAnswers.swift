@@ -117,7 +117,7 @@ extension RoutingState {
         case .message(let message): guard message.commentTarget != nil else { return nil }
         case .callback(_, let data):
             guard ButtonPress(data: data)?.feature == .rating else { return nil }
-        case .edit, .blocked, .unsupported: return nil
+        case .edit, .blocked, .unsupported, .staff, .deletion: return nil
         }
         guard let chat = update.chat, let rated = openRating(of: chat)?.request.session else {
             return nil

@@ -9,6 +9,8 @@ public struct ConversationEvent: Hashable, Sendable {
         /// An automatic message of the project.
         case system = 2
         case bot = 3
+        /// A person who wrote in Telegram itself, in a connected chat (level 5).
+        case staff = 4
     }
 
     /// The message that an event is about.
@@ -119,6 +121,7 @@ extension RoutingState {
             event.message = ConversationEvent.Message(
                 ordinal: session.historyCount, from: .customer,
                 kind: isWithheld ? "withheld" : message.kind)
+            content.author = message.extras.author
             guard !isWithheld else { return }
             content.text = message.text
             content.fileName = message.extras.attachment.name
@@ -158,6 +161,19 @@ extension RoutingState {
                 ordinal: session.historyCount, from: .bot, kind: message.kind)
             content.text = message.text
             content.fileName = message.extras.attachment.name
+        }
+    }
+
+    /// A message that staff wrote in Telegram is about to be recorded.
+    mutating func tellHooks(fromStaff message: StaffMessage, in session: Session) {
+        tellHooks(.messageSent, in: session) { event, content in
+            event.agent = message.sender.agent
+            event.message = ConversationEvent.Message(
+                ordinal: session.historyCount, from: message.sender.role.answers ? .staff : .system,
+                kind: message.kind)
+            content.text = message.text
+            content.fileName = message.extras.attachment.name
+            content.author = message.extras.author
         }
     }
 

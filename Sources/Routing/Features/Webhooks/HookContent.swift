@@ -21,18 +21,21 @@ public struct HookContent: Hashable, Sendable {
     public var transactionID: Text = ""
     /// An outcome's refund ID (level 5).
     public var refundID: Text = ""
+    /// The author of a message in a connected chat (level 5).
+    public var author: Author?
 
     private static let extras = ExtraFields<HookContent>([
         .init(1, \.text, default: ""), .init(2, \.fileName, default: ""),
         .init(3, \.failure, default: ""), .init(4, \.tagsBefore, default: []),
         .init(5, \.tags, default: []), .init(10, \.changedFields, default: []),
         .init(18, \.transactionID, default: ""), .init(19, \.refundID, default: ""),
+        .init(20, \.author),
     ])
 
     /// The size that counts against `Hook.Limits.contentBytes`.
     var bytes: Int {
         ([text, fileName, failure, transactionID, refundID] + tagsBefore + tags + changedFields)
-            .reduce(0) {
+            .reduce(author.map { MemoryLayout<Int64>.size + $0.words.utf8.count } ?? 0) {
                 $0 + $1.utf8.count
             }
     }
@@ -40,7 +43,10 @@ public struct HookContent: Hashable, Sendable {
     /// The part that a webhook with these settings may receive; nil if that is empty.
     public func permitted(by settings: HookSettings) -> HookContent? {
         var content = self
-        if !settings.includesContent { (content.text, content.fileName) = ("", "") }
+        if !settings.includesContent {
+            (content.text, content.fileName) = ("", "")
+            content.author = author.map { Author(id: $0.id, name: "", kind: $0.kind) }
+        }
         return content.bytes > 0 ? content : nil
     }
 }

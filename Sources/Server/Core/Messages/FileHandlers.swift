@@ -183,7 +183,7 @@ extension HistoryItem {
     /// The file in a message: its id with the project's bot and its name; nil: there is none.
     fileprivate func file(isThumbnail: Bool) -> (id: Text, name: Text)? {
         let (fileID, kind, facts): (Text, Text, Attachment)
-        switch what {
+        switch content {
         case .inbound(let message):
             (fileID, kind, facts) = (message.fileID, message.kind, message.extras.attachment)
         case .edited(let edited):

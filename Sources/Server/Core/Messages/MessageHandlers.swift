@@ -61,7 +61,9 @@ struct MessageHandlers: Handlers {
         }
         // A repetition under a key is answered by the cluster as the first one was.
         let isKeyed = call.exchange.request.header(APICall.keyHeader) != nil
-        let isGone = isDeleted || message.state == .withdrawn
+        let isGone =
+            isDeleted || message.state == .withdrawn
+            || state.session(session)?.isDeleted(item) == true
         guard !isGone || isKeyed else { throw .alreadyDeleted }
         let command: (Verdict?) -> Command
         if state.outbox(message.outbox) != nil || message.state == .withdrawn {

@@ -51,7 +51,7 @@ struct MessageNumbers: Sendable {
 
     /// Names the items that an item speaks of.
     func name(_ view: inout API.Item, of item: HistoryItem) {
-        switch item.what {
+        switch item.content {
         case .inbound(let message):
             view.replyTo = ordinals[message.extras.replyTo].map { "\($0)" }
         case .edited(let edited):
@@ -68,7 +68,7 @@ struct MessageNumbers: Sendable {
 extension HistoryItem {
     /// Telegram's number of the message that it is; nil: it is none, or has none yet.
     var number: Int64? {
-        switch what {
+        switch content {
         case .inbound(let message): message.messageID > 0 ? message.messageID : nil
         case .outbound(let message):
             if case .sent(let number) = message.state, number > 0 { number } else { nil }
@@ -80,7 +80,7 @@ extension HistoryItem {
 
     /// Telegram's numbers of the messages that it speaks of.
     fileprivate var numbersMeant: [Int64] {
-        switch what {
+        switch content {
         case .inbound(let message): [message.extras.replyTo].filter { $0 > 0 }
         case .edited(let edited): [edited.messageID, edited.extras.replyTo].filter { $0 > 0 }
         case .bot(let message):

@@ -40,7 +40,7 @@ struct FoundItem: Sendable {
             && hit.isCustomer == other.hit.isCustomer
     }
 
-    /// Whether the hit may be due to words that the bot program has deleted. The index does not
+    /// Whether the hit may be due to words that were deleted in Telegram. The index does not
     /// tell a reply's own words from those that it quotes.
     func isDeleted(in session: Session, for question: Text) -> Bool {
         guard !hit.isCustomer else { return false }

@@ -126,7 +126,7 @@ final class UpdateHandler {
             guard message.extras.replyTo != 0 else { break }
             inbound.repliedButton = broadcastButton(repliedToBy: update)
             state.detachOvertakenPrompt(from: &inbound)
-        case .edit, .blocked, .unsupported: break
+        case .edit, .blocked, .unsupported, .staff, .deletion: break
         }
         inbound.payment = payment(in: update)
         let hasProgram = hasProgram(project)
@@ -391,7 +391,7 @@ extension InboundUpdate.Content {
     fileprivate var text: Text? {
         switch self {
         case .message(let message), .edit(let message): message.moderatedText
-        case .blocked, .callback, .unsupported: nil
+        case .blocked, .callback, .unsupported, .staff, .deletion: nil
         }
     }
 }

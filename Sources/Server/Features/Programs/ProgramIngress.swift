@@ -53,7 +53,7 @@ extension UpdateHandler {
         case .callback(let user, let data):
             guard !BotButton.isReserved(data) else { return nil }
             if raw.chat == user.rawValue { update.role = .press }
-        case .blocked, .unsupported: break
+        case .blocked, .unsupported, .staff, .deletion: break
         }
         if raw.isPayment { update.role = .payment }
         return update.withinSizeLimit

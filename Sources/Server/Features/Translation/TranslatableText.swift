@@ -21,13 +21,18 @@ extension HistoryItem {
         return SourceText(edited.text, entities: edited.extras.entities)
     }
 
-    /// What an agent, the project or its bot sent to the customer; nil for other items.
+    /// What an agent, staff, the project or its bot sent to the customer; nil for other items.
     var sentText: SourceText? {
         if case .outbound(let message) = what {
             return SourceText(message.text, entities: message.entities)
         }
         if case .revised(let message, _, _) = what {
             return SourceText(message.text, entities: message.entities)
+        }
+        if case .staff(let message) = what, message.sender.role.answers,
+            message.kind != Edited.reactionKind, !Message.isSummarized(kind: message.kind)
+        {
+            return SourceText(message.text, entities: message.extras.entities)
         }
         guard case .bot(let message) = what else { return nil }
         return SourceText(message.text, entities: message.extras.entities)

@@ -139,7 +139,7 @@ struct SearchWork: Following {
 
         init(_ row: StateRow, _ history: HistoryItem) {
             (session, ordinal, item) = (row.major, row.minor, SearchItem(history))
-            if case .inbound = history.what { customerWroteAt = history.at.milliseconds }
+            if case .inbound = history.content { customerWroteAt = history.at.milliseconds }
         }
     }
 

@@ -45,10 +45,11 @@ extension HistoryItem {
 }
 
 extension MessageExtras {
-    /// The words of a file name, a place, a person, an origin or a quote that came with a message.
+    /// The words of a file name, a place, a person, an origin, a quote or an author in a group.
     fileprivate var enclosureWords: Text {
         if isEmpty { return "" }
-        let words = attachment.name.joined(enclosure?.words ?? "").joined(context?.words ?? "")
+        var words = attachment.name.joined(enclosure?.words ?? "").joined(context?.words ?? "")
+        if chatKind == .group, let author { words = words.joined(author.words) }
         guard case .contact(let person) = enclosure else { return words }
         return person.phoneNumber.joined(words)
     }
@@ -61,6 +62,7 @@ extension HistoryItem.What {
         switch self {
         case .inbound(let message): (0, message.text.joined(message.extras.enclosureWords))
         case .edited(let edited): (1, edited.text.joined(edited.extras.enclosureWords))
+        case .staff(let message): message.content.searchable
         case .transferred(_, _, _, let remark): (2, remark)
         case .handover(let handover): handover.note.isEmpty ? nil : (2, handover.note)
         case .remarked(_, let text, _): (3, text)
@@ -80,7 +82,7 @@ extension HistoryItem.What {
                     .joined(message.original?.text ?? "")
             )
         // No words of people are in these; of a private note the history has none.
-        case .snoozed, .woke, .returnedToBot, .botEnded, .menu, .outcome: nil
+        case .snoozed, .woke, .returnedToBot, .botEnded, .menu, .outcome, .messagesDeleted: nil
         case .callback, .assigned, .claimed, .gaveBack, .requeued, .rerouted, .alerted,
             .replyTarget,
             .autoCompleted, .tookOver, .handedOver, .barred, .flooded, .completed, .reopened,

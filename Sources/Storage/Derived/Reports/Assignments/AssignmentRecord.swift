@@ -62,7 +62,7 @@ extension AssignmentRecord {
         case .gaveBack(let from), .requeued(let from), .rerouted(let from, _): previous = from
         case .broadcast: break
         case .snoozed, .woke, .handover, .returnedToBot, .botEnded, .menu, .rating: break
-        case .outcome, .translation: break
+        case .outcome, .translation, .staff, .messagesDeleted: break
         case .inbound, .assigned, .outbound, .revised, .rewritten, .edited, .callback, .alerted,
             .replyTarget,
             .barred, .flooded, .autoCompleted, .completed, .blocked, .unreachable, .noted,

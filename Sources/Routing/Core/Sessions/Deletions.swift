@@ -1,0 +1,50 @@
+import Wire
+
+// Messages that were deleted in Telegram. Their items stay, and readers compare them with
+// `Session.deletedMessages`. A deletion affects no routing.
+extension RoutingState {
+    /// Marks the messages that either side of a Business chat has deleted, in each session that can
+    /// hold one of them or an edit.
+    mutating func receiveDeletion(of messageIDs: [Int64], in chat: Chat, _ slot: Int) -> Outcome {
+        var ids = Array(messageIDs.prefix(DeletedMessages.Limits.perUpdate))
+        guard let oldest = ids.min() else { return .done(id: 0) }
+        let reached = sessionsReached(byDeleting: oldest, in: chat).inMemory
+        for var session in reached {
+            let new = ids.filter { session.deletedMessages.insertExisting($0) }
+            ids = ids.filter(session.deletedMessages.mayPrecede)
+            guard !new.isEmpty else { continue }
+            for id in new { session.withholdPreview(of: id) }
+            if session.id == latest[chat], !isFloodingAside(&session, writtenAt: nil, in: slot) {
+                record(.messagesDeleted(new), in: &session)
+            }
+            store(session)
+        }
+        return .done(id: reached.first?.id.rawValue ?? 0)
+    }
+
+    /// The sessions from the customer's latest back to the one in which a message arrived. The walk
+    /// ends early at an evicted session.
+    func sessionsReached(byDeleting messageID: Int64, in chat: Chat)
+        -> (inMemory: [Session], evicted: SessionID?)
+    {
+        var found: [Session] = []
+        var next = latest[chat]
+        while let id = next, found.count < DeletedMessages.Limits.sessions {
+            if isEvicted(id) { return (found, id) }
+            guard let session = sessions[id] else { break }
+            found.append(session)
+            next = session.deletedMessages.mayPrecede(messageID) ? sessionBefore(session) : nil
+        }
+        return (found, nil)
+    }
+
+    /// Gives the preview of a reply in a Business chat the number by which a deletion names it.
+    mutating func notePreviewNumber(_ messageID: Int64, of reply: OutboxMessage) {
+        guard var session = sessions[reply.session], session.chatKind == .business,
+            session.last?.from == .agent, session.lastKey == reply.ordinal, !session.isErased
+        else { return }
+        session.last?.messageID = messageID
+        if session.deletedMessages.contains(messageID) { session.withholdPreview(of: messageID) }
+        store(session)
+    }
+}
