@@ -68,6 +68,11 @@ class StandIn:
             text = answer.read()
             return json.loads(text) if text else None
 
+    def put(self, path, body):
+        """PUTs JSON to the control interface."""
+        request = urllib.request.Request(self.url + path, json.dumps(body).encode(), method="PUT")
+        urllib.request.urlopen(request, timeout=10).close()
+
     def customer_writes(self, bot, customer, text):
         """A simulated customer sends a text to the bot."""
         return self.post(f"/standin/customers/{customer}/send", {"bot": bot, "text": text})
@@ -86,10 +91,7 @@ class StandIn:
 
     def set_language(self, customer, language):
         """Sets the language of a customer's app, which otherwise follows from their ID."""
-        request = urllib.request.Request(
-            f"{self.url}/standin/customers/{customer}",
-            json.dumps({"language_code": language}).encode(), method="PUT")
-        urllib.request.urlopen(request, timeout=10).close()
+        self.put(f"/standin/customers/{customer}", {"language_code": language})
 
     def button(self, bot, customer, label):
         """Waits for an inline button, and returns the newest one's `message_id` and `data`."""
@@ -123,8 +125,13 @@ class StandIn:
         return self.customer_acts(bot, customer, "send", text=text, reply_to=to)
 
     def configure(self, bot, **settings):
-        """Sets a bot's `delay_milliseconds` (network round trip) or `rate_limited`."""
+        """Sets a bot's `delay_milliseconds` (network round trip), `rate_limited`,
+        `records_requests`, or BotFather's `privacy_mode`, `joins_groups` and `business_mode`."""
         self.post(f"/standin/bots/{bot}/configure", settings)
+
+    def calls(self, bot):
+        """The bot's calls that name a chat, including the refused ones."""
+        return self.get(f"/standin/bots/{bot}/calls")
 
     def answers(self, bot):
         """The bot's answers to button presses, inline queries and checkouts, by query ID."""

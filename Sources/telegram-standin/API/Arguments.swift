@@ -117,6 +117,15 @@ struct Arguments {
         return uploads.first { $0.field == field }
     }
 
+    /// The call as the control API shows it: each value as text, and the names of the uploads.
+    func description(method: String) -> JSONValue {
+        [
+            "method": .text(Text(method)),
+            "arguments": .object(values.map { .init($0.name, .text($0.value)) }),
+            "uploads": .array(uploads.map { .text($0.field) }),
+        ]
+    }
+
     private static func trimmed(_ text: some StringProtocol) -> String {
         var rest = text[...]
         while rest.first?.isWhitespace == true { rest.removeFirst() }

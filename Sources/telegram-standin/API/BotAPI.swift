@@ -38,7 +38,7 @@ struct BotAPI {
     ) {
         let isKnown = Self.methods.contains(method)
         world.calls[isKnown ? method : "unknown", default: 0] += 1
-        if let chat = arguments.int("chat_id") { bot.note(call: method, chat: chat) }
+        bot.note(call: method, arguments)
         let done: (Reply) -> Void = { answer($0.response) }
         switch bot.faults.take(for: method) {
         case nil: perform(method, of: bot, arguments, answer: done)
@@ -66,7 +66,9 @@ struct BotAPI {
         "setmycommands", "getmycommands", "deletemycommands", "setchatmenubutton",
         "setmydescription", "setmyshortdescription", "editmessagereplymarkup", "deletemessages",
         "copymessage", "forwardmessage", "sendlocation", "sendinvoice", "answerprecheckoutquery",
-        "answerinlinequery", "close", "logout",
+        "answerinlinequery", "close", "logout", "getchatmember", "getchatadministrators",
+        "getchatmembercount", "leavechat", "getbusinessconnection", "readbusinessmessage",
+        "deletebusinessmessages",
     ]
 
     private func perform(
@@ -101,6 +103,13 @@ struct BotAPI {
         case "answercallbackquery": answer(messages.answerCallbackQuery())
         case "getfile": answer(messages.getFile())
         case "getchat": answer(messages.getChat())
+        case "getchatmember": answer(messages.getChatMember())
+        case "getchatadministrators": answer(messages.getChatAdministrators())
+        case "getchatmembercount": answer(messages.getChatMemberCount())
+        case "leavechat": answer(messages.leaveChat())
+        case "getbusinessconnection": answer(messages.getBusinessConnection())
+        case "readbusinessmessage": answer(messages.readBusinessMessage())
+        case "deletebusinessmessages": answer(messages.deleteBusinessMessages())
         case "editmessagereplymarkup": answer(messages.editMessageReplyMarkup())
         case "deletemessages": answer(messages.deleteMessages())
         case "copymessage": answer(messages.copyMessage(isForward: false))
@@ -121,8 +130,10 @@ struct BotAPI {
     /// What `getMe` tells beyond the sender of a message.
     private static func me(_ bot: Bot) -> JSONValue {
         let abilities: [JSONValue.Member] = [
-            .init("can_join_groups", true), .init("can_read_all_group_messages", false),
-            .init("supports_inline_queries", false), .init("can_connect_to_business", false),
+            .init("can_join_groups", .bool(bot.joinsGroups)),
+            .init("can_read_all_group_messages", .bool(!bot.isPrivacyModeOn)),
+            .init("supports_inline_queries", false),
+            .init("can_connect_to_business", .bool(bot.connectsToBusiness)),
             .init("has_main_web_app", false),
         ]
         return .object((bot.userJSON.members ?? []) + abilities)

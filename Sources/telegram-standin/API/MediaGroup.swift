@@ -4,10 +4,8 @@ extension MessageMethods {
     /// An album is sent whole or not at all, so every file is checked before the first is sent.
     enum AlbumStep {
         case check
-        case send(group: Text, isFirst: Bool)
-
-        /// An album counts as one message.
-        var isRateLimited: Bool { if case .send(_, let isFirst) = self { isFirst } else { false } }
+        /// The first file is charged to the rate limits for the whole album, and the others for 0.
+        case send(group: Text, charge: Int)
     }
 
     func sendMediaGroup() -> Reply {
@@ -30,7 +28,7 @@ extension MessageMethods {
         let group = Text("\(bot.id)\(bot.takeMessageID())")
         var messages: [JSONValue] = []
         for item in items {
-            let reply = send(item, .send(group: group, isFirst: messages.isEmpty))
+            let reply = send(item, .send(group: group, charge: messages.isEmpty ? items.count : 0))
             guard case .ok(let message, _) = reply else { return reply }
             messages.append(message)
         }

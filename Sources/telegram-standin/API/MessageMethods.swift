@@ -14,30 +14,47 @@ struct MessageMethods {
     static let maxPhoto = 10 << 20
     static let maxDownload = 20 << 20
 
-    /// Runs `body` if the bot may write to the request's chat.
-    func inChat(_ body: (Conversation) -> Reply) -> Reply {
+    /// Runs `body` if the bot has this access to the request's chat in its own name.
+    func inChat(_ access: ChatAccess, _ body: (Conversation) -> Reply) -> Reply {
         if arguments["chat_id"].isEmpty { return .bad("chat_id is empty") }
-        guard let id = arguments.int("chat_id"), let conversation = bot.conversations[id],
-            conversation.isStarted
-        else { return .bad("chat not found") }
+        guard let id = arguments.int("chat_id") else { return .bad("chat not found") }
+        if let group = bot.conversations[id]?.group {
+            return group.refusal(of: access) ?? body(group.chat)
+        }
+        guard let conversation = bot.conversations[id], conversation.isStarted else {
+            return bot.knownUsers.contains(id) && access == .write
+                ? .error(403, "Forbidden: bot can't initiate conversation with a user")
+                : .bad("chat not found")
+        }
         if conversation.customer.isDeactivated {
             return .error(403, "Forbidden: user is deactivated")
         }
         if conversation.isBlocked { return .error(403, "Forbidden: bot was blocked by the user") }
-        if let topic, !conversation.topics.contains(topic) {
-            return .bad("message thread not found")
-        }
+        if let topic, !conversation.topics.contains(topic) { return Self.threadNotFound }
         return body(conversation)
     }
 
-    /// Like `inChat`, for a request with a text and buttons, which are checked first.
-    private func writingInChat(_ body: (Conversation) -> Reply) -> Reply {
+    /// Like `inChat`, for the methods that accept a `business_connection_id`.
+    private func inAnyChat(_ access: ChatAccess, _ body: (Conversation) -> Reply) -> Reply {
+        arguments["business_connection_id"].isEmpty
+            ? inChat(access, body) : inBusinessChat(needing: .reply, body)
+    }
+
+    /// Like `inAnyChat`, for a request with a text and buttons, which are checked first.
+    private func writingInChat(_ access: ChatAccess, _ body: (Conversation) -> Reply) -> Reply {
         if let problem = markupProblem() { return problem }
         if !arguments["parse_mode"].isEmpty { return .bad("unsupported parse_mode") }
-        return TextChecks.problem(arguments) ?? inChat(body)
+        return TextChecks.problem(arguments) ?? inAnyChat(access, body)
     }
 
     private var topic: Int64? { arguments.int("message_thread_id").flatMap { $0 > 0 ? $0 : nil } }
+
+    /// The request's topic. Business chats and groups that are not forums ignore it.
+    private func topic(in conversation: Conversation) -> Int64? {
+        conversation.account != nil || conversation.group?.isForum == false ? nil : topic
+    }
+
+    private static var threadNotFound: Reply { .bad("message thread not found") }
 
     // MARK: Writing
 
@@ -73,7 +90,7 @@ struct MessageMethods {
             return .bad("PHOTO_INVALID_DIMENSIONS")
         }
         let type = upload.contentType.isEmpty ? "application/octet-stream" : upload.contentType
-        return send(text: caption, adjust: { _ in }) {
+        return send(kind: kind, text: caption, adjust: { _ in }) {
             func add(_ bytes: [UInt8]) -> StoredFile {
                 bot.files.add(
                     kind: kind, bytes: bytes, name: upload.fileName, mimeType: type, bot: bot.id,
@@ -87,14 +104,17 @@ struct MessageMethods {
     func send(
         _ content: ChatMessage.Content, text: Text, adjust: (inout ChatMessage) -> Void = { _ in }
     ) -> Reply {
-        send(text: text, adjust: adjust) { content }
+        send(kind: content.kind, text: text, adjust: adjust) { content }
     }
 
     /// Sends what `content` gives once nothing is in the way.
     private func send(
-        text: Text, adjust: (inout ChatMessage) -> Void, _ content: () -> ChatMessage.Content
+        kind: Text, text: Text, adjust: (inout ChatMessage) -> Void,
+        _ content: () -> ChatMessage.Content
     ) -> Reply {
-        writingInChat { conversation in
+        writingInChat(.write) { conversation in
+            var topic = topic(in: conversation)
+            if let topic, !conversation.topics.contains(topic) { return Self.threadNotFound }
             var replyTo = arguments.int("reply_to_message_id")
             var mayBeMissing = arguments.bool("allow_sending_without_reply")
             if let parameters = arguments.json("reply_parameters") {
@@ -102,22 +122,30 @@ struct MessageMethods {
                 mayBeMissing = parameters["allow_sending_without_reply"]?.bool ?? false
             }
             if let id = replyTo, conversation.message(id) == nil {
-                if !mayBeMissing { return .bad("message to be replied not found") }
+                // The server does not look up the messages of a Business chat.
+                if !mayBeMissing, conversation.account == nil {
+                    return .bad("message to be replied not found")
+                }
                 replyTo = nil
             }
-            var group: Text?
+            if let group = conversation.group {
+                topic = topic ?? replyTo.flatMap(conversation.message)?.topic
+                if let refusal = group.refusal(ofSending: kind, to: topic) { return refusal }
+            }
+            var (album, charge): (Text?, Int) = (nil, 1)
             switch albumStep {
             case .check: return .ok(true)
-            case .send(let id, _): group = id
+            case .send(let id, let count): (album, charge) = (id, count)
             case nil: break
             }
-            if albumStep?.isRateLimited != false, let seconds = bot.admitMessage(to: conversation) {
+            if charge > 0, let seconds = bot.admitMessages(charge, to: conversation) {
                 return .tooMany(seconds: seconds)
             }
             var message = ChatMessage(
-                id: bot.takeMessageID(), isFromBot: true, date: world.clock.unixTime,
+                id: conversation.takeMessageID(), isFromBot: true, date: world.clock.unixTime,
                 content: content(), text: text, entities: entities(),
-                replyTo: replyTo, mediaGroup: group, replyMarkup: inlineKeyboard(), topic: topic)
+                replyTo: replyTo, mediaGroup: album, replyMarkup: inlineKeyboard(), topic: topic,
+                thread: conversation.thread(ofReplyTo: replyTo))
             adjust(&message)
             conversation.show(ReplyMarkup(arguments), of: message.id)
             conversation.append(message)
@@ -145,11 +173,18 @@ struct MessageMethods {
 
     /// Every edit also replaces the message's buttons.
     private func edit(_ edit: Edit) -> Reply {
-        writingInChat { conversation in
+        writingInChat(.edit) { conversation in
+            let owner = conversation.account?.owner
             guard let id = arguments.int("message_id"), let old = conversation.message(id) else {
-                return .bad("message to edit not found")
+                return .bad(owner == nil ? "message to edit not found" : "MESSAGE_ID_INVALID")
             }
-            guard old.isFromBot else { return .bad("message can't be edited") }
+            if let owner {
+                guard old.isFromBot || old.sender === owner else {
+                    return .bad("MESSAGE_AUTHOR_REQUIRED")
+                }
+            } else if !old.isFromBot || conversation.group?.successor != nil {
+                return .bad("message can't be edited")
+            }
             var (text, entities) = (old.text, old.entities)
             switch (old.content, edit) {
             case (_, .buttons): break
@@ -176,13 +211,24 @@ struct MessageMethods {
         }
     }
 
+    /// Like the real server, this ignores a `business_connection_id`.
     func deleteMessage() -> Reply {
-        inChat { conversation in
-            guard let id = arguments.int("message_id"),
-                conversation.change(id, { $0.isDeleted = true }) != nil
-            else { return .bad("message to delete not found") }
-            return .ok(true)
+        inChat(.write) { conversation in
+            guard let message = arguments.int("message_id").flatMap(conversation.message) else {
+                return .bad("message to delete not found")
+            }
+            return delete([message], in: conversation)
         }
+    }
+
+    /// In a group, only an administrator may delete the messages of others.
+    func delete(_ messages: [ChatMessage], in conversation: Conversation) -> Reply {
+        if conversation.group?.botMembership.administers == false, !messages.allSatisfy(\.isFromBot)
+        {
+            return .bad("message can't be deleted")
+        }
+        for message in messages { _ = conversation.change(message.id) { $0.isDeleted = true } }
+        return .ok(true)
     }
 
     func sendChatAction() -> Reply {
@@ -193,13 +239,13 @@ struct MessageMethods {
         ]
         let action = arguments["action"]
         guard known.contains(action) else { return .bad("wrong parameter action in request") }
-        return inChat { conversation in
-            conversation.note(action: action, topic: topic)
+        return inAnyChat(.write) { conversation in
+            conversation.note(action: action, topic: topic(in: conversation))
             return .ok(true)
         }
     }
 
-    // MARK: Buttons, chats and files
+    // MARK: Buttons and files
 
     func answerCallbackQuery() -> Reply {
         if MessageText.codePoints(arguments["text"]) > 200 { return .bad("MESSAGE_TOO_LONG") }
@@ -212,21 +258,6 @@ struct MessageMethods {
         bot.callbacksAnswered += 1
         bot.queries.record(arguments["callback_query_id"], ["text": .text(arguments["text"])])
         return .ok(true)
-    }
-
-    func getChat() -> Reply {
-        inChat { conversation in
-            let more: [JSONValue.Member] = [
-                .init("accent_color_id", 0), .init("max_reaction_count", 11),
-                .init(
-                    "accepted_gift_types",
-                    [
-                        "unlimited_gifts": true, "limited_gifts": true, "unique_gifts": true,
-                        "premium_subscription": true, "gifts_from_channels": true,
-                    ]),
-            ]
-            return .ok(.object((conversation.chatJSON.members ?? []) + more))
-        }
     }
 
     func getFile() -> Reply {

@@ -51,9 +51,8 @@ extension MessageMethods {
         guard let ids = arguments.json("message_ids")?.elements else {
             return .bad("message identifiers are not specified")
         }
-        return inChat { conversation in
-            for id in ids.compactMap(\.int) { _ = conversation.change(id) { $0.isDeleted = true } }
-            return .ok(true)
+        return inChat(.write) { conversation in
+            delete(ids.compactMap { $0.int.flatMap(conversation.message) }, in: conversation)
         }
     }
 }

@@ -9,6 +9,8 @@ enum Reply {
     case error(Int, Text)
     /// Not done: too many calls.
     case tooMany(seconds: Int)
+    /// Not done: the group is now the supergroup with this ID.
+    case migrated(to: Int64)
 
     /// The answer as it goes over the wire: the status is the error's code.
     var response: HTTPResponse {
@@ -19,6 +21,10 @@ enum Reply {
                 200, JSONValue(present: ["ok": true, "result": result, "description": text]))
         case .error(let code, let description):
             return Self.failure(code, description)
+        case .migrated(let chat):
+            return Self.failure(
+                400, "Bad Request: group chat was upgraded to a supergroup chat",
+                parameters: ["migrate_to_chat_id": .int(chat)])
         case .tooMany(let seconds):
             var response = Self.failure(
                 429, Text("Too Many Requests: retry after \(seconds)"),

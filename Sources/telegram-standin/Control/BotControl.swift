@@ -36,6 +36,10 @@ struct BotControl {
                 bot.roundTrip = .milliseconds(milliseconds)
             }
             if let isLimited = body["rate_limited"]?.bool { bot.isRateLimited = isLimited }
+            if let isOn = body["privacy_mode"]?.bool { bot.isPrivacyModeOn = isOn }
+            if let isOn = body["joins_groups"]?.bool { bot.joinsGroups = isOn }
+            if let isOn = body["business_mode"]?.bool { bot.connectsToBusiness = isOn }
+            if let isOn = body["records_requests"]?.bool { bot.requests = isOn ? [] : nil }
             return ControlAPI.json(bot)
         case (.get, "answers"): return .object(bot.queries.answers)
         case (.post, "updates"): return try push(body)
@@ -46,11 +50,15 @@ struct BotControl {
         case (.get, "calls"):
             return .array(
                 bot.calls.map { call in
-                    [
+                    let connection = call.businessConnection
+                    return JSONValue(present: [
                         "method": .text(Text(call.method)), "chat": .int(call.chat),
                         "milliseconds": .int(call.milliseconds),
-                    ]
+                        "business_connection_id": connection.isEmpty ? .none : .text(connection),
+                        "topic": call.topic.map(JSONValue.int),
+                    ])
                 })
+        case (.get, "requests"): return .array(bot.requests ?? [])
         case (.post, "faults"):
             guard bot.faults.add(try Self.fault(body)) else {
                 throw ControlError(409, "too many faults")

@@ -9,7 +9,10 @@ import Wire
 ///     POST   /standin/bots/B/renumber                   {from}: restarts the update IDs
 ///     POST   /standin/bots/B/refuse-webhook             the next webhook's host is unknown
 ///     POST   /standin/bots/B/updates                    {kind: value}: any update
-///     POST   /standin/bots/B/configure                  {delay_milliseconds?, rate_limited?}
+///     POST   /standin/bots/B/configure                  {delay_milliseconds?, rate_limited?,
+///                                                       privacy_mode?, joins_groups?,
+///                                                       business_mode?, records_requests?}
+///     GET    /standin/bots/B/requests                   recorded calls, with their arguments
 ///     GET    /standin/bots/B/answers                    answers to presses and queries, by ID
 ///     GET    /standin/bots/B/deliveries?from=N&limit=N  attempts at the webhook
 ///     GET    /standin/bots/B/calls                      calls that name a chat: when each came
@@ -19,10 +22,17 @@ import Wire
 ///     POST   /standin/customers/C/react|create_topic|delete_topic|pay|inline_query
 ///     POST   /standin/customers/C/open                  a `/start` for which no update is sent
 ///     GET    /standin/chats/B/C                         the chat as the customer sees it
+///     POST   /standin/accounts/B/C/ACTION               C's Business account: `AccountControl`
+///     GET    /standin/accounts/B/C/PERSON               that account's chat with a person
+///     POST   /standin/groups/B                          {title, creator, supergroup?, forum?}
+///     POST   /standin/groups/B/CHAT/ACTION              see `GroupControl`
 ///     GET    /standin/translation/NAME                  POST {fault}: see `FakeTranslator`
 ///
 /// B is a bot's username, number or token, C a customer's number. With `group`, a negative chat
 /// ID, the customer acts in that group.
+///
+/// The response to an ACTION lists the `updates` that it caused. With `intercept`, they are not
+/// queued for the bot.
 struct ControlAPI {
     let world: World
 
@@ -69,12 +79,46 @@ struct ControlAPI {
                 throw ControlError(404, "no such chat")
             }
             return Self.json(chat)
+        case (.get, "accounts", 4):
+            let account = try bot(path[1]).account(of: world.customer(try Self.number(path[2])))
+            let person = try Self.number(path[3])
+            let more: [JSONValue.Member] = [
+                .init("paused", .bool(account.paused.contains(person))),
+                .init("read_up_to", account.readUpTo[person].map { .int($0) } ?? nil),
+            ]
+            let chat = Self.json(account.chat(with: world.customer(person)))
+            return .object((chat.members ?? []) + more)
+        case (.post, "accounts", 4):
+            let account = try bot(path[1]).account(of: world.customer(try Self.number(path[2])))
+            return try withUpdates(of: account.bot, body) { () throws(ControlError) in
+                try AccountControl(account: account, body: body).act(path[3])
+            }
+        case (.post, "groups", 2): return try GroupControl.create(for: try bot(path[1]), body)
+        case (.post, "groups", 4):
+            guard let group = try bot(path[1]).conversations[try Self.number(path[2])]?.group else {
+                throw ControlError(404, "no such group")
+            }
+            return try withUpdates(of: group.bot, body) { () throws(ControlError) in
+                try GroupControl(group: group, body: body).act(path[3])
+            }
         case (.get, "translation", 2): return .array(world.translator(named: path[1]).requests)
         case (.post, "translation", 2):
             world.translator(named: path[1]).fault = body
             return body
         default: throw ControlError(404, "no such endpoint under /standin")
         }
+    }
+
+    /// The result of an action, with the updates that the action caused.
+    private func withUpdates(
+        of bot: Bot, _ body: JSONValue, _ action: () throws(ControlError) -> JSONValue
+    ) throws(ControlError) -> JSONValue {
+        var result: JSONValue = [:]
+        let intercepts = body["intercept"]?.bool == true
+        let updates = try bot.recordingUpdates(intercepts: intercepts) { () throws(ControlError) in
+            result = try action()
+        }
+        return .object((result.members ?? []) + [.init("updates", .array(updates))])
     }
 
     private func bot(_ name: String) throws(ControlError) -> Bot {
@@ -138,18 +182,23 @@ struct ControlAPI {
             "force_reply": chat.forcedReply.map { .int($0) } ?? nil,
             "commands": CommandMethods.visible(to: chat.customer, of: chat.bot),
             "action_topic": chat.actionTopic.map { .int($0) } ?? nil,
-            "messages": .array(chat.messages.map { json($0) }),
+            "messages": .array(chat.messages.map { json($0, in: chat) }),
         ]
     }
 
-    static func json(_ message: ChatMessage) -> JSONValue {
+    static func json(_ message: ChatMessage, in chat: Conversation? = nil) -> JSONValue {
+        let isFromOwner = message.sender != nil && message.sender === chat?.account?.owner
         var members: [JSONValue.Member] = [
             .init("message_id", .int(message.id)),
-            .init("from", message.isFromBot ? "bot" : "customer"),
+            .init("from", message.isFromBot ? "bot" : isFromOwner ? "owner" : "customer"),
             .init("date", .int(message.date)), .init("kind", .text(message.content.kind)),
             .init("text", .text(message.text)), .init("edited", .bool(message.editDate != nil)),
             .init("deleted", .bool(message.isDeleted)),
         ]
+        if let chat, chat.group != nil {
+            let sender = JSONValue.object(message.senderFields(in: chat))
+            members.append(.init("author", (sender["sender_chat"] ?? sender["from"])?["id"] ?? nil))
+        }
         if let replyTo = message.replyTo { members.append(.init("reply_to", .int(replyTo))) }
         if let topic = message.topic { members.append(.init("topic", .int(topic))) }
         if let entities = message.entities { members.append(.init("entities", entities)) }

@@ -76,7 +76,7 @@ struct CustomerControl {
     }
 
     /// `{message_id, text}`, or what `send` takes with a `kind`.
-    private func edit(in chat: Conversation) throws(ControlError) -> JSONValue {
+    func edit(in chat: Conversation) throws(ControlError) -> JSONValue {
         let text = body["text"]?.text ?? body["caption"]?.text
         var new: ChatMessage.Content?
         if let kind = body["kind"]?.text { new = try content(kind, chat.bot) }
@@ -90,13 +90,21 @@ struct CustomerControl {
     }
 
     /// `{text}`, `{start}` or `{kind, caption?, bytes?, file_name?, mime_type?, size?, value?}`.
-    /// Each may have a `topic`, a `date` and further `fields` of the Bot API's message.
-    private func send(in chat: Conversation) throws(ControlError) -> JSONValue {
+    /// Each may have a `topic`, a `date`, a `reply_to` with a `quote`, and further `fields` of the
+    /// Bot API's message. `author` names a sender other than the chat's customer.
+    func send(
+        in chat: Conversation, as author: Conversation.Envelope = .init()
+    ) throws(ControlError) -> JSONValue {
         let replyTo = body["reply_to"]?.int
+        let original = replyTo.flatMap(chat.message)
         let group = body["media_group_id"]?.text
-        let envelope = Conversation.Envelope(
-            topic: body["topic"]?.int, date: body["date"]?.int,
-            fields: body["fields"]?.members ?? [])
+        var envelope = author
+        envelope.topic = body["topic"]?.int ?? (chat.group == nil ? nil : original?.topic)
+        envelope.date = body["date"]?.int
+        envelope.fields += body["fields"]?.members ?? []
+        if let quote = body["quote"]?.text {
+            envelope.fields.append(.init("quote", try Self.quote(quote, of: original)))
+        }
         if let topic = envelope.topic, !chat.topics.contains(topic) {
             throw ControlError(404, "no such topic")
         }
@@ -114,6 +122,16 @@ struct CustomerControl {
             try content(kind, chat.bot), text: body["caption"]?.text ?? "", replyTo: replyTo,
             mediaGroup: group, envelope: envelope)
         return Self.result(sent)
+    }
+
+    private static func quote(
+        _ part: Text, of original: ChatMessage?
+    ) throws(ControlError) -> JSONValue {
+        let units = Array((original?.text ?? "").string.utf16)
+        guard let range = units.firstRange(of: Array(part.string.utf16)) else {
+            throw ControlError(400, "quote must be a part of the message reply_to")
+        }
+        return ["text": .text(part), "position": .int(Int64(range.lowerBound)), "is_manual": true]
     }
 
     private func content(

@@ -9,6 +9,18 @@ final class Bot {
     unowned let world: World
     /// By chat ID.
     private(set) var conversations: [Int64: Conversation] = [:]
+    /// The Business accounts that are or were connected, by owner.
+    private(set) var accounts: [Int64: BusinessAccount] = [:]
+    /// The people whom the bot has seen in a group or a Business chat.
+    var knownUsers: Set<Int64> = []
+    /// BotFather's switches.
+    var isPrivacyModeOn = true
+    var joinsGroups = true
+    var connectsToBusiness = false
+    /// The latest calls with all their arguments; nil unless they are being recorded.
+    var requests: [JSONValue]?
+    /// Set while `recordingUpdates` runs.
+    private var recording: (updates: [JSONValue], intercepts: Bool)?
     /// Files by id.
     let files = FileShelf()
     /// What was asked to go wrong.
@@ -51,7 +63,7 @@ final class Bot {
     var commands: [String: JSONValue] = [:]
     /// The network's round trip to this bot. Requests and responses are each delayed by half of it.
     var roundTrip = Duration.zero
-    /// Whether `--chat-rate` and `--bot-rate` apply.
+    /// Whether `--chat-rate`, `--bot-rate` and the limit of groups apply.
     var isRateLimited = true
     /// How many updates there were.
     private(set) var createdUpdates = 0
@@ -75,15 +87,26 @@ final class Bot {
         let chat: Int64
         /// The machine's clock since the start.
         let milliseconds: Int64
+        /// Empty for a call that the bot makes in its own name.
+        let businessConnection: Text
+        let topic: Int64?
     }
 
     /// The most calls kept.
     static let maxCalls = 10_000
 
     /// Notes a call that came.
-    func note(call method: String, chat: Int64) {
-        let milliseconds = Int64(world.clock.machineSeconds * 1000)
-        calls.append(ChatCall(method: method, chat: chat, milliseconds: milliseconds))
+    func note(call method: String, _ arguments: Arguments) {
+        requests?.append(arguments.description(method: method))
+        if let count = requests?.count, count > Self.maxCalls {
+            requests?.removeFirst(Self.maxCalls / 10)
+        }
+        guard let chat = arguments.int("chat_id") else { return }
+        calls.append(
+            ChatCall(
+                method: method, chat: chat, milliseconds: Int64(world.clock.machineSeconds * 1000),
+                businessConnection: arguments["business_connection_id"],
+                topic: arguments.int("message_thread_id")))
         if calls.count > Self.maxCalls { calls.removeFirst(Self.maxCalls / 10) }
     }
 
@@ -117,12 +140,33 @@ final class Bot {
         return conversation
     }
 
-    /// A group that the bot administers, in which `member` acts next.
+    /// The Business account of a person, which need not be connected.
+    func account(of owner: Customer) -> BusinessAccount {
+        let account = accounts[owner.id] ?? BusinessAccount(owner: owner, bot: self)
+        accounts[owner.id] = account
+        return account
+    }
+
+    /// Creates a group that the bot is not in yet.
+    func addGroup(id: Int64, title: Text, isSupergroup: Bool, creator: Customer) -> Group {
+        let group = Group(
+            id: id, title: title, isSupergroup: isSupergroup, creator: creator, bot: self)
+        conversations[id] = group.chat
+        return group
+    }
+
+    /// A group in which `member` acts next. A new one has the bot as an administrator.
     func group(_ id: Int64, member: Customer) -> Conversation {
-        let conversation = conversations[id] ?? Conversation(customer: member, bot: self, group: id)
-        conversations[id] = conversation
-        conversation.customer = member
-        return conversation
+        if let chat = conversations[id] {
+            chat.customer = member
+            chat.group?.admit(member)
+            return chat
+        }
+        let group = addGroup(id: id, title: "Customers", isSupergroup: true, creator: member)
+        _ = recordingUpdates(intercepts: true) {
+            group.setBotMembership(.administrator, by: member)
+        }
+        return group.chat
     }
 
     /// Runs an action after the time that a packet takes between Telegram and this bot.
@@ -137,17 +181,19 @@ final class Bot {
         return nextMessageID
     }
 
-    /// Counts one message to a conversation; the seconds to wait when there were too many.
-    func admitMessage(to conversation: Conversation) -> Int? {
+    /// Counts one call that sends `count` messages; the seconds to wait when there were too many.
+    func admitMessages(_ count: Int, to conversation: Conversation) -> Int? {
         guard isRateLimited else { return nil }
         let options = world.options
         let now = world.clock.machineSeconds
         let wait = max(
             sendRate.wait(options.botRate, now: now),
-            conversation.rate.wait(options.chatRate, now: now))
+            conversation.rate.wait(options.chatRate, now: now),
+            conversation.group?.sendLimit.wait(for: count, now: now) ?? 0)
         if wait > 0 { return max(1, Int(wait.rounded(.up))) }
         if options.botRate.perSecond > 0 { sendRate.take() }
         if options.chatRate.perSecond > 0 { conversation.rate.take() }
+        conversation.group?.sendLimit.take(count, now: now)
         return nil
     }
 
@@ -173,10 +219,25 @@ final class Bot {
         return allowedUpdates.contains(kind)
     }
 
-    /// Queues an update and gives its number; nil when its kind is not wanted.
+    /// Runs an action and returns the updates that it causes. Intercepted updates are not queued
+    /// and have no ID, because the caller delivers them.
+    func recordingUpdates<Failure>(
+        intercepts: Bool, _ action: () throws(Failure) -> Void
+    ) throws(Failure) -> [JSONValue] {
+        recording = ([], intercepts)
+        defer { recording = nil }
+        try action()
+        return recording?.updates ?? []
+    }
+
+    /// Queues an update and gives its number; nil when it is not wanted, or is intercepted.
     @discardableResult
     func push(_ kind: Text, _ value: JSONValue, queue: Int64, lifetime: Double) -> Int64? {
         guard wants(kind) else { return nil }
+        if recording?.intercepts == true {
+            recording?.updates.append(.object([.init(kind, value)]))
+            return nil
+        }
         let now = world.clock.seconds
         if pending.isEmpty, lastUpdateAt > 0, now - lastUpdateAt > 7 * 86_400 {
             // After a week's quiet Telegram starts again from a random number.
@@ -189,6 +250,8 @@ final class Bot {
             id: nextUpdateID, kind: kind,
             fields: json.bytes + [UInt8(ascii: ":")] + value.serialized(), queue: queue,
             expiresAt: now + lifetime)
+        recording?.updates.append(
+            .object([.init("update_id", .int(update.id)), .init(kind, value)]))
         nextUpdateID += 1
         createdUpdates += 1
         pending[update.id] = update

@@ -1,7 +1,7 @@
 import Telegram
 import Wire
 
-/// A message in a private chat or a group.
+/// A message in any kind of chat.
 struct ChatMessage {
     let id: Int64
     let isFromBot: Bool
@@ -24,8 +24,13 @@ struct ChatMessage {
     var fields: [JSONValue.Member] = []
     /// The customer's reactions.
     var reactions: JSONValue = []
-    /// The member who wrote it, in a group.
+    /// The person who wrote it, unless the bot did or `senderChat` is set.
     var sender: Customer?
+    var senderChat: SenderChat?
+    /// The first message of its chain of replies, in a supergroup that is not a forum.
+    var thread: Int64?
+    /// Whether Telegram wrote it, to record an event in a group.
+    var isService = false
     /// The payload of an invoice, which only the payment reveals.
     var invoicePayload: Text?
 
@@ -57,17 +62,16 @@ struct ChatMessage {
 
     /// The message as the Bot API shows it; a reply shows the message that it answers.
     func json(in conversation: Conversation, showsReply: Bool = true) -> JSONValue {
-        var members: [JSONValue.Member] = [
-            .init("message_id", .int(id)),
-            .init(
-                "from",
-                isFromBot ? conversation.bot.userJSON : (sender ?? conversation.customer).userJSON),
-            .init("chat", conversation.chatJSON), .init("date", .int(date)),
-        ]
-        if let editDate { members.append(.init("edit_date", .int(editDate))) }
-        if let topic {
-            members += [.init("message_thread_id", .int(topic)), .init("is_topic_message", true)]
+        var members: [JSONValue.Member] = []
+        if let account = conversation.account {
+            members.append(.init("business_connection_id", .text(account.connectionID)))
+            if isFromBot { members.append(.init("sender_business_bot", conversation.bot.userJSON)) }
         }
+        members.append(.init("message_id", .int(id)))
+        members += senderFields(in: conversation)
+        members += [.init("chat", conversation.chatJSON), .init("date", .int(date))]
+        if let editDate { members.append(.init("edit_date", .int(editDate))) }
+        if let thread = topic ?? thread { members.append(.init("message_thread_id", .int(thread))) }
         members += fields
         // A message in a topic that replies to nothing else replies to the topic's creation.
         if showsReply, let replyTo = replyTo ?? topic, replyTo != id,
@@ -92,6 +96,14 @@ struct ChatMessage {
             members.append(.init(kind, value))
         }
         if let replyMarkup { members.append(.init("reply_markup", replyMarkup)) }
+        if topic != nil { members.append(.init("is_topic_message", true)) }
         return .object(members)
+    }
+
+    /// `from` and the fields that go with it. In a Business chat, the bot writes as the owner.
+    func senderFields(in conversation: Conversation) -> [JSONValue.Member] {
+        if let senderChat { return senderChat.fields(in: conversation) }
+        let person = isFromBot ? conversation.account?.owner : sender
+        return [.init("from", person?.userJSON ?? conversation.bot.userJSON)]
     }
 }

@@ -1,11 +1,11 @@
 import Wire
 
-/// The private chat of one customer with one bot, or a group that the bot is in.
+/// The messages of one chat: a customer's with the bot or with a Business account, or a group's.
 final class Conversation {
     /// In a group, the member who acted last.
     var customer: Customer
-    /// The chat ID of a group.
-    let group: Int64?
+    let group: Group?
+    let account: BusinessAccount?
     /// The rows of the reply keyboard that the customer sees.
     private(set) var keyboard: JSONValue?
     /// Whether the customer's app hides that keyboard after a press.
@@ -33,22 +33,49 @@ final class Conversation {
     /// The most actions kept.
     static let maxActions = 100
 
-    init(customer: Customer, bot: Bot, group: Int64? = nil) {
+    init(customer: Customer, bot: Bot, group: Group? = nil, account: BusinessAccount? = nil) {
         self.customer = customer
         self.group = group
+        self.account = account
         self.bot = bot
         let world = bot.world
         rate = RateBucket(world.options.chatRate, now: world.clock.machineSeconds)
     }
 
     /// The chat as the Bot API shows it.
-    var chatJSON: JSONValue {
-        guard let group else { return customer.chatJSON }
-        return ["id": .int(group), "title": "Customers", "type": "supergroup"]
+    var chatJSON: JSONValue { group?.json ?? customer.chatJSON }
+
+    /// The Bot API's `AcceptedGiftTypes`.
+    static func giftTypes(accepted: Bool) -> JSONValue {
+        let kinds: [Text] = [
+            "unlimited_gifts", "limited_gifts", "unique_gifts", "premium_subscription",
+            "gifts_from_channels",
+        ]
+        return .object(kinds.map { .init($0, .bool(accepted)) })
     }
 
-    /// The queue of the chat's messages at the webhook.
-    private var queue: Int64 { group ?? customer.id }
+    /// The number of the next message.
+    func takeMessageID() -> Int64 {
+        group?.takeMessageID() ?? account?.takeMessageID() ?? bot.takeMessageID()
+    }
+
+    /// The thread of a reply to this message. Only supergroups that are not forums have threads.
+    func thread(ofReplyTo id: Int64?) -> Int64? {
+        guard let group, group.isSupergroup, !group.isForum else { return nil }
+        return id.flatMap(message).map { $0.thread ?? $0.id }
+    }
+
+    /// Notifies the bot of a new or edited message if Telegram would; returns the update's ID.
+    private func announce(_ message: ChatMessage, isEdit: Bool) -> Int64? {
+        let prefix = isEdit ? "edited_" : ""
+        if let account {
+            return account.push(Text(prefix + "business_message"), message.json(in: self), in: self)
+        }
+        if group?.delivers(message) == false { return nil }
+        return bot.push(
+            Text(prefix + "message"), message.json(in: self), queue: group?.id ?? customer.id,
+            lifetime: 86_400)
+    }
 
     /// The message with this number.
     func message(_ id: Int64) -> ChatMessage? { index(of: id).map { messages[$0] } }
@@ -98,6 +125,11 @@ final class Conversation {
         var date: Int64?
         var fields: [JSONValue.Member] = []
         var makesUpdate: Bool = true
+        /// The author; nil for the chat's `customer`.
+        var sender: Customer?
+        var senderChat: SenderChat?
+        var isFromBot: Bool = false
+        var isService: Bool = false
     }
 
     /// The customer sends something: the update goes to the bot.
@@ -110,20 +142,23 @@ final class Conversation {
         forcedReply = nil
         // Telegram reports a refund as a message from the bot.
         var message = ChatMessage(
-            id: bot.takeMessageID(), isFromBot: content.kind == "refunded_payment",
+            id: takeMessageID(),
+            isFromBot: envelope.isFromBot || content.kind == "refunded_payment",
             date: envelope.date ?? bot.world.clock.unixTime,
             content: content, text: text, entities: ChatMessage.commands(in: text, content),
             replyTo: replyTo, mediaGroup: mediaGroup, topic: envelope.topic,
-            fields: envelope.fields, sender: group == nil ? nil : customer)
+            fields: envelope.fields, sender: envelope.sender ?? customer,
+            senderChat: envelope.senderChat, thread: thread(ofReplyTo: replyTo),
+            isService: envelope.isService)
+        if let account, message.sender === customer {
+            account.lastIncoming[customer.id] = message.date
+        }
         if content.kind == "forum_topic_created" {
             message.topic = message.id
             topics.insert(message.id)
         }
         append(message)
-        guard envelope.makesUpdate else { return (message, nil) }
-        let update = bot.push(
-            "message", message.json(in: self), queue: queue, lifetime: 86_400)
-        return (message, update)
+        return (message, envelope.makesUpdate ? announce(message, isEdit: false) : nil)
     }
 
     /// The customer presses Start, perhaps on a link with a payload.
@@ -139,7 +174,8 @@ final class Conversation {
     func customerEdits(
         _ id: Int64, text: Text, content: ChatMessage.Content? = nil
     ) -> (message: ChatMessage, update: Int64?)? {
-        guard message(id)?.isFromBot == false else { return nil }
+        // The owner of a Business account can also edit what the bot wrote in their name.
+        guard account != nil || message(id)?.isFromBot == false else { return nil }
         let date = bot.world.clock.unixTime
         let changed = change(id) {
             $0.text = text
@@ -147,10 +183,7 @@ final class Conversation {
             $0.entities = ChatMessage.commands(in: text, $0.content)
             $0.editDate = date
         }
-        guard let changed else { return nil }
-        let update = bot.push(
-            "edited_message", changed.json(in: self), queue: queue, lifetime: 86_400)
-        return (changed, update)
+        return changed.map { ($0, announce($0, isEdit: true)) }
     }
 
     /// The customer deletes a topic with its messages. Telegram does not notify the bot.

@@ -27,3 +27,28 @@ struct RateBucket {
     /// Takes a token that `wait` found.
     mutating func take() { level -= 1 }
 }
+
+/// Telegram's limit of 20 messages to one group in any minute, in the machine's seconds.
+struct GroupSendLimit {
+    static let messages = 20
+    static let seconds = 60.0
+
+    /// When each of the latest messages stops counting, earliest first.
+    private var expiries: [Double] = []
+
+    /// The seconds until this many more messages may be sent; 0 if they may be sent now.
+    func wait(for count: Int, now: Double) -> Double {
+        let excess = expiries.count + count - Self.messages
+        return excess > 0 ? max(0, expiries[excess - 1] - now) : 0
+    }
+
+    mutating func take(_ count: Int, now: Double) {
+        expiries += repeatElement(now + Self.seconds, count: count)
+        expiries.removeFirst(max(0, expiries.count - Self.messages))
+    }
+
+    /// Refuses every message until this time.
+    mutating func useUp(until time: Double) {
+        expiries = Array(repeating: time, count: Self.messages)
+    }
+}

@@ -14,6 +14,7 @@ final class World {
     private(set) var bots: [Bot] = []
     private var botsByToken: [Text: Bot] = [:]
     private var customers: [Int64: Customer] = [:]
+    private var groupCount: Int64 = 0
     private var demo: Demo?
     private var translators: [String: FakeTranslator] = [:]
     /// Calls of the Bot API by method in lower case, unknown ones under "unknown".
@@ -84,6 +85,12 @@ final class World {
 
     /// An ID for a button press, an inline query or a checkout.
     func newQueryID() -> Text { Text("\(UInt64.random(in: 1 << 60..<1 << 62, using: &random))") }
+
+    /// A chat ID that no group has yet.
+    func newGroupID(isSupergroup: Bool) -> Int64 {
+        groupCount += 1
+        return (isSupergroup ? Group.supergroupBase - 2_000_000_000 : -4_000_000_000) - groupCount
+    }
 
     // MARK: Customers
 
