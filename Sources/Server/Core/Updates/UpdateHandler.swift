@@ -29,6 +29,7 @@ final class UpdateHandler {
     private let loop: EventLoop
     private let log: Log
     private let callbackAnswers: CallbackAnswers
+    private let chatIntake: ChatIntake
     /// Unsealed webhook secrets, by project.
     private var webhookSecrets: [ProjectID: Text] = [:]
     /// Projects known to be active, so that an ordinary message needs no look at `state`.
@@ -43,6 +44,7 @@ final class UpdateHandler {
     ) {
         (self.node, self.clicks, self.moderation) = (node, clicks, moderation)
         (loop, log, callbackAnswers) = (services.loop, services.log, services.callbackAnswers)
+        chatIntake = ChatIntake(node: node, lookups: services.connections)
     }
 
     var state: RoutingState { _read { yield node.state } }
@@ -90,10 +92,15 @@ final class UpdateHandler {
             return refuse(source, problem.sentence)
         }
         guard !node.isOverloaded, !node.isStopping else { return refuse(source, "busy") }
+        if case .other(let kind) = update.content, node.level >= .fifth,
+            let content = ChatUpdate(kind: kind, body: body)
+        {
+            return receive(content, of: update, body: body, in: project, from: source)
+        }
         if node.hasParkedUpdates, !source.isParked, let chat = update.chat(in: project),
             state.hasParkedUpdates(of: chat)
         {
-            return park(body, of: project, from: source)
+            return park(body, id: update.id, of: chat, from: source)
         }
         if let id = unreadSession(completing: update, in: project) {
             let loan = node.makeLoan()
@@ -101,7 +108,7 @@ final class UpdateHandler {
                 [id]
             } completion: { [self] isRead in
                 guard loan.damaged.isEmpty else {
-                    return park(body, of: project, from: source)
+                    return park(body, id: update.id, of: update.chat(in: project), from: source)
                 }
                 guard isRead else { return finish(source, Self.unavailable("busy")) }
                 receive(update, body: body, of: project, from: source)
@@ -120,8 +127,15 @@ final class UpdateHandler {
             // A program's button for a person also works after the program is gone.
             asksForPerson = data == BotButton.agent && node.level >= .fifth
         case .message(let message):
-            if message.text.utf8.first == UInt8(ascii: "/"), message.start == nil {
-                inbound.stop = state.stopRequest(in: message, to: project)
+            if message.text.utf8.first == UInt8(ascii: "/") {
+                if message.start == nil {
+                    inbound.stop = state.stopRequest(in: message, to: project)
+                } else if case .text = message.start, state.isManageBotPress(message, in: project) {
+                    inbound = InboundUpdate(
+                        project: project, updateID: update.id,
+                        content: .unsupported(kind: "message"))
+                    break
+                }
             }
             guard message.extras.replyTo != 0 else { break }
             inbound.repliedButton = broadcastButton(repliedToBy: update)
@@ -131,10 +145,65 @@ final class UpdateHandler {
         inbound.payment = payment(in: update)
         let hasProgram = hasProgram(project)
         let sequel = hasProgram ? Sequel(besideProgram: update) : Sequel(of: update)
-        let (id, isTruncated) = (update.id, update.isTruncated)
-        submit(inbound, forProgram: hasProgram || asksForPerson ? (body, presser(in: update)) : nil)
-        {
-            [self] answer in
+        submit(
+            inbound, forProgram: hasProgram || asksForPerson ? (body, presser(in: update)) : nil,
+            completion: settle(
+                inbound, body: body, isTruncated: update.isTruncated, sequel, from: source))
+    }
+
+    /// Commits an update of a Business account or a group.
+    private func receive(
+        _ content: ChatUpdate, of update: Update, body: [UInt8], in project: ProjectID,
+        from source: UpdateSource
+    ) {
+        var pending = PendingChatUpdate(content, id: update.id, of: project)
+        // The leader polls one update at a time, and need not confirm a setting that is off.
+        if case .polling = source {
+            pending.isStateCurrent = state.project(project)?.settings.chats.isOn != true
+        }
+        chatIntake.resolve(pending) { [self] resolution in
+            var inbound = InboundUpdate(
+                project: project, updateID: update.id,
+                content: self.content(of: update, in: project))
+            var (sequel, isTruncated) = (Sequel?.none, update.isTruncated)
+            switch resolution {
+            case .retry(let why): return refuse(source, why)
+            case .nothing(let isServed): if !isServed { sequel = Sequel(of: update) }
+            case .content(let converted):
+                inbound.content = converted
+                if case .message(let message, _) = content,
+                    case .written(let written) = message.content
+                {
+                    if !written.isSupported { sequel = .countUnsupported(kind: written.kind) }
+                    isTruncated = isTruncated || message.isTruncated
+                }
+            }
+            if node.hasParkedUpdates, !source.isParked, let chat = inbound.chat,
+                state.hasParkedUpdates(of: chat)
+            {
+                return park(body, id: update.id, of: chat, from: source)
+            }
+            if moderation.mayModerate(project), let text = inbound.content.text {
+                inbound.verdict = moderation.verdict(on: text, .inbound, in: project)
+            }
+            let hasProgram = hasProgram(project)
+            submit(
+                inbound, forProgram: hasProgram ? (body, nil) : nil,
+                mayBeDiscarded: state.discards(inbound),
+                completion: settle(
+                    inbound, body: body, isTruncated: isTruncated, hasProgram ? nil : sequel,
+                    from: source))
+        }
+    }
+
+    /// The completion that reports the outcome of an update's command to its source.
+    @inline(__always)
+    private func settle(
+        _ update: borrowing InboundUpdate, body: [UInt8], isTruncated: Bool, _ sequel: Sequel?,
+        from source: UpdateSource
+    ) -> (Answer) -> Void {
+        let (id, project, chat) = (update.updateID, update.project, update.chat)
+        return { [self] answer in
             switch answer {
             case .applied(_, .done(let result)):
                 node.metrics.count(.updatesAccepted)
@@ -152,8 +221,8 @@ final class UpdateHandler {
                 // Telegram keeps the update, and delivers it if the project is restored in time.
                 finish(source, Self.unavailable("the project is being archived"))
             case .applied(_, .refused(.wrongState)):
-                // The next attempt includes the program's copy.
-                finish(source, Self.unavailable("the project has just got a bot program"))
+                // The next attempt includes the program's copy, or finds the chat's new status.
+                finish(source, Self.unavailable("the project's bot program or chats have changed"))
             case .applied(_, .refused(let refusal)):
                 sayNotTaken(id, of: project, "\(refusal)")
                 finish(source, Self.accepted)
@@ -163,7 +232,7 @@ final class UpdateHandler {
                 node.metrics.count(.updatesTooLarge)
                 sayNotTaken(id, of: project, "the update exceeds the maximum log entry size")
                 finish(source, Self.accepted)
-            case .refused(.damaged): park(body, of: project, from: source)
+            case .refused(.damaged): park(body, id: id, of: chat, from: source)
             case .refused(.noRoom):
                 refuse(source, Problem.disksFull.sentence)
             case .refused(let why):
@@ -176,19 +245,18 @@ final class UpdateHandler {
 
     /// Keeps an update that needs a damaged session, because Telegram would hold back other
     /// customers' updates behind it.
-    private func park(_ body: [UInt8], of project: ProjectID, from source: UpdateSource) {
+    private func park(_ body: [UInt8], id: Int64, of chat: Routing.Chat?, from source: UpdateSource)
+    {
         let why = "the customer's session is damaged on this node"
         if source.isParked { return finish(source, Self.unavailable(why)) }
-        guard let update = try? Update.decode(body), let chat = update.chat(in: project),
-            node.level >= .fifth
-        else { return refuse(source, why) }
-        node.submit(.parking(.park(ParkedUpdate(chat, updateID: update.id, body: body)))) {
+        guard let chat, node.level >= .fifth else { return refuse(source, why) }
+        node.submit(.parking(.park(ParkedUpdate(chat, updateID: id, body: body)))) {
             [self] answer in
             switch answer {
             case .applied(_, .done):
                 log.warning(
                     "update parked until its session is repaired",
-                    ["project": .count(project.rawValue), "update": .number(update.id)])
+                    ["project": .count(chat.project.rawValue), "update": .number(id)])
                 finish(source, Self.accepted)
             case .applied(_, .duplicate): finish(source, Self.accepted)
             case .applied, .refused, .unknown, .readable:
@@ -198,15 +266,16 @@ final class UpdateHandler {
     }
 
     /// Submits an update without the content that would be discarded, which no erasure could find.
+    /// With `mayBeDiscarded`, even a message or an update for a program is examined for that.
     private func submit(
         _ update: InboundUpdate, forProgram raw: (body: [UInt8], presser: Presser?)?,
-        completion: @escaping (Answer) -> Void
+        mayBeDiscarded: Bool = false, completion: @escaping (Answer) -> Void
     ) {
-        if let raw, isActive(update.project) {
+        if let raw, !mayBeDiscarded, isActive(update.project) {
             let command = programCommand(for: update, presser: raw.presser, body: raw.body)
             return node.submit(command, completion: completion)
         }
-        if update.mayOpenSession, isActive(update.project) {
+        if update.mayOpenSession, !mayBeDiscarded, isActive(update.project) {
             return node.submit(.update(update), completion: completion)
         }
         guard state.discards(update) else {
@@ -219,7 +288,10 @@ final class UpdateHandler {
             if let refusal = state.lifecycle(of: .project(update.project))?.refusal {
                 return completion(.applied(index: index, .refused(refusal)))
             }
-            node.submit(.update(state.storedPart(of: update)), completion: completion)
+            let command = raw.map {
+                programCommand(for: update, presser: $0.presser, body: $0.body)
+            }
+            node.submit(command ?? .update(state.storedPart(of: update)), completion: completion)
         }
     }
 
