@@ -49,9 +49,15 @@ package protocol UpdateReceiver: AnyObject {
 }
 
 extension RoutingState {
+    /// The kinds of updates that a project's agents need.
+    package func neededUpdateKinds(of project: ProjectID) -> [Text] {
+        let hasAccounts = self.project(project)?.settings.chats.business == true
+        return WebhookSettings.neededUpdates + (hasAccounts ? ChatUpdate.businessKinds : [])
+    }
+
     /// The kinds of updates to request from Telegram: those for agents, and a bot program's.
     func updateKinds(of project: ProjectID) -> [Text] {
-        let needed = WebhookSettings.neededUpdates
+        let needed = neededUpdateKinds(of: project)
         return needed + programUpdateKinds(of: project).filter { !needed.contains($0) }
     }
 }

@@ -43,9 +43,12 @@ package final class BotInquiries {
         self.client = client
     }
 
-    /// Asks about a project's bot; the completion is called once, on a later turn.
-    package func ask(about project: ProjectID, token: Text, completion: @escaping (Answers) -> Void)
-    {
+    /// Asks about a project's bot; the completion is called once, on a later turn. `needed` are the
+    /// kinds of updates that its webhook should get.
+    package func ask(
+        about project: ProjectID, token: Text, needed: [Text],
+        completion: @escaping (Answers) -> Void
+    ) {
         if let inquiry = inquiries[project] {
             guard !inquiry.askers.isEmpty else {
                 // The calls of an inquiry that ran out of patience are still under way.
@@ -61,7 +64,9 @@ package final class BotInquiries {
             self?.took(project) { $0.bot = answer }
         }
         client.call(.getWebhookInfo, token: token) { [weak self] result in
-            let answer = BotInquiries.read(result) { WebhookInfo($0).map(BotInquiries.webhook) }
+            let answer = BotInquiries.read(result) {
+                WebhookInfo($0).map { BotInquiries.webhook($0, needed: needed) }
+            }
             self?.took(project) { $0.webhook = answer }
         }
     }
@@ -116,7 +121,7 @@ package final class BotInquiries {
         }
     }
 
-    private static func webhook(_ info: WebhookInfo) -> CheckupEvidence.Webhook {
+    private static func webhook(_ info: WebhookInfo, needed: [Text]) -> CheckupEvidence.Webhook {
         let error = info.lastErrorDate.map { seconds in
             CheckupEvidence.Webhook.LastError(
                 at: LogTime(telegram: seconds),
@@ -124,7 +129,7 @@ package final class BotInquiries {
         }
         var webhook = CheckupEvidence.Webhook(
             url: shown(info.url), pending: info.pendingUpdates, lastError: error)
-        webhook.missingUpdates = info.missingUpdates
+        webhook.missingUpdates = info.missingUpdates(of: needed)
         return webhook
     }
 

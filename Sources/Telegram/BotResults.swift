@@ -37,9 +37,9 @@ public struct WebhookInfo: Hashable, Sendable {
     /// The kinds of updates that Telegram sends; nil for its default list.
     public var allowedUpdates: [Text]?
 
-    /// The kinds that Roundhouse handles and Telegram does not send.
-    public var missingUpdates: [Text] {
-        WebhookSettings.neededUpdates.filter { kind in
+    /// Those of the needed kinds that Telegram does not send.
+    public func missingUpdates(of needed: [Text]) -> [Text] {
+        needed.filter { kind in
             allowedUpdates.map { !$0.contains(kind) } ?? (kind == "message_reaction")
         }
     }

@@ -26,7 +26,9 @@ struct CheckupHandlers: Handlers {
         guard let token = secrets.botToken(of: project) else {
             return respondCheckup(project.id, (bot: .noToken, webhook: .noToken), call)
         }
-        botInquiries.ask(about: project.id, token: token) { respondCheckup(project.id, $0, call) }
+        botInquiries.ask(
+            about: project.id, token: token, needed: state.neededUpdateKinds(of: project.id)
+        ) { respondCheckup(project.id, $0, call) }
     }
 
     private func respondCheckup(

@@ -172,7 +172,9 @@ struct IntakeHandlers: Handlers {
             case .success(let info):
                 let owner = frontDoor.owner(of: info.url, project: project.id)
                 view.foreign = owner == .unknown || owner == .otherProgram
-                view.take(info, owners: frontDoor.view.owners(of: info.url, project: project.id))
+                view.take(
+                    info, owners: frontDoor.view.owners(of: info.url, project: project.id),
+                    needed: state.neededUpdateKinds(of: project.id))
                 view.url = shownWebhook(info.url, of: project.id, to: call.caller)
             }
             call.respond(view)
@@ -233,9 +235,9 @@ extension API {
             entrances = state.nodeURLs.map { Entrance(node: $0.node, url: $0.url.string) }
         }
 
-        mutating func take(_ info: WebhookInfo, owners: [NodeID]) {
+        mutating func take(_ info: WebhookInfo, owners: [NodeID], needed: [Text]) {
             nodes = owners.map(\.rawValue)
-            if !info.url.isEmpty { missingUpdates = info.missingUpdates.map(\.string) }
+            if !info.url.isEmpty { missingUpdates = info.missingUpdates(of: needed).map(\.string) }
             pending = info.pendingUpdates
             lastError = info.lastErrorMessage?.string
             lastErrorAt = info.lastErrorDate.map { LogTime(telegram: $0).text }
