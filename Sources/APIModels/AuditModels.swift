@@ -98,7 +98,7 @@ extension API.AuditView.Subject {
             lifecycle = state.lifecycle(of: .agent(AgentID(number)))
             known = state.agent(AgentID(number))?.name.string
         case .enabledTwoFactor, .removedTwoFactor, .replacedRecoveryCodes, .usedRecoveryCode,
-            .endedSignIns, .changedPushDevices:
+            .endedSignIns, .changedPushDevices, .changedTelegramAccount:
             kind = "agent"
             known = state.agent(AgentID(number))?.name.string
         case .changedTwoFactorPolicy: kind = "cluster"
@@ -106,7 +106,7 @@ extension API.AuditView.Subject {
             .changedMenuDraft, .publishedMenu, .unpublishedMenu,
             .changedCustomerSchema, .changedOutcomeTypes, .changedSpend, .changedTranslation,
             .createdSegment, .changedSegment, .removedSegment, .exportedCustomers,
-            .importedCustomers,
+            .importedCustomers, .changedColleagues,
             .startedCustomerAction, .cancelledCustomerAction, .changedSubscription,
             .changedModeration, .storedFile, .deletedFile, .archivedProject, .restoredProject,
             .deletedProject:
@@ -114,6 +114,9 @@ extension API.AuditView.Subject {
             lifecycle = state.lifecycle(of: .project(ProjectID(number)))
             known = state.project(ProjectID(number))?.settings.name.string
         case .correctedOutcome: kind = "session"
+        case .changedChatTags:
+            kind = "chat"
+            known = state.connectedChat(ConnectedChatID(number))?.title.string
         case .createdBroadcast, .changedBroadcast, .removedBroadcast, .startedBroadcast,
             .pausedBroadcast, .resumedBroadcast, .cancelledBroadcast, .sentBroadcastTrial:
             kind = "broadcast"

@@ -481,6 +481,9 @@ extension RoutingState {
         if level >= .fifth { renameTagsInMenus(of: project, names) }
     }
 
+    /// A connected chat is deleted.
+    mutating func didRemoveChat(_ id: ConnectedChatID) { setChatTags([], of: id) }
+
     func featureRefusal(of settings: ProjectSettings, in project: ProjectID) -> Refusal? {
         settings.botProgram.enabled && hasMenu(project) ? .invalid(MenuCommand.conflict) : nil
     }

@@ -1,9 +1,10 @@
 import HTTP
+import Routing
 import Telegram
 import Wire
 
-/// Tells Telegram that a pressed button was noticed, so that the customer's app waits no longer.
-/// Loop's thread only.
+/// Tells Telegram that a pressed button was noticed, so that the customer's app waits no longer,
+/// and answers a start link that belongs to no session. Loop's thread only.
 ///
 /// The node that took the press does it once, after the press is in the log; nothing is kept of it
 /// and nothing is repeated: an app that gets no answer gives up waiting by itself.
@@ -34,11 +35,19 @@ package final class CallbackAnswers {
     package func answer(
         _ id: Text, notice: Text?, token: Text, completion: @escaping (Bool) -> Void
     ) {
-        guard underWay[token, default: 0] < Limits.underWay, id.utf8.count <= Limits.idBytes else {
-            return completion(false)
-        }
+        guard id.utf8.count <= Limits.idBytes else { return completion(false) }
+        call(.answerCallbackQuery(id: id, text: notice), token: token, completion: completion)
+    }
+
+    /// Sends a text to the private chat of a person who has just opened a start link.
+    package func answer(_ user: TelegramID, with text: Text, token: Text) {
+        call(.sendMessage(chat: Recipient(user.rawValue), text: text), token: token) { _ in }
+    }
+
+    private func call(_ method: BotMethod, token: Text, completion: @escaping (Bool) -> Void) {
+        guard underWay[token, default: 0] < Limits.underWay else { return completion(false) }
         underWay[token, default: 0] += 1
-        client.call(.answerCallbackQuery(id: id, text: notice), token: token) {
+        client.call(method, token: token) {
             [weak self] result in
             if let self, let count = underWay[token] {
                 underWay[token] = count > 1 ? count - 1 : nil

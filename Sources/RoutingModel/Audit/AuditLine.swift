@@ -25,6 +25,12 @@ public struct AuditLine: Hashable, Sendable {
         case endedSignIns = 240
         /// An account added, changed or removed a device for push notifications.
         case changedPushDevices = 140
+        /// An agent's Telegram account was linked or unlinked.
+        case changedTelegramAccount = 164
+        /// A project's colleague was listed, changed or removed.
+        case changedColleagues = 165
+        /// The customer tags of a Business account or group were changed.
+        case changedChatTags = 166
         /// A file was added to a project's store.
         case storedFile = 241
         /// A file was deleted from a project's store.

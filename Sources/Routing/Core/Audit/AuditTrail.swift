@@ -86,7 +86,8 @@ extension AuditTrail.Mark {
         self.init(index: index, at: line.at, actor: line.actor, project: line.project)
         if line.token != nil {
             kind = .throughToken
-        } else if [.changedAgent, .changedPushDevices].contains(line.act) || line.act.isAboutSignIn,
+        } else if [.changedAgent, .changedPushDevices, .changedTelegramAccount].contains(line.act)
+            || line.act.isAboutSignIn,
             line.subject == line.actor?.rawValue
         {
             kind = .ownAccount

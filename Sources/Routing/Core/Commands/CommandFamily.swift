@@ -51,6 +51,7 @@ public struct FamilyCommand: Hashable, Sendable {
         SecurityCommand.self,
         SeenCommand.self,
         SnoozeCommand.self,
+        StaffCommand.self,
         TotalsCommand.self,
         UndeliveredCommand.self,
     ]

@@ -80,6 +80,7 @@ extension RoutingState {
             project.intake = IntakeState()
             announceDeletion(of: project.id, .early)
             removeFiles(of: project.id)
+            removeColleagues(of: project.id)
             announceDeletion(of: project.id, .late)
             removeConnectedChats(of: project.id)
             if frontDoor.points.removeValue(forKey: project.id) != nil {
@@ -109,6 +110,7 @@ extension RoutingState {
         desks[desk].account = account
         draft.desks.note(desk)
         deleteTwoFactor(of: account.id)
+        removeStaffAccounts(of: account.id)
         removeMentions(of: account.id) { _ in true }
         for token in apiTokens where token.agent == account.id {
             tokens[Text(token.tokenHash)] = nil

@@ -243,6 +243,16 @@ extension RowTable {
                 state, row throws(WireError) in
                 state.twoFactors.ofAccount[AgentID(row.major)] = try TwoFactor(alone: row.value)
             }
+        case .accountLink:
+            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+                state.records.staff.set(try AccountLink(alone: row.value), of: AgentID(row.major))
+            }
+        case .colleague:
+            .loaded(.majorAndMinor, journal: .omit, customerData: false) {
+                state, row throws(WireError) in
+                let chat = Chat(project: ProjectID(row.major), user: TelegramID(row.minor))
+                state.records.staff.set(try StaffAccount(alone: row.value), as: chat)
+            }
         case .keyRotation:
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
                 state.records.keyRotation = try KeyRotation(alone: row.value)

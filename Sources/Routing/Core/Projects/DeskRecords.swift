@@ -10,6 +10,7 @@ struct DeskRecords: Equatable, Sendable {
     /// The commands that are registered with Telegram, for the projects that have some.
     var commandLists: [ProjectID: CommandLists] = [:]
     var mentions = UnreadMentions()
+    var staff = StaffAccounts()
     /// Descriptions of the stored files, for the projects that have some.
     var files: [ProjectID: [StoredFileID: StoredFile]] = [:]
     /// How long sessions waited of late, where some did.

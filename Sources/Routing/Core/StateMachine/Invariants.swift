@@ -7,6 +7,7 @@ extension RoutingState {
         checkLifecycles()
         checkRetention()
         checkMentions()
+        checkStaff()
         checkPhones()
         checkEviction()
         checkUndelivered()

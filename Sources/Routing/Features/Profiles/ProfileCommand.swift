@@ -14,6 +14,8 @@ public enum ProfileCommand: Hashable, Sendable {
     case importCustomer(ProjectID, by: AgentID, ImportedCustomer)
     /// Level 5: records in the audit log that an import of this many rows begins.
     case recordImport(ProjectID, by: AgentID, rows: Int64)
+    /// Level 5: replaces the customer tags of a Business account or group.
+    case tagChat(ConnectedChatID, by: AgentID, [UInt32])
 }
 
 extension Command {
@@ -34,6 +36,8 @@ extension ProfileCommand: CommandFamily {
         case .importCustomer(_, let by, _): CommandTraits(.fifth, by: by)
         case .recordImport(let project, let by, let rows):
             Self.traits(ofImportInto: project, by: by, rows: rows)
+        case .tagChat(let id, let by, _):
+            CommandTraits(.fifth, by: by, audit: (.changedChatTags, .tags(of: id)))
         }
     }
 
@@ -55,7 +59,7 @@ extension ProfileCommand: CommandFamily {
             change.hadValues = change.hadValues || change.values.contains { !$0.text.isEmpty }
             change.values = []
             return change == ProfileChange() ? .advance : .profile(.change(chat, by: by, change))
-        case .detach, .purge: return Command(self)
+        case .detach, .purge, .tagChat: return Command(self)
         case .importCustomer(let project, let by, var customer):
             guard customer.isValid else { return .advance }
             (customer.name, customer.username, customer.values) = ("", "", [])
@@ -76,13 +80,13 @@ extension ProfileCommand: CommandFamily {
             return [
                 .customer(Chat(project: project, user: customer.user)), .profile(project, profile),
             ]
-        case .setSchema, .detach, .purge, .recordImport: return []
+        case .setSchema, .detach, .purge, .recordImport, .tagChat: return []
         }
     }
 
     func evictedSessions(in state: RoutingState) -> [SessionID] {
         switch self {
-        case .setSchema, .recordImport: []
+        case .setSchema, .recordImport, .tagChat: []
         case .importCustomer(let project, _, let customer):
             state.sessions.evicted.latest(of: Chat(project: project, user: customer.user))
                 .map { [$0] } ?? []
@@ -107,6 +111,7 @@ extension ProfileCommand: CommandFamily {
         case .change(let chat, let by, let change): state.changeProfile(chat, by: by, change)
         case .detach(let id): state.detachProfile(from: id)
         case .purge(let ids): state.purgeProfiles(in: ids)
+        case .tagChat(let id, let by, let tags): state.tagChat(id, by: by, tags)
         case .importCustomer(let project, let by, let customer):
             state.importCustomer(customer, into: project, by: by)
         case .recordImport(let project, let by, _):
@@ -117,6 +122,7 @@ extension ProfileCommand: CommandFamily {
     enum Tag: UInt8, CaseIterable {
         case importCustomer = 136
         case recordImport = 137
+        case tagChat = 169
         case setSchema = 212
         case change = 213
         case detach = 214
@@ -130,6 +136,7 @@ extension ProfileCommand: CommandFamily {
             put(.change, chat.project, chat.user, by, change, into: &writer)
         case .detach(let id): put(.detach, id, into: &writer)
         case .purge(let ids): put(.purge, ids, into: &writer)
+        case .tagChat(let id, let by, let tags): put(.tagChat, id, by, tags, into: &writer)
         case .importCustomer(let project, let by, let customer):
             put(.importCustomer, project, by, customer, into: &writer)
         case .recordImport(let project, let by, let rows):
@@ -145,6 +152,7 @@ extension ProfileCommand: CommandFamily {
             self = .change(chat, by: try r.take(), try r.take())
         case .detach: self = .detach(try r.take())
         case .purge: self = .purge(try r.take())
+        case .tagChat: self = .tagChat(try r.take(), by: try r.take(), try r.take())
         case .importCustomer: self = .importCustomer(try r.take(), by: try r.take(), try r.take())
         case .recordImport: self = .recordImport(try r.take(), by: try r.take(), rows: try r.take())
         }
@@ -152,6 +160,14 @@ extension ProfileCommand: CommandFamily {
 }
 
 extension AuditSubject {
+    fileprivate static func tags(of id: ConnectedChatID) -> AuditSubject {
+        .feature(id.rawValue, project: { state, _ in state.connectedChat(id)?.project }) {
+            state, _, facts in
+            let tags = state.connectedChat(id).map(state.chatTags) ?? []
+            facts.add("customerTags", Text(tags.map(\.name.string).joined(", ")))
+        }
+    }
+
     fileprivate static func schema(of project: ProjectID) -> AuditSubject {
         .part(of: project) { state, facts in
             let schema = state.customerSchema(of: project)

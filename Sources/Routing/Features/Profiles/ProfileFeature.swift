@@ -6,6 +6,8 @@ import Wire
 struct ProfileFeature: Feature {
     /// Only for the projects that ever had one.
     var schemas: [ProjectID: CustomerSchema] = [:]
+    /// The tag numbers of the connected chats that have some, ascending.
+    var chatTags: [ConnectedChatID: [UInt32]] = [:]
     private(set) var segments: [SegmentID: Segment] = [:]
     /// The size of `segments` by project, only for the projects that have any.
     private(set) var segmentCounts: [ProjectID: Int] = [:]
@@ -30,6 +32,11 @@ struct ProfileFeature: Feature {
             state.features.profiles.schemas[ProjectID(row.major)] = try CustomerSchema(
                 alone: row.value)
         },
+        .chatTags: .loaded(.major, journal: .copy, customerData: false) {
+            state, row throws(WireError) in
+            let id = ConnectedChatID(row.major)
+            state.features.profiles.chatTags[id] = try [UInt32](alone: row.value)
+        },
         .segment: .loaded(.major, journal: .omit, customerData: false) {
             state, row throws(WireError) in
             let id = SegmentID(row.major)
@@ -50,5 +57,8 @@ struct ProfileFeature: Feature {
     static func restoreBackup(lost: Int64, in state: inout RoutingState) {}
     static func resetTime(in state: inout RoutingState) {}
     static func reseal(_ secret: Resealing, in state: inout RoutingState) {}
-    static func checkInvariants(of state: RoutingState) {}
+    static func checkInvariants(of state: RoutingState) {
+        precondition(
+            state.features.profiles.chatTags.keys.allSatisfy { state.connectedChat($0) != nil })
+    }
 }

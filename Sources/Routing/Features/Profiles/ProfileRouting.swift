@@ -16,15 +16,16 @@ extension RoutingState {
         features.profiles.schemas[tag.project]?.tags.first { $0.number == tag.number }?.name
     }
 
-    /// Gives a session that is in no queue the pool or preference of its customer's tags, unless a
-    /// link or a handover has set one.
+    /// Gives a session that is in no queue the pool or preference of its customer's tags, or else
+    /// of its connected chat's, unless a link or a handover has set one.
     func followTags(_ session: inout Session) {
         if session.routingTag != nil {
             (session.pool, session.prefer, session.routingTag) = (nil, MemberRule(), nil)
         }
-        guard session.hasProfile, session.pool == nil, session.prefer.isEmpty,
+        guard session.hasProfile || session.chatKind != .bot, session.pool == nil,
+            session.prefer.isEmpty,
             let tag = features.profiles.schemas[session.project]?.routingTag(
-                of: session.profile, in: self)
+                of: session.profile, in: self) ?? chatRoutingTag(of: session)
         else { return }
         (session.pool, session.prefer, session.routingTag) = (tag.pool, tag.prefer, tag.number)
     }
