@@ -76,7 +76,7 @@ extension API {
 
         package init(of chat: Chat, in state: RoutingState) {
             let by = state.unsubscriber(of: chat)
-            telegramId = "\(chat.user)"
+            telegramId = state.origin(of: chat).telegramId ?? "\(chat.user)"
             isUnsubscribed = by != nil
             unsubscribedBy = by?.word
         }

@@ -10,8 +10,11 @@ package struct HookPost: Encodable {
             var id: String
             /// The version that the event made.
             var version: Int64
-            /// The customer's number at Telegram.
+            /// The customer's key in the API, which in a private chat is their Telegram ID.
             @Null var customer: String?
+            var kind: String?
+            var telegramId: String?
+            var chat: API.CustomerChat?
             /// Only for a webhook that includes content, like `username`.
             var name: String?
             var username: String?
@@ -120,7 +123,12 @@ package struct HookPost: Encodable {
         let session = state.session(id)
         var view = Data.Session(
             id: "\(id)", version: Int64(clamping: version), customer: session.map { "\($0.user)" })
-        if settings.includesContent, let session, !state.isForgotten(session) {
+        view.kind = session?.chatKind.word
+        guard let session, !state.isForgotten(session) else { return view }
+        let origin = state.origin(of: session)
+        view.telegramId = origin.telegramId
+        view.chat = settings.includesContent ? origin.chat : origin.chat?.withoutNames
+        if settings.includesContent {
             (view.name, view.username) = (session.name.unlessEmpty, session.username.unlessEmpty)
         }
         return view

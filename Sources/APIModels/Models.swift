@@ -121,6 +121,10 @@ package enum API {
     /// A customer.
     struct Customer: JSONObject {
         var id: String
+        /// A `ChatKind.word`.
+        var kind: String
+        /// Absent after an erasure.
+        var telegramId: String?
         var name: String
         var username: String
         var language: String
@@ -141,6 +145,8 @@ package enum API {
 
         func writeFields(to json: inout JSONWriter) {
             json.field("id", id)
+            json.field("kind", kind)
+            json.field("telegramId", ifAny: telegramId)
             json.field("name", name)
             json.field("username", username)
             json.field("language", language)
@@ -214,6 +220,8 @@ package enum API {
         package var version: Int64
         var owner: Named?
         var customer: Customer
+        /// Only for a Business chat or a group.
+        var chat: CustomerChat?
         /// The last and the first link that led to this session.
         var source: Source?
         var firstSource: Source?
@@ -276,6 +284,7 @@ package enum API {
             json.field("version", Int(version))
             json.field("owner", orNull: owner)
             json.field("customer", object: customer)
+            json.field("chat", object: chat)
             json.field("source", orNull: source)
             json.field("firstSource", orNull: firstSource)
             json.field("openedAt", openedAt)

@@ -90,14 +90,24 @@ extension API {
 
     /// `GET /api/v1/projects/{id}/customers/{user}/profile`.
     package struct Profile: Encodable, Sendable {
+        var id: String
+        var kind: String
         package var telegramId: String
+        var chat: CustomerChat?
+        /// The tags of the connected chat; absent if there are none.
+        var chatTags: [String]?
         package var tags: [String]
         package var fields: FieldValues
         @Null var updatedAt: String?
         @Null var revision: String?
 
-        package init(_ user: TelegramID, _ profile: CustomerProfile, _ schema: CustomerSchema) {
-            telegramId = "\(user)"
+        package init(of customer: Chat, _ profile: CustomerProfile, in state: RoutingState) {
+            let schema = state.customerSchema(of: customer.project)
+            let origin = state.origin(of: customer)
+            (id, kind, chat) = ("\(customer.user)", origin.kind.word, origin.chat)
+            telegramId = origin.telegramId ?? id
+            let inherited = state.connectedChat(of: customer).map(state.chatTags) ?? []
+            chatTags = inherited.isEmpty ? nil : inherited.map(\.name.string)
             tags = schema.tags(of: profile).map(\.name.string)
             fields = FieldValues(profile, schema)
             updatedAt = profile.changedAt?.text

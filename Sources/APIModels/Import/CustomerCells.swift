@@ -45,7 +45,16 @@ enum CustomerCells {
         }
         guard let number else { throw .invalidID }
         guard number >= 0 else { throw .groupID }
-        guard TelegramID(number).isOfTelegram else { throw .invalidID }
+        let user = TelegramID(number)
+        guard user.isOfTelegram, !user.isOfConnectedChat else { throw .invalidID }
+        return user
+    }
+
+    /// The number of a connected chat's customer, as an export writes it.
+    static func customerNumber(_ cell: String) throws(RowFault) -> TelegramID {
+        guard cell.hasPrefix("#"), let number = Int64(cell.dropFirst()),
+            TelegramID(number).isOfConnectedChat
+        else { throw .unknownCustomer }
         return TelegramID(number)
     }
 

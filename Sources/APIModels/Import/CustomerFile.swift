@@ -54,6 +54,8 @@ package struct CustomerFile: Sendable {
     package static let maxRows = 500_000
     /// The most rejected rows that are listed.
     package static let maxRejected = 10_000
+    /// The export's column that marks the customer of a connected chat, and has its number.
+    package static let customerNumberColumn = "chatCustomerId"
     private static let sampleRows = 10
     private static let columnSamples = 3
     /// A column's samples come from this many rows.
@@ -117,7 +119,7 @@ package struct CustomerFile: Sendable {
                 if let first = firstLines[user] {
                     reject(record, .init(fault: .duplicateID, column: reader.idColumn), first)
                 } else {
-                    accept(try reader.read(record, of: user), line: record.line)
+                    accept(try reader.read(record, of: user), record)
                     firstLines[user] = record.line
                 }
             } catch {
@@ -138,8 +140,10 @@ package struct CustomerFile: Sendable {
         }
     }
 
-    private mutating func accept(_ row: CustomerRowReader.Row, line: Int) {
-        let customer = row.customer
+    private mutating func accept(_ row: CustomerRowReader.Row, _ record: CSVReader.Record) {
+        let (customer, line) = (row.customer, record.line)
+        let telegramID =
+            customer.user.isOfConnectedChat ? record[reader.idColumn].excerpt : "\(customer.user)"
         users.append(customer.user)
         lines.append(line)
         preview.valid += 1
@@ -150,7 +154,7 @@ package struct CustomerFile: Sendable {
         let tags = row.tags.map { reader.words.tags.names[$0].string }
         preview.sample.append(
             .init(
-                line: line, telegramId: "\(customer.user)", name: customer.name.string,
+                line: line, telegramId: telegramID, name: customer.name.string,
                 username: customer.username.string, language: customer.language.string, tags: tags,
                 fields: Dictionary(uniqueKeysWithValues: values),
                 unsubscribed: false))

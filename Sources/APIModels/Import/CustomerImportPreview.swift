@@ -81,6 +81,7 @@ enum RowFault: String, Error {
     case missingID = "missing_id"
     case invalidID = "invalid_id"
     case groupID = "group_id"
+    case unknownCustomer = "unknown_customer"
     case roundedID = "id_in_scientific_notation"
     case duplicateID = "duplicate_id"
     case extraCells = "extra_cells"
@@ -108,6 +109,8 @@ enum RowFault: String, Error {
         case .invalidID:
             "is not a Telegram ID. Use the customer's numeric ID, not a username or phone number."
         case .groupID: "is the ID of a group or channel. Remove the row."
+        case .unknownCustomer:
+            "names no Business chat or group of this project. Remove the row."
         case .roundedID, .roundedNumber:
             "is in scientific notation, so a spreadsheet has dropped some of its digits. Open the "
                 + "original list, format the column as text, and save it again."

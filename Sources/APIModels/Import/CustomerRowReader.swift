@@ -33,6 +33,7 @@ struct CustomerRowReader: Sendable {
 
     private(set) var words: Words
     let idColumn: Int?
+    private let numberColumn: Int?
     private let header: CSVReader.Record
     private let isExport: Bool
     private let fields: [CustomerField]
@@ -47,6 +48,7 @@ struct CustomerRowReader: Sendable {
     ) throws(Problem) {
         (header, isExport, fields) = (table.header, table.isExport, columns.fields)
         idColumn = columns.targets.firstIndex(of: .part(.telegramId))
+        numberColumn = table.header.cells.firstIndex(of: CustomerFile.customerNumberColumn)
         targets = columns.targets.enumerated().filter { $1 != .ignore }.map { ($0, $1) }
         existingTags = CustomerVocabulary(tags.map(\.name))
         words = Words(tags: existingTags, choices: fields.map { CustomerVocabulary($0.choices) })
@@ -67,11 +69,13 @@ struct CustomerRowReader: Sendable {
     /// The customer whom a row is about.
     func user(of record: CSVReader.Record) throws(Rejection) -> TelegramID {
         guard !record.exceeds(header) else { throw Rejection(fault: .extraCells) }
+        let isOfChat = !record[numberColumn].isEmpty
         do throws(RowFault) {
+            if isOfChat { return try CustomerCells.customerNumber(record[numberColumn]) }
             guard !record[idColumn].isEmpty else { throw .missingID }
             return try CustomerCells.telegramID(record[idColumn])
         } catch {
-            throw Rejection(fault: error, column: idColumn)
+            throw Rejection(fault: error, column: isOfChat ? numberColumn : idColumn)
         }
     }
 

@@ -88,12 +88,17 @@ extension RoutingState {
     /// A session as lists show it to an agent.
     package func view(_ session: Session, for viewer: AgentID, at time: LogTime) -> API.Session {
         let opening = opening(of: session)
+        let key = "\(session.user)"
+        let origin = session.chatKind == .bot ? nil : origin(of: session)
         let unsubscriber = unsubscribedCustomers(of: session.project)[session.user]
         return API.Session(
             id: "\(session.id)", project: "\(session.project)", state: session.state.word,
             version: Int64(clamping: session.version), owner: session.owner.map { named($0) },
             customer: API.Customer(
-                id: "\(session.user)", name: session.name.string,
+                id: key, kind: session.chatKind.word,
+                telegramId: session.chatKind == .bot && !session.isErased
+                    ? key : origin?.telegramId,
+                name: session.name.string,
                 username: session.username.string, language: session.language.string,
                 isBlocked: session.isBlocked, unreachable: session.unreachable?.word,
                 isBarred: isBarred(session.user, of: session.project),
@@ -101,6 +106,7 @@ extension RoutingState {
                 unsubscribedBy: unsubscriber?.word,
                 firstSource: session.customersFirstTouch.map { source($0) },
                 lastSource: session.customersLastTouch.map { source($0) }),
+            chat: origin?.chat,
             source: session.touches.last.map { source($0) },
             firstSource: session.firstTouch.map { source($0) }, openedAt: session.openedAt.text,
             waitingSince: session.waitingSince?.text,

@@ -102,7 +102,9 @@ package final class Audiences {
             // A file that is being rebuilt lacks customers, who would be skipped for good.
             guard store.includes(index) else { return nil }
             let page = try query.members(in: store, from: first, limit: limit)
-            return store.includes(index) ? page.filter(\.user.isOfTelegram) : nil
+            // The others sort after every private chat, so a shortened page is the last.
+            let members = page.filter { $0.user.isOfTelegram && !$0.user.isOfConnectedChat }
+            return store.includes(index) ? members : nil
         } completion: { [self] result in
             switch result {
             case .success(let page): completion(page)

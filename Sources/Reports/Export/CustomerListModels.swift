@@ -21,7 +21,10 @@ extension API {
 
     /// A customer in the list.
     package struct ListedCustomer: Encodable {
+        var id: String
+        var kind: String
         var telegramId: String
+        var chat: CustomerChat?
         var name: String
         var username: String
         var language: String
@@ -33,10 +36,12 @@ extension API {
         @Null var unsubscribedBy: String?
 
         package init(
-            _ record: CustomerRecord, _ schema: CustomerSchema, link: Named?,
+            _ record: CustomerRecord, _ origin: CustomerOrigin, _ schema: CustomerSchema,
+            link: Named?,
             unsubscriber: Unsubscriber?, zone: Zone
         ) {
-            telegramId = "\(record.user)"
+            (id, kind, chat) = ("\(record.user)", origin.kind.word, origin.chat)
+            telegramId = origin.telegramId ?? id
             (name, username) = (record.name.string, record.username.string)
             language = record.language.string
             session = "\(record.session)"
@@ -55,9 +60,14 @@ package struct CustomerCSV: Sendable {
     private let schema: CustomerSchema
     private let unsubscribed: UnsubscribedCustomers
     private let zone: Zone
+    private let hasChats: Bool
 
-    /// A table with a column for each of the schema's fields.
-    package init(_ schema: CustomerSchema, unsubscribed: UnsubscribedCustomers, zone: Zone) {
+    /// A table with a column for each of the schema's fields, and with those of connected chats if
+    /// the project has some.
+    package init(
+        _ schema: CustomerSchema, unsubscribed: UnsubscribedCustomers, hasChats: Bool, zone: Zone
+    ) {
+        self.hasChats = hasChats
         (self.schema, self.unsubscribed, self.zone) = (schema, unsubscribed, zone)
     }
 
@@ -66,17 +76,26 @@ package struct CustomerCSV: Sendable {
         let fixed = [
             "telegramId", "name", "username", "language", "linkId", "link", "lastActiveAt", "tags",
         ]
-        return CSV.bytes([fixed + schema.fields.map { "fields.\($0.key)" } + ["unsubscribed"]])
+        let chats = hasChats ? ["chatKind", "chatTitle", CustomerFile.customerNumberColumn] : []
+        return CSV.bytes([
+            fixed + schema.fields.map { "fields.\($0.key)" } + ["unsubscribed"] + chats
+        ])
     }
 
-    /// The rows of some customers, given the names of their links.
-    package func rows(_ records: [CustomerRecord], links: [LinkID: String]) -> [UInt8] {
-        Array(records.map { row($0, links: links) + "\r\n" }.joined().utf8)
+    /// The rows of some customers, given the origin of each and the names of their links.
+    package func rows(
+        _ records: [CustomerRecord], origins: [API.CustomerOrigin], links: [LinkID: String]
+    ) -> [UInt8] {
+        // The first chat may be approved during a download whose header has no columns for it.
+        let listed = zip(records, origins).filter { hasChats || $1.chat == nil }
+        return Array(listed.map { row($0, $1, links: links) + "\r\n" }.joined().utf8)
     }
 
-    private func row(_ record: CustomerRecord, links: [LinkID: String]) -> String {
+    private func row(
+        _ record: CustomerRecord, _ origin: API.CustomerOrigin, links: [LinkID: String]
+    ) -> String {
         let fixed = [
-            "\(record.user)", record.name.string, record.username.string, record.language.string,
+            record.name.string, record.username.string, record.language.string,
             record.link.map { "\($0)" } ?? "", record.link.flatMap { links[$0] } ?? "",
             record.activeAt == 0 ? "" : zone.text(record.activeAt),
             TagList.text(schema.tags(of: record.profile).map(\.name.string)),
@@ -88,7 +107,13 @@ package struct CustomerCSV: Sendable {
             // A stored number has only digits, a sign and a point, and is to stay a number.
             return field.kind == .number ? value : CSV.reversibleCell(value)
         }
-        return (fixed.map(CSV.reversibleCell) + fields).joined(separator: ",")
-            + ",\(unsubscribed[record.user] != nil)"
+        var cells = [origin.telegramId ?? "\(record.user)"] + fixed.map(CSV.reversibleCell) + fields
+        cells.append("\(unsubscribed[record.user] != nil)")
+        if hasChats {
+            // Without the sign, a spreadsheet would round the 16 digits to another customer's.
+            let number = origin.chat == nil ? "" : "#\(record.user)"
+            cells += [origin.kind.word, CSV.reversibleCell(origin.chat?.title ?? ""), number]
+        }
+        return cells.joined(separator: ",")
     }
 }

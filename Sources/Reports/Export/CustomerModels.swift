@@ -149,7 +149,10 @@ extension API.CustomerData {
         if !listings.isEmpty { broadcasts = listings }
         let stored = state.profile(of: chat)
         let schema = state.customerSchema(of: project.id)
-        if !stored.isEmpty { profile = API.Profile(scan.user, stored, schema) }
+        if !stored.isEmpty {
+            profile = API.Profile(
+                of: Chat(project: scan.project, user: scan.user), stored, in: state)
+        }
         let shown = schema.values(of: stored).map(\.field.number)
         let removed = stored.values.filter { !shown.contains($0.field) }
         if !removed.isEmpty { removedValues = removed.map(\.text.string) }

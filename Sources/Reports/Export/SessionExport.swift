@@ -188,6 +188,7 @@ extension API {
         package var id: String
         package var project: String
         package var user: String
+        package var kind: String
         package var state: String
         /// Only for a session that began with the bot and never reached a person.
         package var botOnly: Bool?
@@ -205,6 +206,7 @@ extension API {
             id = "\(session.id)"
             project = "\(session.project)"
             user = "\(session.user)"
+            kind = session.chatKind.word
             state = session.state.word
             botOnly = session.isBotOnly ? true : nil
             version = Int64(clamping: session.version)

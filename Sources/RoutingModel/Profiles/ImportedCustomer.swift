@@ -9,7 +9,10 @@ public struct ImportedCustomer: Hashable, Sendable {
     /// The size limit of a language code.
     public static let languageBytes = 35
 
-    /// The customer's Telegram ID.
+    /// The refusal of a row whose customer number the project does not have.
+    public static let unknownNumber = Refusal.invalid("the customer number")
+
+    /// The customer's Telegram ID, or the number of a connected chat's customer.
     public var user: TelegramID
     /// The name for people.
     public var name: Text = ""

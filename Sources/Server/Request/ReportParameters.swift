@@ -41,6 +41,11 @@ extension APICall {
         get throws(Problem) { try id(named: "agent", is: "an agent's ID") }
     }
 
+    /// The kind of chat to which the query restricts the response.
+    var chatKind: ChatKind? {
+        get throws(Problem) { try choice("kind", of: Array(ChatKind.allCases), \.word) }
+    }
+
     /// The time zone in which the response groups and prints times.
     var zone: Zone {
         get throws(Problem) {

@@ -79,6 +79,7 @@ extension RoutingState {
             name: previous?.name ?? "", username: previous?.username ?? "",
             language: previous?.language ?? "", openedAt: now.time, place: now.time)
         session.isBotOnly = true
+        if chat.user.isOfConnectedChat { session.chatKind = connectedChat(of: chat)?.kind ?? .bot }
         session.isImported = previous?.isImported ?? false
         session.withheldThrough = previous?.withheldThrough ?? 0
         makeLatest(&session, after: previous)

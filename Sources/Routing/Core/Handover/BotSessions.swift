@@ -119,6 +119,7 @@ extension RoutingState {
     func checkBot(of session: Session) {
         let index = botSessions[session.project] ?? BotSessions()
         let isWithBot = session.state == .bot
+        precondition(!isWithBot || session.chatKind == .bot)
         precondition(index.open.contains(session.id) == isWithBot)
         precondition(index.byActivity.contains(session.queuePlace) == isWithBot)
         precondition(index.completed.contains(session.id) == (session.isBotOnly && !isWithBot))

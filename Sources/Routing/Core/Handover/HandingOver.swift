@@ -35,6 +35,7 @@ extension RoutingState {
         if let refusal = refusal(of: request, in: chat.project) { return .refused(refusal) }
         guard !rooms[slot].barred.contains(chat.user) else { return .refused(.forbidden) }
         let known = latest[chat].flatMap { sessions[$0] }
+        guard known?.chatKind ?? .bot == .bot else { return .refused(.wrongState) }
         if let known, isWithPerson(chat) {
             if level >= .fifth, request.cause == .program {
                 noteRequestForPerson(in: chat, byBot: true)
@@ -176,7 +177,7 @@ extension RoutingState {
             return .refused(session.owner.map { .ownedBy($0) } ?? .forbidden)
         }
         let slot = roomSlots[session.project]!
-        guard hasBot(session.project), !session.isOutOfReach else {
+        guard hasBot(session.project), !session.isOutOfReach, session.chatKind == .bot else {
             return .refused(.wrongState)
         }
         returnToBot(&session, by: agent, in: slot)

@@ -82,9 +82,12 @@ extension RoutingState {
         return session.toldClosedAt == period ? FormattedText("") : outOfHours
     }
 
-    /// Queues parts of texts, of which an entry has `partsPerReply` at most.
+    /// Queues parts of texts, of which an entry has `partsPerReply` at most. A connected chat gets
+    /// them only if its options say so.
     private mutating func say(_ parts: [FormattedText], in session: inout Session) {
         let chat = Chat(project: session.project, user: session.user)
+        guard session.chatKind == .bot || connectedChat(of: chat)?.options.automaticMessages == true
+        else { return }
         for part in parts.prefix(freeParts) {
             guard !outgoing.isFull(chat) else { return }
             queue(part.text, part.entities, number: usedParts, by: .automatic, in: &session)

@@ -39,10 +39,12 @@ extension RoutingState {
     /// Queues a prompt for a session in any state; the caller stores the session. A long text is
     /// split, and its last message has the keyboard. Returns the ID of that message, or nil if
     /// nothing was queued because the prompt is empty, or the entry or the chat's outbox is full.
+    /// Only private chats get prompts.
     ///
     /// A command numbers its own messages from 0, so a deadline that fires before the command must
     /// not call this. It leaves the prompt to the end of an `advance`, as `tellUntold` does.
     @discardableResult mutating func say(_ prompt: Prompt, in session: inout Session) -> OutboxID? {
+        guard session.chatKind == .bot else { return nil }
         var parts = automatic(prompt.formatted, for: session)
         if prompt.picture != nil {
             let fitsCaption = parts.count == 1 && parts[0].text.captionObjection == nil

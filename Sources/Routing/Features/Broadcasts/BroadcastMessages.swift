@@ -70,6 +70,7 @@ extension RoutingState {
         _ excerpts: [EvictedSession] = []
     ) -> SessionID? {
         let chat = Chat(project: broadcast.project, user: user)
+        if level >= .fifth, user.isOfConnectedChat { return nil }
         guard user.isOfTelegram, !isExcludedFromBroadcasts(user, of: chat.project),
             !outgoing.isFull(chat), let id = latestSession(project: chat.project, user: user)
         else { return nil }

@@ -60,9 +60,14 @@ extension RoutingState {
         UnsubscribedCustomers(pairs: features.broadcasts.unsubscribed[project])
     }
 
+    /// Whether a customer is subscribed to broadcasts. Only a private chat can be.
+    public func isSubscribed(_ chat: Chat) -> Bool {
+        !chat.user.isOfConnectedChat && unsubscriber(of: chat) == nil
+    }
+
     /// Unsubscribes a customer who is subscribed. Returns whether they were.
     @discardableResult mutating func unsubscribe(_ chat: Chat, onBehalf by: Unsubscriber) -> Bool {
-        guard unsubscriber(of: chat) == nil else { return false }
+        guard isSubscribed(chat) else { return false }
         setUnsubscribed(chat, to: by.stored)
         withdrawBroadcasts(to: chat)
         return true

@@ -29,7 +29,7 @@ extension RoutingState {
         switch change.kind {
         case .addTag: !tags.contains(change.tag)
         case .removeTag: tags.contains(change.tag)
-        case .unsubscribe: unsubscriber(of: chat) == nil
+        case .unsubscribe: isSubscribed(chat)
         case .resubscribe: unsubscriber(of: chat) == .staff
         }
     }

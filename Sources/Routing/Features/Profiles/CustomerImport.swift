@@ -18,6 +18,9 @@ extension RoutingState {
     public func changesSession(_ customer: ImportedCustomer, in project: ProjectID)
         throws(Refusal) -> Bool
     {
+        guard !isUnknownCustomerNumber(Chat(project: project, user: customer.user)) else {
+            throw ImportedCustomer.unknownNumber
+        }
         let known = latestSession(project: project, user: customer.user).flatMap { sessions[$0] }
         guard try profile(of: known, with: customer, in: project) == nil, let known else {
             return true
@@ -34,6 +37,9 @@ extension RoutingState {
         guard !erasures.list.contains(where: { $0.user == customer.user && $0.project == project })
         else { return .refused(.wrongState) }
         let (chat, slot) = (Chat(project: project, user: customer.user), roomSlots[project]!)
+        guard !isUnknownCustomerNumber(chat) else {
+            return .refused(ImportedCustomer.unknownNumber)
+        }
         let known = latest[chat].flatMap { sessions[$0] }
         let changed: CustomerProfile?
         do {

@@ -81,7 +81,9 @@ extension RoutingState {
     mutating func changeProfile(_ chat: Chat, by agent: AgentID?, _ change: ProfileChange)
         -> Outcome
     {
-        guard let slot = roomSlots[chat.project], chat.user.rawValue > 0 else {
+        guard let slot = roomSlots[chat.project], chat.user.rawValue > 0,
+            !isUnknownCustomerNumber(chat)
+        else {
             return .refused(.notFound)
         }
         if let refusal = rooms[slot].project.lifecycle.refusal { return .refused(refusal) }

@@ -5,13 +5,13 @@ import Wire
 extension RoutingState {
     /// Notes an agent's reply, so that the session can be rated.
     func noteReplyToRate(in session: inout Session, by agent: AgentID, _ slot: Int) {
-        guard rooms[slot].project.settings.ratings.enabled else { return }
+        guard rooms[slot].project.settings.ratings.enabled, session.chatKind == .bot else { return }
         session.rating.repliedBy = agent
     }
 
     /// Schedules the question for a session that was just completed, if a person answered in it.
     mutating func scheduleRating(of session: inout Session, in slot: Int) {
-        guard rooms[slot].project.settings.ratings.enabled else { return }
+        guard rooms[slot].project.settings.ratings.enabled, session.chatKind == .bot else { return }
         // The reply may be from before ratings were switched on.
         if session.rating.repliedBy == nil, !session.wasAskedForRating, session.isAnswered {
             session.rating.repliedBy = session.lastOwner

@@ -43,7 +43,7 @@ extension RoutingState {
     /// An outcome was recorded (`old` is nil) or corrected.
     mutating func convert(from old: CustomerOutcome?, to new: CustomerOutcome, in session: Session)
     {
-        guard hasDestinations(session.project) else { return }
+        guard hasDestinations(session.project), session.chatKind == .bot else { return }
         let types = outcomeTypes(of: session.project)
         let isCorrection = level >= .fifth && old != nil
         let datedAt = isCorrection && old?.amount == nil && new.amount != nil ? now.time : nil

@@ -19,7 +19,8 @@ extension RoutingState {
     /// Applies `OutcomeCommand.recordForCustomer`.
     mutating func recordOutcome(_ entry: OutcomeEntry, of chat: Chat, by agent: AgentID) -> Outcome
     {
-        guard roomSlots[chat.project] != nil, chat.user.isOfTelegram else {
+        guard roomSlots[chat.project] != nil, chat.user.isOfTelegram, !isUnknownCustomerNumber(chat)
+        else {
             return .refused(.notFound)
         }
         guard isManager(agent, of: chat.project) else { return .refused(.forbidden) }

@@ -16,6 +16,7 @@ struct CustomerListHandlers: Handlers {
 
     /// A CSV download in progress.
     private struct CustomerExport: Sendable {
+        let project: ProjectID
         let query: CustomerQuery
         let table: CustomerCSV
         /// reports.db must include this log index.
@@ -37,8 +38,11 @@ struct CustomerListHandlers: Handlers {
         let query = CustomerQuery(selected, of: project, in: state, at: logTime)
         if let form = try call.csv {
             let unsubscribed = state.unsubscribedCustomers(of: project)
+            let hasChats = state.connectedChats(in: project).contains { $0.status != .requested }
+            let table = CustomerCSV(
+                schema, unsubscribed: unsubscribed, hasChats: hasChats, zone: zone)
             let export = CustomerExport(
-                query: query, table: CustomerCSV(schema, unsubscribed: unsubscribed, zone: zone),
+                project: project, query: query, table: table,
                 index: min(appliedIndex, stores.state.writtenIndex).rawValue)
             return try begin(export, as: form, of: project, segment: segment, call)
         }
@@ -57,10 +61,10 @@ struct CustomerListHandlers: Handlers {
                 index: "\(appliedIndex)", next: last.map { order.continued(after: $0).cursor },
                 total: found.total)
             call.respond(page, with: Array(found.records.prefix(limit))) { record in
-                API.ListedCustomer(
-                    record, schema, link: record.link.map(state.named),
-                    unsubscriber: state.unsubscriber(of: Chat(project: project, user: record.user)),
-                    zone: zone)
+                let chat = Chat(project: project, user: record.user)
+                return API.ListedCustomer(
+                    record, state.origin(of: chat), schema, link: record.link.map(state.named),
+                    unsubscriber: state.unsubscriber(of: chat), zone: zone)
             }
         }
     }
@@ -121,8 +125,11 @@ struct CustomerListHandlers: Handlers {
                     ($0, state.named($0).name)
                 })
             let last = found.count < Self.maxCustomers ? nil : found.last
+            let origins = found.map {
+                state.origin(of: Chat(project: export.project, user: $0.user))
+            }
             call.offLoop {
-                header + export.table.rows(found, links: links)
+                header + export.table.rows(found, origins: origins, links: links)
             } completion: { part in
                 call.respond(
                     part: part, contentType: CSV.contentType,

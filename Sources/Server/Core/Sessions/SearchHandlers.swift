@@ -21,6 +21,8 @@ struct SearchHandlers: Handlers {
         static let rows = 32_000
         /// Sessions looked at, where no text is looked for.
         static let sessions = 2_000
+        /// Customers of connected chats that one Telegram ID stands for.
+        static let customers = 200
         /// Longest text to look for, in bytes.
         static let textBytes = 200
     }
@@ -214,9 +216,17 @@ struct SearchHandlers: Handlers {
         let store = stores.search
         let (text, span, rows) = (search.text, search.filter.span, search.rows)
         let visible = searched(search.filter, by: search.call.caller.agent)
+        let projects =
+            search.filter.project.map { [$0] } ?? state.projects(seenBy: search.call.caller.agent)
+        let customers = Array(
+            projects.flatMap { state.chatCustomers(matching: text, in: $0) }.prefix(
+                SearchLimits.customers))
         let started = workers.queries.attempt(on: loop) { () throws(StorageError) -> SearchStep? in
             let index = try store.index()
-            guard let all = try store.find(text, before: before, at: span, limit: rows) else {
+            guard
+                let all = try store.find(
+                    text, orCustomers: customers, before: before, at: span, limit: rows)
+            else {
                 return nil
             }
             let hits = Array(all.filter { visible.contains($0.session) }.prefix(SearchLimits.hits))

@@ -66,6 +66,7 @@ struct FoundItem: Sendable {
 struct SearchFilter {
     var project: ProjectID?
     var state: Session.State?
+    var kind: ChatKind?
     var agent: AgentID?
     var link: LinkID?
     var tag: Text?
@@ -85,6 +86,7 @@ struct SearchFilter {
         project = try call.id(named: "project")
         agent = try call.id(named: "agent")
         link = try call.id(named: "link")
+        kind = try call.chatKind
         tag = call.parameter("tag").map { Text($0) }
         if let word = call.parameter("status") {
             state = Session.State.allCases.first { $0.word == word }
@@ -106,6 +108,7 @@ struct SearchFilter {
         if let wanted = self.state, wanted != (session.isOfBot ? .bot : session.state) {
             return false
         }
+        if let kind, session.chatKind != kind { return false }
         if let agent, session.owner != agent, session.lastOwner != agent { return false }
         if let link, !session.touches.contains(where: { $0.link == link }) { return false }
         if let tag, !state.tags(of: session.id).contains(tag) { return false }

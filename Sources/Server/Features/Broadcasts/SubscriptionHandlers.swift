@@ -25,6 +25,11 @@ struct SubscriptionHandlers: Handlers {
             throw .invalidField("isUnsubscribed", .required, "is missing.")
         }
         guard node.level >= .fifth else { throw .needsLevel }
+        guard !chat.user.isOfConnectedChat else {
+            throw .invalid(
+                "Business chats and groups get no broadcasts, so they have no subscription.",
+                .state)
+        }
         call.submit(
             .subscription(.set(chat, by: call.caller.agent, isUnsubscribed: isUnsubscribed)),
             refused: { $0 == .wrongState ? .unsubscribedByCustomer : nil },

@@ -149,7 +149,8 @@ final class CustomerImportRun: ContextUser {
 
     private func changes(_ customer: ImportedCustomer) throws(Refusal) -> Bool {
         try state.changesSession(customer, in: project)
-            || (customer.isUnsubscribed && !state.isUnsubscribed(customer.user, of: project))
+            || (customer.isUnsubscribed
+                && state.isSubscribed(Chat(project: project, user: customer.user)))
     }
 
     private func submit(_ rows: [Row]) {
@@ -192,13 +193,21 @@ final class CustomerImportRun: ContextUser {
     private func refuse(_ row: Row, _ refusal: Refusal) -> Problem? {
         if refusal == .wrongState { return Self.erasure }
         if refusal == CustomerSchema.outdated { return Self.schemaChange }
-        guard refusal == CustomerSchema.fullProfile else { return call.problem(refusal) }
+        let (reason, detail): (String, String)
+        if refusal == ImportedCustomer.unknownNumber {
+            reason = "unknown_customer"
+            detail = "The row names no Business chat or group of this project. Remove the row."
+        } else if refusal == CustomerSchema.fullProfile {
+            reason = "profile_full"
+            detail =
+                "With the values already stored, the customer's fields would exceed "
+                + "\(ProfileLimits.profileBytes) bytes."
+        } else {
+            return call.problem(refusal)
+        }
         progress.rejectedCount += 1
         progress.rejected.append(
-            API.RejectedRow(
-                line: row.line, column: "", value: "", reason: "profile_full",
-                detail: "With the values already stored, the customer's fields would exceed "
-                    + "\(ProfileLimits.profileBytes) bytes."))
+            API.RejectedRow(line: row.line, column: "", value: "", reason: reason, detail: detail))
         return nil
     }
 

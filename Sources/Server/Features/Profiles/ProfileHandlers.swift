@@ -43,7 +43,7 @@ struct ProfileHandlers: Handlers {
         _ call: APICall, _ proceed: @escaping (Chat) throws(Problem) -> Void
     ) throws(Problem) {
         let chat = Chat(project: try call.visibleProject().id, user: try call.customer)
-        guard chat.user.isOfTelegram else { throw .notFound }
+        guard chat.user.isOfTelegram, !state.isUnknownCustomerNumber(chat) else { throw .notFound }
         let agent = call.caller.agent
         let seesAll = !state.permissions(of: agent, in: chat.project)
             .isDisjoint(with: [.view, .manage])
@@ -100,7 +100,6 @@ struct ProfileHandlers: Handlers {
     }
 
     private func respondProfile(_ chat: Chat, _ call: APICall) {
-        call.respond(
-            API.Profile(chat.user, state.profile(of: chat), state.customerSchema(of: chat.project)))
+        call.respond(API.Profile(of: chat, state.profile(of: chat), in: state))
     }
 }

@@ -274,7 +274,9 @@ extension BotArguments {
     /// The customer of the private chat that the call addresses. A chat of a connected business
     /// account has a customer's ID too, but is not the bot's.
     var customer: TelegramID? {
-        guard !isForBusinessAccount, let id = int("chat_id"), id > 0 else { return nil }
+        guard !isForBusinessAccount, let id = int("chat_id"), id > 0,
+            !TelegramID(id).isOfConnectedChat
+        else { return nil }
         return TelegramID(id)
     }
 

@@ -17,9 +17,10 @@ public final class SearchStore: Sendable {
     /// written in a span of time; nil if the question has no words. A file that does not read is
     /// made anew, and finds nothing at first.
     public func find(
-        _ question: Text, before: Int64, at span: Range<Int64>, limit: Int
+        _ question: Text, orCustomers customers: [TelegramID] = [], before: Int64,
+        at span: Range<Int64>, limit: Int
     ) throws(StorageError) -> [SearchHit]? {
-        guard let query = SearchWords.query(question) else { return nil }
+        guard let query = SearchWords.query(question, orCustomers: customers) else { return nil }
         return try file.use { (file) throws(StorageError) in
             try file.partitions.find(query, before: before, at: span, limit: limit)
         }

@@ -44,14 +44,16 @@ struct SearchWords {
         indexed(customer.names) + " \(Self.idMarker)\(customer.user.rawValue)".utf8
     }
 
-    /// The query for the texts that have all words and runs of a question; nil if it has none.
-    static func query(_ question: Text) -> Text? {
+    /// The query for the texts that have all words and runs of a question, and for some
+    /// customers; nil if the question has no words.
+    static func query(_ question: Text, orCustomers customers: [TelegramID] = []) -> Text? {
         var folding = SearchFolding()
         let alternatives = folding.spellings(of: question).compactMap { parts in
             let terms = parts.flatMap(terms)
             return terms.isEmpty ? nil : all(terms)
         }
-        return alternatives.isEmpty ? nil : Text(any(alternatives))
+        let numbers = customers.map { "\"\(idMarker)\($0.rawValue)\"" }
+        return alternatives.isEmpty ? nil : Text(any(alternatives + numbers))
     }
 
     private static func terms(of part: SearchFolding.Part) -> [String] {
