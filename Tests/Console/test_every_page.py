@@ -25,7 +25,7 @@ PARTS = re.findall(r"^    (\w+): \{$", (ADMIN / "pages.js").read_text(), re.MULT
 PROJECT_TABS = ["general", "routing", "team", "pools", "hours", "automation", "messages",
                 "customers", "moderation", "telegram", "bot", "webhooks", "privacy", "checkup",
                 "ratings", "outcomes", "conversions", "translation", "features", "menu",
-                "menu/report"]
+                "menu/report", "chats"]
 CHATS = [
     ("Daniel Osei", ["Which child seat fits the Trail 3?"], "/shop"),
     ("Elif Demir", ["The gear lever is stuck again.", "Can I bring the bike in today?"], None),

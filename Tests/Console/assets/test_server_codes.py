@@ -17,7 +17,7 @@ WITHOUT_FIX = {
     "more", "clocksAgree", "bot", "webhook", "polling", "noLinks", "linksWork", "staffed",
     "staffedWithPools", "inScope", "outOfScope", "seatsUnlimited", "seats", "noTabs", "tabsCurrent",
     "notificationsAllowed", "active", "completedQuiet", "delivered", "pollingFails", "syncFails",
-    "deliveryFailed", "programConnected"}
+    "deliveryFailed", "programConnected", "chatsServed"}
 
 
 def codes(file, pattern, within=None):

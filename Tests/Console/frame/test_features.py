@@ -35,11 +35,11 @@ def test_switches_add_and_remove_tabs_and_pages_in_every_console(office: Office)
     page.get_by_role("link", name="Features: customer list").click()
     expect(pages(page)).to_have_text(PLAIN_PAGES)
     expect(tabs(page)).to_have_text(PLAIN_TABS)
-    expect(page.get_by_role("checkbox")).to_have_count(7)
+    expect(page.get_by_role("checkbox")).to_have_count(8)
     for each in page.get_by_role("checkbox").all():
         each.check()
     for console in (page, other):
-        expect(tabs(console)).to_have_count(len(PLAIN_TABS) + 7)
+        expect(tabs(console)).to_have_count(len(PLAIN_TABS) + 8)
         expect(pages(console)).to_have_count(len(PLAIN_PAGES) + 3)
     assert violations(page) == []
     expect(page.get_by_role("link", name="Import customers")).to_be_visible()
@@ -48,7 +48,7 @@ def test_switches_add_and_remove_tabs_and_pages_in_every_console(office: Office)
     expect(pages(other).filter(has_text="Customers")).to_have_count(0)
     expect(tabs(other).filter(has_text="Customer profiles")).to_have_count(0)
     assert office.admin.get(path)["features"] == [
-        "broadcasts", "menu", "ratings", "translation", "revenue", "botProgram"]
+        "broadcasts", "menu", "ratings", "translation", "revenue", "botProgram", "chats"]
     other.evaluate("location.hash = '#/admin/audit'")
     expect(other.locator(".changes").first).to_contain_text("Customers, Broadcasts, Menu")
 
@@ -94,7 +94,7 @@ def test_level_4_lists_every_feature(new_office: Callable[..., Office]) -> None:
     office = new_office(newestLevel=4)
     page = office.desk_of_admin(at=address(office))
     expect(page.get_by_text("All features are shown until")).to_be_visible()
-    expect(tabs(page)).to_have_count(len(PLAIN_TABS) + 7)
+    expect(tabs(page)).to_have_count(len(PLAIN_TABS) + 8)
     expect(pages(page)).to_have_count(len(PLAIN_PAGES) + 3)
     expect(switch(page, "Menu")).to_be_disabled()
     refused = office.admin.attempt(

@@ -18,6 +18,7 @@ import { readLanguagesCard } from './readlanguages.js';
 import { ownPasswordInput } from './security/enrolment.js';
 import { signInCard } from './security/signins.js';
 import { twoFactorCard } from './security/twofactor.js';
+import { telegramAccountCard } from './telegramaccount.js';
 import { zoneField } from './zone.js';
 
 await loadStyles('/assets/admin/account.css');
@@ -37,7 +38,7 @@ export function openAccount(page, section) {
     page.classList.add('account');
     page.replaceChildren(
         pageHead(t('nav.page.account'), t('account.intro', { name, login })),
-        preferenceCard(), languages.node,
+        preferenceCard(), languages.node, telegramAccountCard(),
         notifications.node, push.node, password.node, twoFactor, signIns.node);
     const draw = () => {
         if (!state.me) return;

@@ -13,8 +13,8 @@ import { about, alertNotLoaded, alertOf, inform, tell } from '../lib/notice.js';
 import { drawnAt, objectionTo, showNewest } from './onscreen.js';
 import { startRecording } from './outcomes/record.js';
 import {
-    absorbSession, forgetSession, hasBot, hasWrittenSince, isErased, isInUse, isMine, isWritable,
-    listed, LISTS, may, maySee, project, session as latest, state,
+    absorbSession, forgetSession, hasBot, hasWrittenSince, isConnectedChat, isErased, isInUse,
+    isMine, isWritable, listed, LISTS, may, maySee, project, session as latest, state,
 } from '../state/store.js';
 import { fragment } from '../lib/typed.js';
 import { afterSending, isUploading, noteComposing, noteTyping } from '../state/unsent.js';
@@ -76,7 +76,7 @@ export function actionsFor(session) {
     }
     const isReachable = !OUT_OF_REACH.includes(session.customer.unreachable);
     const toBot = (mine || manages) && isReachable && hasBot(session.project)
-        && action('return-to-bot');
+        && !isConnectedChat(session) && action('return-to-bot');
     if (session.state === 'unassigned') {
         return [assign, toBot, manages && action('complete'), replies && take].filter(Boolean);
     }

@@ -6,10 +6,11 @@ import { parts, t } from '../lib/i18n.js';
 import { inlineLines } from '../lib/lines.js';
 import { updateGuarded } from '../lib/placeholder.js';
 import {
-    isAlerted, isEdited, isEditedLate, isMine, isProfileOnly, isUnanswered, newsOf, project, state,
+    isAlerted, isConnectedChat, isEdited, isEditedLate, isMine, isProfileOnly, isUnanswered, newsOf,
+    project, state,
 } from '../state/store.js';
 import { targetMark } from './target.js';
-import { said } from '../lib/words.js';
+import { chatKindIcon, chatPlace, said } from '../lib/words.js';
 
 const MOST_ON_BADGE = 99;
 const DRAFT_PREVIEW = 120;
@@ -72,6 +73,7 @@ function preview({ each: { lastMessage: last }, draft }) {
     return [
         last.from === 'agent' && [icon('back'), h('bdi.unseen', t('list.agentReply'), ' ')],
         last.from === 'bot' && [icon('bot'), h('bdi.unseen', t('list.botReply'), ' ')],
+        last.author && [h('bdi', last.author), ': '],
         last.forwarded && [h('i', { dir: 'auto' }, t('list.forwarded')), ' '],
         last.summary ? h('i', inlineLines(summary)) : inlineLines(said(last)),
     ];
@@ -98,7 +100,8 @@ export function standingOf(each) {
 
 /** Whether the customer waits again because the last reply failed or may not have arrived. */
 const isUndelivered = (each) => isUnanswered(each) && !isEdited(each)
-    && each.lastMessage?.from === 'agent' && each.lastMessage.kind !== 'deleted';
+    && each.lastMessage?.from === 'agent' && each.lastMessage.kind !== 'deleted'
+    && !each.lastMessage.author;
 
 function labels({ each, area, hasAlert, projectName }) {
     const standing = ['all', 'alerted', 'undelivered'].includes(area) && standingOf(each);
@@ -112,6 +115,8 @@ function labels({ each, area, hasAlert, projectName }) {
         each.isUnopened && h('span.alerted', each.openDueAt
             ? t('list.unopenedUntil', { time: clock(each.openDueAt) }) : t('list.unopened')),
         each.wokeAt && h('span.woke', icon('snooze'), t('list.woke')),
+        isConnectedChat(each) && h('span', icon(chatKindIcon(each.customer.kind)),
+            chatPlace(each.customer.kind, each.chat)),
         standing && h('span', standing),
         projectName && h('span', projectName),
         each.source?.name && h('span', icon('link'), each.source.name),

@@ -169,7 +169,7 @@ function grouped({ found: all, words }) {
 const heading = ({ key }) => h('h2', t(`search.group.${key}`));
 
 function result({ found: { match, item }, each, words, isOpen }) {
-    const { id, name, username } = each.customer;
+    const { name, username, telegramId: id = each.customer.id } = each.customer;
     const message = match === 'text' ? item : null;
     const identity = [username && `@${username}`, t('search.customerID', { id })];
     const text = message ? summary(message, words) : {

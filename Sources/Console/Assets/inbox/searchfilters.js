@@ -1,10 +1,11 @@
-// The filters of the search: status, tag, agent, magic link and dates.
+// The filters of the search: status, tag, agent, magic link, kind of chat and dates.
 
 import { get, itemsIn } from '../lib/api.js';
 import { field, select } from '../lib/dialog.js';
 import { h } from '../lib/dom.js';
 import { labelled } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
+import { CHAT_KINDS, chatKindName } from '../lib/words.js';
 import { hasBot, manages, state } from '../state/store.js';
 
 /** Builds the filters. Returns { node, values }, where `values` returns the API parameters. */
@@ -19,6 +20,7 @@ export function openFilters(onchange) {
         agent: select([any, ...[...state.agents.values()].map((each) => [each.id, each.name])
             .sort((a, b) => a[1].localeCompare(b[1]))], ''),
         link: select([any], ''),
+        kind: select([any, ...CHAT_KINDS.map((kind) => [kind, chatKindName(kind)])], ''),
         from: h('input', { type: 'date', max: '9999-12-31' }),
         to: h('input', { type: 'date', max: '9999-12-31' }),
     };
@@ -30,7 +32,9 @@ export function openFilters(onchange) {
             { role: 'group', 'aria-label': t('search.filters'), onchange },
             field(t('range.from'), inputs.from), field(t('range.to'), inputs.to),
             field(t('common.status'), inputs.status), field(t('search.tag'), inputs.tag),
-            field(t('common.agent'), inputs.agent), links),
+            field(t('common.agent'), inputs.agent), links,
+            state.me.projects.some((each) => each.hasChats)
+                && field(t('common.chatKind'), inputs.kind)),
         values: () => Object.fromEntries(Object.entries(inputs).filter(([, input]) => input.value)
             .map(([name, { value }]) => [name, DATES[name]?.(value) ?? value])),
     };

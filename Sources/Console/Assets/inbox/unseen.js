@@ -10,7 +10,7 @@ const ASKS_FOR_PERSON = 'roundhouse:agent';
  * Whether a history item is the customer's message, edit or request for a person. A live location
  * reports its moves as edits.
  */
-export const isFromCustomer = (item) => (item.kind === 'edited' && !item.location)
+export const isFromCustomer = (item) => (item.kind === 'edited' && !item.location && !item.staff)
     || (item.kind === 'callback' && item.text === ASKS_FOR_PERSON)
     || (item.kind === 'message' && item.from === 'customer');
 

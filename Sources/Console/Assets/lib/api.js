@@ -3,7 +3,7 @@
 import { has, language, t } from './i18n.js';
 import { credentials, guestAt, nodeURL, whenNodeLeft } from './node.js';
 import { shortened } from './text.js';
-import { ruleName } from './words.js';
+import { obstacleWords, ruleName } from './words.js';
 
 /** The codes whose English `detail` has specifics that the catalogue cannot give. */
 const SPECIFIC = ['invalid', 'telegram', 'text_blocked', 'confirm_text', 'account_limit', 'refused',
@@ -11,11 +11,15 @@ const SPECIFIC = ['invalid', 'telegram', 'text_blocked', 'confirm_text', 'accoun
     'translation_failed'];
 
 /** The title, detail and hint of a failure in the page's language. Status 0 is the console's. */
-function describe(status, { code, title, detail, hint, moderation }) {
+function describe(status, { code, title, detail, hint, moderation, reasons }) {
     const key = status ? `error.${code}` : `failure.${code}`;
     if (!has(`${key}.title`)) {
         const fallback = status ? t('failure.status', { status: String(status) }) : '';
         return { title: title ?? fallback, detail, hint };
+    }
+    if (code === 'cannot_reply') {
+        const { text, advice } = obstacleWords({ ...reasons?.[0], text: detail, advice: hint });
+        return { title: t(`${key}.title`), detail: text, hint: advice };
     }
     const isEnglish = language === 'en';
     const ownHint = has(`${key}.hint`) ? t(`${key}.hint`) : '';

@@ -14,6 +14,8 @@ const POLL = 3_000;
 /**
  * The buttons for a `customer` { id, name, isBarred } of a `project`. Without `isManager`, only
  * Block is offered. `version` is that of the session shown; `changed` is called after a change.
+ * The customer's `kind` is `group` for a group or topic, and `author` for a member of one. With
+ * `hasChats`, the dialogs say that a person's Business chats and group messages are included.
  * A block awaits `beforeBlock(dialog)`, if given, and is cancelled if that resolves to false.
  */
 export function privacyButtons(target) {
@@ -25,8 +27,17 @@ export function privacyButtons(target) {
         customer.isBarred ? isManager && button('check', t('privacy.unblock'), unblock)
             : button('block', t('privacy.block'), block),
         isManager && hasData && [button('download', t('privacy.export'), download, false),
-            button('trash', t('privacy.eraseCustomer'), erase)]);
+            button('trash', textFor(target, 'privacy.eraseCustomer'), erase)]);
 }
+
+const TEXT_KINDS = ['group', 'author'];
+
+const textFor = ({ customer: { kind } }, key) => (
+    TEXT_KINDS.includes(kind) ? t(`privacy.kind.${kind}.${key.split('.')[1]}`) : t(key));
+
+/** What blocking or erasing does. */
+const explanation = (target, key) => h('p', textFor(target, key),
+    target.hasChats && !TEXT_KINDS.includes(target.customer.kind) && [' ', t('privacy.allChats')]);
 
 const pathOf = ({ project, customer }) => `/projects/${project}/customers/${customer.id}`;
 
@@ -36,7 +47,8 @@ const lateAlert = ({ customer }, what) => (problem) => (
 
 function block(target) {
     const { name } = target.customer;
-    const dialog = formDialog(t('privacy.blockTitle', { name }), h('p', t('privacy.blockText')), {
+    const text = explanation(target, 'privacy.blockText');
+    const dialog = formDialog(t('privacy.blockTitle', { name }), text, {
         verb: t('privacy.block'),
         isDanger: true,
         reload: target.changed,
@@ -89,7 +101,7 @@ async function download(target, button) {
 function erase(target) {
     const key = newKey();
     formDialog(t('privacy.eraseTitle', { name: target.customer.name }),
-        [h('p', t('privacy.eraseText')), h('p.hint', t('privacy.eraseKept'))], {
+        [explanation(target, 'privacy.eraseText'), h('p.hint', t('privacy.eraseKept'))], {
             verb: t('privacy.erase'),
             isDanger: true,
             late: lateAlert(target, t('privacy.notErased')),

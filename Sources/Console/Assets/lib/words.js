@@ -77,6 +77,23 @@ export function reachOf(code) {
     };
 }
 
+export const CHAT_KINDS = ['private', 'business', 'group'];
+
+/** "Business account" for the API's kind of chat `business`. */
+export const chatKindName = (kind) => textOr(`words.chatKind.${kind}`, kind);
+
+export const chatKindIcon = (kind) => (kind === 'group' ? 'people' : 'person');
+
+/** Where a customer of a Business account or a group writes. `chat` is absent for other ones. */
+export const chatPlace = (kind, chat) => (kind === 'business' && chat?.title
+    ? t('words.viaAccount', { name: chat.title }) : chatKindName(kind));
+
+/** Why a Business chat or a group takes no reply, as { text, advice }. */
+export const obstacleWords = ({ code, text, advice }) => ({
+    text: textOr(`words.obstacle.${code}.text`, text),
+    advice: textOr(`words.obstacle.${code}.advice`, advice),
+});
+
 /**
  * What to call a menu's step. The server has only the ID for a handover without a name or message,
  * and in the history of earlier releases. An ID that the editor made up means nothing to a reader.

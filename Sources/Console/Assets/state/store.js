@@ -162,10 +162,13 @@ export function isErased(session) {
     return Number(session.customer?.id) < 0;
 }
 
+/** Whether a session is in a Business account's chat or a group, not in the bot's own chat. */
+export const isConnectedChat = ({ customer }) => (customer.kind ?? 'private') !== 'private';
+
 /** Gives a name to a customer who was erased, or whom the API knows only by ID. */
 export function nameCustomer(each) {
     if (isErased(each)) each.customer.name = t('list.erasedCustomer');
-    each.customer.name ||= t('privacy.user', each.customer);
+    each.customer.name ||= t('privacy.user', { id: each.customer.telegramId ?? each.customer.id });
 }
 
 /** Takes a session as of a log index; gives what was known before, or null if this is old news. */
@@ -415,7 +418,7 @@ export function talk(id) {
             id, items: new Map(), next: null, isLoaded: false, isLoading: false, isGone: false,
             problem: null, decision: null, blockers: null, pending: [], draft: '', about: '',
             draftEntities: [], notes: [], files: [], stepsIn: false, replyTo: null,
-            profileEdits: new Map(), preview: null, edits: 0, typingSentAt: 0,
+            profileEdits: new Map(), preview: null, edits: 0, typingSentAt: 0, markedRead: null,
         });
     }
     return state.talks.get(id);

@@ -6,6 +6,7 @@ import { loadTexts, locale, t } from '../../lib/i18n.js';
 import { storedValue, valueText } from '../../lib/profiles.js';
 import { isWebURL } from '../../lib/rules.js';
 import { pill } from '../page.js';
+import { chatPlace } from '../../lib/words.js';
 import { pagedTable } from '../paged.js';
 import { zone } from '../zone.js';
 import { customerActions } from './actions.js';
@@ -22,11 +23,12 @@ function shownFields({ fields }, filter) {
     return fields.filter((each) => shown.includes(each));
 }
 
-function person({ telegramId, name, username, session, unsubscribedBy }) {
+function person({ telegramId, name, username, session, unsubscribedBy, kind, chat }) {
     const title = name || t('privacy.user', { id: telegramId });
     return h('div.customers-person', face(name, telegramId), h('div',
         h('a', { href: `#/all/${session}`, dir: 'auto' }, title),
         h('p.hint', username ? `@${username}` : name && telegramId),
+        chat && h('p.hint', chatPlace(kind, chat)),
         unsubscribedBy && pill(t('customers.unsubscribed'))));
 }
 

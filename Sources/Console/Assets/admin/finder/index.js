@@ -7,9 +7,10 @@ import { PAGES } from '../pages.js';
 import { FEATURE_TABS, listsTab, tabAddress, tabsOf } from '../projects/layout.js';
 
 await Promise.all([
-    loadTexts('ads'), loadTexts('features'), loadTexts('finder'), loadTexts('link'),
-    loadTexts('program'), loadTexts('projects'), loadTexts('push'), loadTexts('ratings'),
-    loadTexts('schema'), loadTexts('spend'), loadTexts('translation'), loadTexts('twoFactor')]);
+    loadTexts('ads'), loadTexts('chats'), loadTexts('features'), loadTexts('finder'),
+    loadTexts('link'), loadTexts('program'), loadTexts('projects'), loadTexts('push'),
+    loadTexts('ratings'), loadTexts('schema'), loadTexts('spend'), loadTexts('telegramAccount'),
+    loadTexts('translation'), loadTexts('twoFactor')]);
 
 /**
  * By tab: the keys of its `cards`' headings, and the names of its settings. Those in `rows` are on
@@ -76,6 +77,12 @@ export const TAB_CONTENTS = {
         cards: ['projects.telegram.status', 'projects.telegram.connection'],
         rows: ['token', 'intake', 'webhookURL', 'webhookSecret'],
     },
+    chats: {
+        cards: ['chats.title.requested', 'chats.title.approved', 'chats.title.declined',
+            'chats.colleagues'],
+        rows: ['businessChats', 'groupChats'],
+        further: ['answeredBy', 'automaticMessages', 'signsReplies', 'anonymousAdministrators'],
+    },
     bot: {
         cards: ['program.connect', 'program.handover'],
         rows: ['programEnabled', 'programURL', 'programFileURL', 'aiogram', 'pythonTelegramBot',
@@ -91,6 +98,11 @@ const PAGE_CONTENTS = {
         'push.title', 'signin.password', 'twoFactor.title', 'signIns.title'],
     agents: ['twoFactor.title'],
 };
+
+function pageContents(name) {
+    const mayLink = name === 'account' && state.me.projects.some((each) => each.hasChats);
+    return [...PAGE_CONTENTS[name] ?? [], ...mayLink ? ['telegramAccount.title'] : []];
+}
 
 /** An address at which `reveal.js` points out the heading or label with this key. */
 const pointing = (address, key) => `${address}${address.includes('?') ? '&' : '?'}find=${key}`;
@@ -124,7 +136,7 @@ function pageEntries(name, project) {
             address: feature && project ? `${address}?project=${project.id}` : address,
             isOff: Boolean(feature && project) && !listsFeature(project, feature),
         },
-        ...(PAGE_CONTENTS[name] ?? []).map((key) =>
+        ...pageContents(name).map((key) =>
             ({ title: t(key), place: title, address: pointing(address, key) })),
     ];
 }

@@ -19,7 +19,7 @@ const VERDICTS = {
 /** The project tab in which the findings of a check are fixed, and the exceptions by finding. */
 const CHECK_TABS = {
     botToken: 'telegram', webhook: 'telegram', roster: 'team', scope: 'team', seats: 'routing',
-    signIns: 'team', botProgram: 'bot',
+    signIns: 'team', botProgram: 'bot', chats: 'chats',
 };
 const FINDING_TABS = {
     emptyPool: 'pools', poolOutOfScope: 'pools', linkToOtherBot: 'telegram',
@@ -40,7 +40,7 @@ export function openCheckup(id) {
             // Clocks concern the whole cluster, so they are listed only when one is wrong.
             const clocks = data.clocks && data.clocks.verdict !== 'ok' ? [data.clocks] : [];
             const rank = ({ verdict }) => Object.keys(VERDICTS).indexOf(verdict);
-            const checks = [...clocks, ...data.checks, data.botProgram, data.deliveries]
+            const checks = [...clocks, ...data.checks, data.botProgram, data.chats, data.deliveries]
                 .filter(Boolean)
                 .sort((a, b) => rank(a) - rank(b));
             list.replaceChildren(...drawEach(checks, (check) => row(check, id, register),
@@ -91,7 +91,7 @@ function row(check, project, register) {
             }, t('checkup.register'))));
 }
 
-function findingText({ code, values, text, agent, link, pool, session }) {
+function findingText({ code, values, text, agent, link, pool, session, chat }) {
     if (!has(`checkup.finding.${code}`)) return text;
     return parts(`checkup.finding.${code}`, {
         ...values,
@@ -100,6 +100,7 @@ function findingText({ code, values, text, agent, link, pool, session }) {
         expected: values.expected?.join(', '),
         agent: agent?.name,
         pool: pool?.name,
+        chat: chat?.name,
         link: link && h('a', { href: `#/admin/links/${link.id}` }, link.name),
         session: session && h('a', { href: `#/all/${session}` }, session),
     });

@@ -8,7 +8,7 @@ export const TAB_GROUPS = {
     team: ['routing', 'team', 'pools', 'hours', 'automation'],
     conversations: ['messages', 'menu', 'customers', 'ratings', 'translation', 'moderation'],
     revenue: ['outcomes', 'conversions'],
-    integrations: ['telegram', 'bot', 'webhooks'],
+    integrations: ['telegram', 'chats', 'bot', 'webhooks'],
 };
 
 /** The tabs of each optional feature, by its name in the API. `pages.js` has their pages. */
@@ -20,13 +20,14 @@ export const FEATURE_TABS = {
     translation: ['translation'],
     revenue: ['outcomes', 'conversions'],
     botProgram: ['bot'],
+    chats: ['chats'],
 };
 
 const ALL_TABS = Object.values(TAB_GROUPS).flat();
 
 /** The tabs that remain for a project that is not in use. */
 const KEPT_TABS = {
-    archived: ALL_TABS.filter((tab) => !['features', 'menu', 'checkup'].includes(tab)),
+    archived: ALL_TABS.filter((tab) => !['features', 'menu', 'chats', 'checkup'].includes(tab)),
     deleted: ['general', 'team', 'privacy'],
 };
 

@@ -9,6 +9,7 @@ import { explain } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
 import { erasureProgress, followErasures, privacyButtons } from '../../lib/privacy.js';
 import { digits } from '../../lib/typed.js';
+import { project as projectOf } from '../../state/store.js';
 import { card, pill, table } from '../page.js';
 
 /** Erasures shown at first, and added by each "Load more". */
@@ -64,16 +65,18 @@ function lookup(project, changed) {
 
 function found(project, { user, isBarred, session }, changed) {
     const name = session?.customer.name ?? t('privacy.user', { id: user });
+    // A person who has only written in groups has no session.
+    const { hasChats } = projectOf(project);
     return [
         face(session ? name : '', user),
         h('div.privacy-who', { role: 'status' },
             h('p.title', h('bdi', name), ' ', isBarred && pill(t('privacy.isBlocked'), 'bad')),
             session ? h('a', { href: `#/all/${session.id}` },
                 t('privacy.latestSession', { time: full(session.openedAt) }))
-                : h('p.hint', t('privacy.noData'))),
+                : h('p.hint', t(hasChats ? 'privacy.noOwnSession' : 'privacy.noData'))),
         privacyButtons({
-            project, customer: { id: user, name, isBarred }, isManager: true,
-            hasData: Boolean(session), changed,
+            project, customer: { id: user, name, isBarred, kind: session?.customer.kind },
+            isManager: true, hasData: Boolean(session || hasChats), hasChats, changed,
         }),
     ];
 }

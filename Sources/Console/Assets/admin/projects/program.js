@@ -95,9 +95,10 @@ function handoverCard(fields, stored) {
         time('idleSeconds', 7 * DAY));
 }
 
-const build = (fields, { id, botProgram }) => [
+const build = (fields, { id, botProgram, chats }) => [
     section(t('projects.tab.bot'), t('program.intro'),
-        fields.row('programEnabled', toggle(botProgram.enabled))),
+        fields.row('programEnabled', toggle(botProgram.enabled)),
+        (chats?.business || chats?.groups) && h('p.confirm', t('program.chats'))),
     botProgram.enabled && statusCard(id), connectionCard(), handoverCard(fields, botProgram),
 ].filter(Boolean);
 

@@ -37,6 +37,7 @@ const TABS = {
     conversions: async (view) =>
         (await queued(() => import('../ads/conversions.js'))).conversionsTab(view),
     telegram: async (view) => (await queued(() => import('./telegram.js'))).telegramTab(view),
+    chats: async (view) => (await queued(() => import('../chats/chats.js'))).chatsTab(view),
     bot: async (view) => (await queued(() => import('./program.js'))).programTab(view),
     webhooks: async (view) => (await queued(() => import('./hooks.js'))).hooksTab(view),
     privacy: async (view) => (await queued(() => import('./privacy.js'))).privacyTab(view.project),

@@ -13,8 +13,8 @@ import { openProject } from './project.js';
 
 await loadStyles('/assets/admin/projects/projects.css');
 
-function verdict({ checks, deliveries, clocks }) {
-    const total = (name) => [...checks, deliveries, clocks]
+function verdict({ checks, deliveries, chats, clocks }) {
+    const total = (name) => [...checks, deliveries, chats, clocks]
         .filter((check) => check?.verdict === name).length;
     if (total('problem')) return pill(t('projects.problems', { count: total('problem') }), 'bad');
     if (total('warning')) return pill(t('projects.warnings', { count: total('warning') }), 'warn');

@@ -3,6 +3,7 @@
 import { h, icon, reconcile, set } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { project as projectOf, state, watch } from '../../state/store.js';
+import { pill } from '../page.js';
 import { TAB_GROUPS, listsTab, tabAddress, tabsOf } from './layout.js';
 
 await loadTexts('projects');
@@ -25,13 +26,15 @@ export function tabList(project, current, signal) {
         onkeydown: ({ key }) => key === 'Escape' && unfold(false).focus(),
     }, button, groups);
 
+    const requests = () => projectOf(project.id).chatRequests;
     const link = (tab) => h('a', {
         href: tabAddress(project.id, tab), 'aria-current': tab === current ? 'page' : null,
         onclick: () => {
             isTabChosen = true;
             unfold(false);
         },
-    }, t(`projects.tab.${tab}`));
+    }, t(`projects.tab.${tab}`), tab === 'chats' && requests() > 0
+        && [' ', pill(t('projects.chatRequests', { count: requests() }), 'warn')]);
 
     function draw() {
         if (!state.me) return;
@@ -39,7 +42,7 @@ export function tabList(project, current, signal) {
             && (tab === current || listsTab(projectOf(project.id), tab));
         const rows = Object.entries(TAB_GROUPS).map(([key, all]) => {
             const tabs = all.filter(isListed);
-            return { key, tabs, stamp: String(tabs) };
+            return { key, tabs, stamp: String([tabs, tabs.includes('chats') && requests()]) };
         });
         reconcile(groups, rows.filter(({ tabs }) => tabs.length), ({ key, tabs }) => {
             const name = t(`projects.group.${key}`);

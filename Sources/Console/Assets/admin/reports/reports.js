@@ -4,6 +4,8 @@ import { field, select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { number, percent } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
+import { CHAT_KINDS, chatKindName } from '../../lib/words.js';
+import { project as projectOf } from '../../state/store.js';
 import { timeChart } from '../charts/timechart.js';
 import { COUNT, SHARE, TIME, WORK } from '../charts/units.js';
 import {
@@ -33,7 +35,20 @@ export function openReports(page) {
     const everybody = ['', t('report.allAgents')];
     const agents = select([everybody], '', { onchange: () => chooseAgent(agents.value) });
 
-    async function load({ read, interval, current, previous, comparable }) {
+    const kinds = select([['', t('report.allKinds')],
+        ...CHAT_KINDS.map((kind) => [kind, chatKindName(kind)])],
+    CHAT_KINDS.find((kind) => kind === parameter('kind')) ?? '', {
+        onchange: () => {
+            setParameters({ kind: kinds.value });
+            view.draw();
+        },
+    });
+    const kindFilter = field(t('common.chatKind'), kinds);
+
+    async function load({ read: readAll, interval, current, previous, comparable }) {
+        kindFilter.hidden = !projectOf(project.id()).hasChats;
+        const ofKind = kinds.value && !kindFilter.hidden ? { kind: kinds.value } : {};
+        const read = (...request) => readAll(...request, ofKind);
         const path = `/projects/${project.id()}/numbers`;
         const totals = await read(path, current);
         const agent = totals.agents.find((each) => each.agent.id === parameter('agent'))?.agent.id;
@@ -47,20 +62,22 @@ export function openReports(page) {
             const agentGaps = agent && before.agents.find((x) => x.agent.id === agent)?.gaps;
             const { gap, note } = comparison(current, totals, before, agentGaps);
             return [
-                note,
+                note, ofKind.kind && h('p.hint', t('report.kindHint')),
                 totals.alert && h('p.alarm', { role: 'alert' }, t('report.alert', {
                     now: percent(totals.all.successRate),
                     before: percent(totals.before.successRate),
                 })),
                 keyFigures(totals, before, agent, gap),
                 charts({ periods: series.periods, previous: earlier.periods, interval }, agent),
-                tableSection(t('report.agents'), csvAddress(path, Object.entries(current)),
+                tableSection(t('report.agents'),
+                    csvAddress(path, Object.entries({ ...current, ...ofKind })),
                     'agents.csv', agentTable(totals.agents)),
             ];
         };
     }
 
-    return showReport(page, [head], view, project.node, field(t('common.agent'), agents));
+    return showReport(
+        page, [head], view, project.node, field(t('common.agent'), agents), kindFilter);
 }
 
 /** The figures of the project or of one agent; undefined if the report lacks the agent. */

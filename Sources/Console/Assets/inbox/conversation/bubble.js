@@ -4,6 +4,7 @@ import { h, icon } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { kindName } from '../../lib/words.js';
 import { state } from '../../state/store.js';
+import { authorLabel, authorLine, isErasedAuthor } from './authors.js';
 import { file, origins, time, words } from './content.js';
 import { delivery, trouble } from './delivery.js';
 import { broadcastLabel, nameOf } from './events.js';
@@ -14,6 +15,8 @@ import { quoteOf } from './quotes.js';
 
 const TEXTS = ['text', 'rich_message'];
 const SIDES = { agent: 'ours', system: 'ours.system', bot: 'ours.bot' };
+/** By `staff.role`. A linked channel or another bot does not speak for the team. */
+const STAFF_SIDES = { automatic: 'ours.system', channel: 'theirs', bot: 'theirs' };
 
 /** The message of a row, or all messages of its album: [{ item, isHidden, revision }]. */
 const partsOf = (row) => row.parts ?? [row];
@@ -22,7 +25,7 @@ const partsOf = (row) => row.parts ?? [row];
 export function bubble(row, content) {
     const { item, isNext, id, isHidden, revision, quote, from } = row;
     const isMe = item.agent?.id === state.me.agent.id;
-    const side = SIDES[item.from] ?? 'theirs';
+    const side = item.staff ? STAFF_SIDES[item.staff.role] ?? 'ours' : SIDES[item.from] ?? 'theirs';
     const who = senderOf(item, isMe);
     const items = partsOf(row).map((each) => each.item);
     const ordinals = items.flatMap((each) => each.ordinals ?? each.ordinal).join(' ');
@@ -31,8 +34,8 @@ export function bubble(row, content) {
         { 'data-session': id, 'data-ordinals': ordinals },
         // A tap focuses the message, which shows its buttons.
         { tabindex: '-1' },
-        !isNext && item.from !== 'customer' && !isMe && h('span.sender',
-            item.from === 'bot' && icon('bot'), who),
+        !isNext && (hasAuthor(item) ? authorLine(item) : item.from !== 'customer' && !isMe
+            && h('span.sender', item.from === 'bot' && icon('bot'), who)),
         h(item.forwardedFrom ? 'div.bubble.forwarded' : 'div.bubble',
             h('span.unseen', `${who}: `),
             quoteOf(quote, id), origins(item, isHidden), content,
@@ -43,7 +46,10 @@ export function bubble(row, content) {
         messageTools(item, id, revision, items, Boolean(from)), !from && trouble(item, id));
 }
 
+const hasAuthor = (item) => Boolean(item.author || item.staff);
+
 function senderOf(item, isMe) {
+    if (hasAuthor(item)) return authorLabel(item);
     if (item.broadcast) return broadcastLabel(item);
     if (item.from === 'system') return t('message.automatic');
     if (item.from === 'bot') return t('message.bot');
@@ -54,6 +60,7 @@ function senderOf(item, isMe) {
 /** The files, location, contact and text of a Telegram message. */
 export function messageContent(row) {
     const { item, isHidden, revision } = row;
+    if (isErasedAuthor(item.author)) return h('p.kind', t('message.erased'));
     if (isHidden && item.hiddenBy === 'deletion') {
         return concealed(item, messageContent({ ...row, isHidden: false }));
     }

@@ -13,11 +13,14 @@ import { EMPTY, ENTITY_LIMIT, joined, trimmed } from '../../lib/richtext/entitie
 import { linkError } from '../../lib/richtext/formatdialogs.js';
 import { alertNotLoaded, alertOf, inform } from '../../lib/notice.js';
 import { editLastReply } from './lastreply.js';
+import { canSend, obstacleOf } from './obstacles.js';
 import { replyBar } from './quotes.js';
+import { replyNotes } from './replynotes.js';
 import { answer, isSureOf, takeOff } from './sending.js';
 import { doesEnterSend, isSendKey } from './sendkey.js';
 import {
-    changed, isErased, isMine, isProfileOnly, isWritable, may, session, state, talk, translates,
+    changed, isConnectedChat, isErased, isMine, isProfileOnly, isWritable, may, session, state,
+    talk, translates,
 } from '../../state/store.js';
 import { afterReplies, trackUpload } from '../../state/unsent.js';
 import { loadTranslation, translation } from '../translation/feature.js';
@@ -52,7 +55,8 @@ export function openComposer({ onSent }) {
         h('div.box', answered.node, attachments.node, text,
             h('div.under', editor.toolbar, hint, attachments.buttons, cannedButton, button)));
     const bar = h('div.closed', { role: 'note' });
-    const node = h('div.composer', form, bar);
+    const notes = replyNotes();
+    const node = h('div.composer', notes.node, form, bar);
     text.setAttribute('aria-describedby', 'composer-hint');
     let id = null;
     let stamp = null;
@@ -78,6 +82,10 @@ export function openComposer({ onSent }) {
         if (attachments.isRecording() && !await attachments.finishRecording()) return false;
         const words = trimmed(editor.value());
         if (!isWritable() || !session(id)) return;
+        if (!canSend(session(id))) {
+            inform(t('composer.notSent'), { detail: obstacleOf(session(id)).text });
+            return attachments.isEmpty();
+        }
         if (words.entities.length > ENTITY_LIMIT) {
             alertOf(new Problem(0, {
                 title: t('composer.formatting.title'),
@@ -218,7 +226,7 @@ export function openComposer({ onSent }) {
         drawHint();
         drawTranslation();
         const each = session(id);
-        if (!text.value || !each || !isMine(each) || !isWritable()) return;
+        if (!text.value || !each || !isMine(each) || !isWritable() || !canSend(each)) return;
         if (Date.now() - talk(id).typingSentAt < TYPING) return;
         talk(id).typingSentAt = Date.now();
         // Nothing depends on it: what fails is told anew with a later letter.
@@ -256,10 +264,14 @@ export function openComposer({ onSent }) {
         const mode = modeFor(each, one);
         answered.draw(one);
         form.hidden = mode.closed !== undefined;
-        const says = mode.closed ?? reachOf(each?.customer.unreachable)?.warns;
+        notes.draw(each, !form.hidden);
+        // The box stays, so that a draft remains in view and typing cannot turn into shortcuts.
+        const isBlocked = !canSend(each);
+        if (isBlocked) mode.place = t('composer.place.blocked');
+        const says = mode.closed ?? (each && botReach(each)?.warns);
         bar.hidden = !says;
         const isOn = isWritable();
-        set(button, { disabled: !isOn || !each || sending.has(id) });
+        set(button, { disabled: !isOn || !each || isBlocked || sending.has(id) });
         attachments.draw();
         sendVerb = mode.verb ?? t('composer.send');
         drawTranslation();
@@ -308,11 +320,15 @@ function keep(id, { text, entities }) {
     Object.assign(talk(id), { draft: text, draftEntities: entities });
 }
 
+/** Why the bot cannot reach a customer. In other kinds of chats, `replyNotes` gives the reason. */
+const botReach = (each) => (isConnectedChat(each) ? null : reachOf(each.customer.unreachable));
+
 /** Whether and how this agent may write here. */
 function modeFor(each, one) {
     // While the session loads, typing already goes into its draft.
     if (!each) return one.isGone || one.problem ? { closed: '' } : {};
-    const name = each.customer.name.split(' ')[0];
+    const { kind, name: fullName } = each.customer;
+    const name = kind === 'group' ? fullName : fullName.split(' ')[0];
     const action = deferred(each.id);
     if (action) {
         return {
@@ -321,7 +337,7 @@ function modeFor(each, one) {
         };
     }
     if (isErased(each)) return { closed: t('composer.closed.erased') };
-    const reach = reachOf(each.customer.unreachable);
+    const reach = botReach(each);
     if (reach?.closed) return { closed: reach.closed };
     if (isProfileOnly(each)) return { closed: t('composer.closed.profileOnly') };
     if (each.state === 'completed') return { closed: t('composer.closed.completed') };

@@ -19,14 +19,16 @@ import { startRecording } from '../outcomes/record.js';
 import { noteOpening, noteScreen } from '../onscreen.js';
 import { markOpened } from './opened.js';
 import { Position } from './position.js';
+import { markRead } from './readmarks.js';
 import { openScroller } from './scroller.js';
 import {
-    changed, hasBot, isAlerted, isMine, isProfileOnly, isWritable, newsOf, project, session, state,
-    talk, translates,
+    changed, hasBot, isAlerted, isConnectedChat, isMine, isProfileOnly, isWritable, newsOf, project,
+    session, state, talk, translates,
 } from '../../state/store.js';
 import { targetMark } from '../target.js';
 import { loadBotMessages, timelineRow, timelineRows } from './timeline.js';
 import { loadTranslation, translation } from '../translation/feature.js';
+import { chatPlace } from '../../lib/words.js';
 import { fitAboveKeyboard } from './viewport.js';
 
 /** Further from the end than this many pixels, a button leads there. */
@@ -163,6 +165,7 @@ export function openConversation({ togglePanel }) {
         drawToEnd();
         if (each?.isUnopened && one.isLoaded) markOpened(each);
         if (each && !document.hidden && !position.isOpening && !missed) {
+            if (each.sending?.marksRead && one.isLoaded) markRead(each);
             const at = newsOf(each);
             if (at && state.seen.get(id) !== at && one.isLoaded) {
                 state.seen.set(id, at);
@@ -196,7 +199,7 @@ export function openConversation({ togglePanel }) {
         const stamp = each ? JSON.stringify([
             each.customer, each.state, each.owner, project(each.project).name, each.waitingSince,
             isMine(each), isAlerted(each), state.me.projects.length, state.route.area,
-            each.replyDueAt, each.isOverdue, each.snoozedUntil,
+            each.replyDueAt, each.isOverdue, each.snoozedUntil, each.chat,
         ]) : 'unknown';
         const actions = each ? actionsFor(each) : [];
         reconcile(head, [
@@ -280,6 +283,7 @@ function title(each) {
 function standing(each) {
     return [
         (each.replyDueAt || each.isOverdue) && [targetMark(each), ' · '],
+        isConnectedChat(each) && [h('bdi', chatPlace(each.customer.kind, each.chat)), ' · '],
         statusOf(each),
         isAlerted(each) && [' · ', h('strong.waits', t('talk.status.noFirstReply'))],
         state.me.projects.length > 1 && [' · ', labelled(project(each.project))],

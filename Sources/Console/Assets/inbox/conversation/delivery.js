@@ -3,9 +3,11 @@
 import { call } from '../../lib/api.js';
 import { h, icon } from '../../lib/dom.js';
 import { t, textOr } from '../../lib/i18n.js';
+import { obstacleWords } from '../../lib/words.js';
 import { loadTalk, resend } from '../../state/load.js';
 import { hasEnded, isWritable, needsDecision, session } from '../../state/store.js';
 import { alertsAbout } from '../../state/alerts.js';
+import { canSend } from './obstacles.js';
 
 const DELIVERIES = {
     queued: 'clock', sending: 'up', sent: 'check', failed: 'warn', uncertain: 'info',
@@ -25,6 +27,8 @@ function deliveryAdvice({ delivery: outcome, kind, failure, failureCode, advice 
     if (outcome === 'uncertain') {
         return isChange ? t('delivery.uncertainChange') : t('delivery.uncertain');
     }
+    const obstacle = obstacleWords({ code: failureCode });
+    if (obstacle.text) return `${obstacle.text} ${obstacle.advice}`;
     const reason = failureCode === 'walletBlocked' ? t('delivery.walletBlocked')
         : failure || t('delivery.rejected');
     return [
@@ -42,7 +46,7 @@ export function choicesFor(item, id) {
     const canDismiss = Boolean(each?.undelivered?.messages.includes(item.outbox))
         && needsDecision(each);
     // The end of a session gives up its other messages.
-    return { canResend: canDismiss || !each || !hasEnded(each), canDismiss };
+    return { canResend: canSend(each) && (canDismiss || !each || !hasEnded(each)), canDismiss };
 }
 
 function decisionButton(id, name, decide, failure) {

@@ -1,9 +1,9 @@
 // Customers' messages that stay hidden until the agent reveals them: those that a moderation rule
-// holds back, and those that the bot program has deleted.
+// holds back, and those that the bot program or a side of a Business chat has deleted.
 
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { changed, itemsOf, state } from '../../state/store.js';
+import { changed, itemsOf, session, state } from '../../state/store.js';
 
 /** The revealed ordinals of each history, which is a conversation or an earlier session. */
 const revealed = new WeakMap();
@@ -14,22 +14,31 @@ export function revealedIn(history) {
     return revealed.get(history);
 }
 
+/** In a Business chat, either side can delete any message. Telegram reports it only there. */
+const isBusiness = () => session(state.route.id)?.customer.kind === 'business';
+
+function deletedNumbers({ kind, numbers, bot }) {
+    if (kind === 'messagesDeleted') return numbers ?? [];
+    return bot?.action === 'deleted' ? [bot.messageId] : [];
+}
+
 /**
- * When the bot last deleted each Telegram ID. The API marks deleted messages when they are loaded,
- * and this covers those that were on the page already, also in an earlier session.
+ * When each Telegram ID was last deleted. The API marks deleted messages when they are loaded, and
+ * this covers those that were on the page already, also in an earlier session.
  */
 function deletionTimes(history) {
     const open = state.talks.get(state.route.id);
     const histories = open?.earlier?.includes(history) ? [...open.earlier, open] : [history];
-    return new Map(histories.flatMap(itemsOf).filter((item) => item.bot?.action === 'deleted')
-        .map((item) => [item.bot.messageId, item.at]));
+    return new Map(histories.flatMap(itemsOf)
+        .flatMap((item) => deletedNumbers(item).map((number) => [number, item.at])));
 }
 
 function isDeleted(item, times) {
     if (item.deleted) return true;
     if (item.kind === 'edited') return Boolean(item.ofNumber) && times.has(item.ofNumber);
     // A program can delete an ID before any message has it.
-    return item.from === 'customer' && Boolean(item.number) && times.get(item.number) >= item.at;
+    return (item.from === 'customer' || isBusiness()) && Boolean(item.number)
+        && times.get(item.number) >= item.at;
 }
 
 /** Why each hidden item of a history is hidden, by ordinal: 'rule' or 'deletion'. */
@@ -60,8 +69,10 @@ export function withHiding(history, items) {
 }
 
 /** What a quotation shows instead of a hidden message. */
-export const hiddenQuote = (cause) => (
-    cause === 'deletion' ? t('message.deletedByBotQuote') : t('message.hiddenQuote'));
+export function hiddenQuote(cause) {
+    if (cause !== 'deletion') return t('message.hiddenQuote');
+    return t(isBusiness() ? 'message.deletedInTelegramQuote' : 'message.deletedByBotQuote');
+}
 
 /** A hidden item's content behind its label. It stays open when its row is drawn again. */
 export function concealed(item, content) {
@@ -72,6 +83,7 @@ export function concealed(item, content) {
         else opened.delete(item.ordinal);
         changed();
     };
-    const label = item.hiddenBy === 'deletion' ? t('message.deletedByBot') : t('message.hidden');
+    const deleted = isBusiness() ? 'message.deletedInTelegram' : 'message.deletedByBot';
+    const label = t(item.hiddenBy === 'deletion' ? deleted : 'message.hidden');
     return h('details', { open: opened.has(item.ordinal), ontoggle }, h('summary', label), content);
 }

@@ -6,6 +6,7 @@ import { parts, t, textOr } from '../../lib/i18n.js';
 import { paragraph } from '../../lib/richtext/format.js';
 import { kindName, reachOf, ruleName } from '../../lib/words.js';
 import { outcomeSentence } from '../outcomes/words.js';
+import { authorName } from './authors.js';
 import { bubble, messageContent } from './bubble.js';
 import { file, origins, words } from './content.js';
 import { broadcastLabel, eventLine, nameOf } from './events.js';
@@ -34,20 +35,23 @@ const RENDERERS = {
     claimed: line('claim'),
     completed: line('check', (item) => item.agent && 'completedBy'),
     deleted: line('close'),
-    edited: line('reopen', (item) => item.location && 'moved', newContent),
+    edited: line('reopen',
+        (item) => byAuthor(item, item.location ? 'moved' : 'edited'), newContent),
     flooded: line('info'),
     gaveBack: line('back'),
     handedOver: line('transfer', (item) => !nameOf(item.to) && 'requeued'),
     handover,
     menu: menuLine,
     message,
+    messagesDeleted: line('close'),
     moderated: (row) => eventLine(row, 'warn', moderated(row.item)),
     noted: line('info', (item) => item.text && 'notedByYou', note('p.remark.private')),
     opened: line('inbox', (item) => item.source && 'openedByLink'),
     outcome: (row) => eventLine(
         row, 'banknote', outcomeSentence(row.item.outcome, actor(row.item))),
     rating,
-    reaction: line('info', null, ({ quote, id }) => quoteOf(quote, id, t('message.reactionTo'))),
+    reaction: line('info', (item) => byAuthor(item, 'reaction'),
+        ({ quote, id }) => quoteOf(quote, id, t('message.reactionTo'))),
     refused: line('warn', null, note('p.remark')),
     remarked: line('people', (item) => item.mentions && 'remarkedTo', note('p.remark')),
     reopened: line('reopen', (item) => item.agent && 'reopenedBy'),
@@ -85,11 +89,14 @@ function line(mark, variant, below) {
         row, mark, sentence(variant?.(row.item) || row.item.kind, row.item), below?.(row));
 }
 
+/** The name of a text, or of its variant that names the author in place of the customer. */
+const byAuthor = (item, name) => (item.author || item.staff ? `${name}ByAuthor` : name);
+
 const actor = (item) => nameOf(item.agent) || t('event.someone');
 
 function sentence(name, item, to = nameOf(item.to)) {
     return t(`event.kind.${name}`, {
-        agent: actor(item), to, text: item.text, link: item.source,
+        agent: actor(item), to, text: item.text, link: item.source, author: authorName(item),
         time: item.snooze?.until && dayAndTime(item.snooze.until),
         mentions: item.mentions?.map(nameOf).join(', '),
     });

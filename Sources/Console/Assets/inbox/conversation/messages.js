@@ -6,9 +6,10 @@ import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { paragraph } from '../../lib/richtext/format.js';
 import { alertNotLoaded } from '../../lib/notice.js';
+import { canDelete, canSend } from './obstacles.js';
 import { revise } from './sending.js';
 import { replyButton } from './quotes.js';
-import { isWritable, state, translates } from '../../state/store.js';
+import { isWritable, session as sessionOf, state, translates } from '../../state/store.js';
 import { loadTranslation, translation } from '../translation/feature.js';
 import { alertsAbout } from '../../state/alerts.js';
 
@@ -73,17 +74,17 @@ export function messageTools(item, session, revision, album, isEarlier) {
 
 function ownTools(item, session, revision, album) {
     const isMine = item.from === 'agent' && item.agent?.id === state.me.agent.id;
-    if (!isMine || !item.outbox || revision?.isUnderWay) return null;
+    if (!isMine || !item.outbox || revision?.isUnderWay || item.hiddenBy) return null;
     const isSent = item.delivery === 'sent';
     const isWaiting = item.delivery === 'queued';
     if (!isSent && !isWaiting && item.delivery !== 'failed') return null;
     const now = revision?.shown ?? item;
     return [
-        (isSent || isWaiting) && h('button.quiet', {
+        (isSent || isWaiting) && canSend(sessionOf(session)) && h('button.quiet', {
             type: 'button', disabled: !isWritable(),
             onclick: () => changeDialog(item, now, session),
         }, t('common.edit')), ' ',
-        h('button.quiet', {
+        (!isSent || canDelete(sessionOf(session))) && h('button.quiet', {
             type: 'button', disabled: !isWritable(),
             onclick: () => deleteMessage(album, session, isSent),
         }, isSent ? t('common.delete') : t('message.withdraw')),

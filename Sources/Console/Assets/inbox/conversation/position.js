@@ -22,7 +22,8 @@ function firstUnread(one, mark, isWithBot) {
     let hadBot = isWithBot;
     for (const item of itemsOf(one).reverse()) {
         if (Number(item.ordinal) < Number(one.next ?? 0)) break;
-        const isReply = (item.kind === 'message' && item.from === 'agent') || (item.bot && hadBot);
+        const isReply = (item.kind === 'message' && item.from === 'agent') || (item.bot && hadBot)
+            || item.staff?.isAnswer;
         if (isReply || Date.parse(item.at) <= Date.parse(mark)) return first;
         if (isFromCustomer(item) || (item.handover && !item.agent)) first = item.ordinal;
         if (item.handover || item.kind === 'returnedToBot') hadBot = Boolean(item.handover);

@@ -6,6 +6,7 @@ import { clock, day } from '../../lib/format.js';
 import { joined } from '../../lib/richtext/entities.js';
 import { withHiding } from './hiding.js';
 import { renderItem } from './kinds.js';
+import { canDelete, canSend } from './obstacles.js';
 import { withMenuPaths } from './menupath.js';
 import { revisionsOf, wordsNow } from './messages.js';
 import { queued } from '../../lib/modules.js';
@@ -14,7 +15,7 @@ import { brokenRow, guarded } from '../../lib/placeholder.js';
 import { albumsOf, isAnswerable, quoter } from './quotes.js';
 import { choicesFor } from './delivery.js';
 import { discard, sendAgain } from './sending.js';
-import { changed, isWritable, itemsOf, talk } from '../../state/store.js';
+import { changed, isWritable, itemsOf, session, talk } from '../../state/store.js';
 import { loadTranslation, translation } from '../translation/feature.js';
 
 /** Messages of one side within this time are drawn as one group. */
@@ -61,6 +62,7 @@ export function timelineRows(one, names, unread = null) {
         () => withMenuPaths(bot?.withBotMessages(history, revisions) ?? history), () => history);
     const albums = albumsOf(items, revisions);
     const quoted = quoter(history);
+    const allowed = [canSend(session(one.id)), canDelete(session(one.id))];
 
     function addRows(item) {
         if (item.replyTarget?.met) return; // Only reports show the targets that were met.
@@ -81,6 +83,8 @@ export function timelineRows(one, names, unread = null) {
         const quote = quoted(item);
         const isNext = isMessage && before && before.from === item.from
             && before.agent?.id === item.agent?.id && !before.broadcast && !item.broadcast
+            && before.author?.id === item.author?.id && before.staff?.role === item.staff?.role
+            && before.author?.signature === item.author?.signature
             && Math.abs(timeOf(item) - timeOf(before)) < GROUP;
         const isShown = isWritable();
         // A message may open the session and bring the router's decision with it.
@@ -100,7 +104,7 @@ export function timelineRows(one, names, unread = null) {
                 item, isNext, names, (item.outbox || isAnswered) && isShown, isAnswered, quote,
                 revision, parts, Boolean(needsBotModule(item) && bot),
                 Boolean((item.original || revision) && translation), choicesFor(item, one.id),
-                parts?.map((each) => revisions.get(each.ordinal)),
+                parts?.map((each) => revisions.get(each.ordinal)), item.outbox && allowed,
             ]),
         });
         before = isMessage && !item.unsupported ? item : null;

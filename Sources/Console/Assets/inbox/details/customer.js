@@ -8,9 +8,11 @@ import { inlineLines } from '../../lib/lines.js';
 import { retryButton } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
 import { erasureProgress, followErasures, privacyButtons } from '../../lib/privacy.js';
-import { reachOf, said } from '../../lib/words.js';
+import { chatKindName, reachOf, said } from '../../lib/words.js';
 import { loadTalk } from '../../state/load.js';
-import { isErased, isMine, isWritable, manages, project } from '../../state/store.js';
+import {
+    isConnectedChat, isErased, isMine, isWritable, manages, project,
+} from '../../state/store.js';
 import { isStillWanted } from '../actions.js';
 import { mayChangeSubscription, subscriptionFact } from './subscription.js';
 
@@ -40,7 +42,7 @@ export function customerCards(redraw) {
         return {
             profile: {
                 key: 'customer', part: () => profile(each, context?.utm),
-                stamp: JSON.stringify([each.customer, each.source, context?.utm,
+                stamp: JSON.stringify([each.customer, each.chat, each.source, context?.utm,
                     project(each.project).name, mayChangeSubscription(each)]),
             },
             earlier: (hasFailed || context?.earlier.length > 0) && {
@@ -58,6 +60,8 @@ export function customerCards(redraw) {
 
 function profile(each, utm) {
     const { id, name, username, language, firstSource, isBarred, unreachable } = each.customer;
+    const isConnected = isConnectedChat(each);
+    const { kind, telegramId = !isConnected && id } = each.customer;
     const fact = (label, value) => value && h('div', h('dt', label), h('dd', value));
     const isOtherFirst = firstSource && firstSource.link !== each.source?.link;
     return h('section.card', h('h2.unseen', t('common.customer')),
@@ -67,12 +71,14 @@ function profile(each, utm) {
                 rel: 'noopener noreferrer',
             }, `@${username}`))),
         isBarred && h('p.panel-warning', t('privacy.isBlocked')),
-        unreachable && h('p.panel-warning', reachOf(unreachable).fact),
+        unreachable && !isConnected && h('p.panel-warning', reachOf(unreachable).fact),
         h('dl.panel-facts',
-            fact(t('privacy.telegramID'), !isErased(each) && id),
+            fact(t('privacy.telegramID'), !isErased(each) && telegramId),
+            isConnected && fact(chatKindName(kind), each.chat?.title),
+            fact(t('panel.topic'), each.chat?.topic?.name),
             fact(t('panel.language'), language && languageName(language)),
             fact(t('nav.page.broadcasts'), subscriptionFact(each)),
-            fact(t('panel.source'), sourceText(each.source)),
+            fact(t('panel.source'), !isConnected && sourceText(each.source)),
             utm && UTM.map((part) => fact(t(`panel.utm.${part}`), utm[part])),
             fact(t('panel.firstSource'), isOtherFirst && sourceText(firstSource)),
             fact(t('panel.pool'), each.pool?.name),
@@ -111,6 +117,7 @@ function privacy(each) {
     if (isErased(each)) return isManager ? erasure(each) : h('div');
     return h('section.card', h('h2', t('privacy.title')), privacyButtons({
         project: each.project, customer: each.customer, version: each.version, isManager,
+        hasChats: project(each.project).hasChats,
         isOff: !isWritable(), changed: () => loadTalk(each.id),
         beforeBlock: (dialog) => isStillWanted(each, dialog),
     }));

@@ -6,10 +6,13 @@ import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { alertOf } from '../../lib/notice.js';
 import { loadTalk } from '../../state/load.js';
-import { isErased, isWritable, manages, may, project } from '../../state/store.js';
+import {
+    isConnectedChat, isErased, isWritable, manages, may, project,
+} from '../../state/store.js';
 
 /** Whether the button is offered. A project without broadcasts offers only to undo. */
 export function mayChangeSubscription(each) {
+    if (isConnectedChat(each)) return false;
     const visible = Object.values(project(each.project).visibleFeatures ?? {}).flat();
     return (visible.includes('broadcasts') || Boolean(each.customer.isUnsubscribed))
         && !isErased(each) && isWritable() && (manages(each.project) || may(each.project, 'reply'));

@@ -43,7 +43,7 @@ function recordOf(history) {
 /** The customer's own words in an item, if there is anything to translate. */
 function customerText(item) {
     // The summary of a sticker or a payment is always English, whatever the customer writes.
-    if (item.summary) return null;
+    if (item.summary || item.staff) return null;
     const isCustomers = item.kind === 'edited'
         || (item.kind === 'message' && item.from === 'customer');
     const text = isCustomers ? item.text : item.rating?.comment;
@@ -52,7 +52,8 @@ function customerText(item) {
 
 /** The words that an agent, the project or its bot sent, if there is anything to translate. */
 function sentText({ kind, from, text, summary }) {
-    const isSent = kind === 'revised' || (kind === 'message' && from !== 'customer');
+    const isSent = kind === 'revised'
+        || (kind === 'message' && !['customer', 'staff'].includes(from));
     return isSent && !summary && text && /\p{L}/u.test(text) ? text : null;
 }
 

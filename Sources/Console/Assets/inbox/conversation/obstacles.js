@@ -1,0 +1,19 @@
+// Whether Telegram accepts a reply in a Business chat or a group, as the session's `sending` says.
+
+import { obstacleWords } from '../../lib/words.js';
+
+/** Why a reply is impossible or may fail, as { text, advice, blocks }, or null. */
+export function obstacleOf(each) {
+    const { obstacle, canReply, windowClosesAt } = each?.sending ?? {};
+    // No event announces the end of the 24-hour window.
+    if (canReply && Date.parse(windowClosesAt) <= Date.now()) {
+        return { ...obstacleWords({ code: 'windowClosed' }), blocks: true };
+    }
+    return obstacle ? { ...obstacleWords(obstacle), blocks: !canReply } : null;
+}
+
+/** Whether replies, files and edits can be sent. */
+export const canSend = (each) => !obstacleOf(each)?.blocks;
+
+/** Whether a sent reply can be deleted. */
+export const canDelete = (each) => each?.sending?.canDelete !== false;
