@@ -39,6 +39,8 @@ public struct KeptTotals: Equatable, Sendable {
     /// Among the keys of sessions, this plus a score, or 0 for none, counts questions for a rating.
     /// Such a key has its link in place of a duration.
     private static let ratingMeasure: UInt8 = 128
+    /// The measure of a fact has its session's `ChatKind` above this many bits.
+    private static let factBits: UInt8 = 5
 
     /// The number of quarters since 1970.
     public let quarter: Int64
@@ -70,12 +72,13 @@ public struct KeptTotals: Equatable, Sendable {
     // MARK: Adding
 
     /// Adds the facts that one session has in this quarter.
-    public mutating func add(_ facts: [Fact]) {
+    public mutating func add(_ facts: [Fact], of chatKind: ChatKind) {
         moments += Int64(Set(facts.map(\.at)).count)
         for fact in facts {
             let at = fact.at.milliseconds
             let key = Key(
-                subject: fact.agent?.rawValue ?? Self.nobody, measure: fact.kind.rawValue,
+                subject: fact.agent?.rawValue ?? Self.nobody,
+                measure: chatKind.rawValue << Self.factBits | fact.kind.rawValue,
                 milliseconds: fact.milliseconds)
             sessions[key, default: 0] += 1
             if fact.kind == .began || fact.kind == .ended {
@@ -143,11 +146,13 @@ public struct KeptTotals: Equatable, Sendable {
 
     // MARK: Reading
 
-    /// The facts of the sessions, all at the start of `sessionSpan`.
-    public var facts: [Fact] {
+    /// The facts of the sessions of one kind, all at the start of `sessionSpan`.
+    public func facts(of chatKind: ChatKind) -> [Fact] {
         guard let first = sessionSpan?.lowerBound else { return [] }
         return Self.sorted(sessions).compactMap { key, count in
-            guard let kind = Fact.Kind(rawValue: key.measure) else { return nil }
+            guard key.measure >> Self.factBits == chatKind.rawValue,
+                let kind = Fact.Kind(rawValue: key.measure & (1 << Self.factBits - 1))
+            else { return nil }
             let delay = offsets[key].map { $0 - count * (first - quarter * Self.width) }
             return Fact(
                 kind, at: LogTime(milliseconds: first),

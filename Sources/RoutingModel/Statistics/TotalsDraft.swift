@@ -12,7 +12,8 @@ public struct TotalsDraft: Sendable {
     public mutating func add(_ expiring: ExpiringSession, _ history: SessionFacts) {
         let facts = Dictionary(grouping: history.all) { KeptTotals.quarter(of: $0.at.milliseconds) }
         for quarter in facts.keys.sorted() {
-            byQuarter[quarter, default: KeptTotals(quarter: quarter)].add(facts[quarter] ?? [])
+            byQuarter[quarter, default: KeptTotals(quarter: quarter)].add(
+                facts[quarter] ?? [], of: expiring.session.chatKind)
         }
         for rating in history.ratings {
             let quarter = KeptTotals.quarter(of: rating.askedAt.milliseconds)

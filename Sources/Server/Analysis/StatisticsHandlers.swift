@@ -72,7 +72,8 @@ struct StatisticsHandlers: Handlers {
         var onlineSince: [AgentID: LogTime] = [:]
         for agent in state.agents { onlineSince[agent.id] = agent.onlineSince }
         return StatisticsQuery(
-            of: project.id, in: span, at: now, members: project.members.map(\.agent),
+            of: project.id, kind: try call.chatKind, in: span, at: now,
+            members: project.members.map(\.agent),
             onlineSince: onlineSince)
     }
 }

@@ -132,7 +132,7 @@ import Testing
         let command = world.foldCommand(in: project)
         #expect(world.done(command) == 1)
         #expect(world.done(command) == 0)
-        let facts = world.keptTotals(of: project).flatMap(\.totals.facts)
+        let facts = world.keptTotals(of: project).flatMap { $0.totals.facts(of: .bot) }
         #expect(facts.filter { $0.kind == .completed }.map(\.count) == [2])
         try world.checkRestart()
     }

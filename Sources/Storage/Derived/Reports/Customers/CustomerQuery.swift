@@ -26,6 +26,8 @@ public struct CustomerQuery: Sendable {
     private let now: LogTime
     /// A condition on what reports.db does not have. `count` and pages of `records` obey it.
     private var isWanted: (@Sendable (TelegramID) -> Bool)?
+    /// The customers of connected chats whose Telegram ID is the text.
+    private var chatCustomers: [TelegramID] = []
 
     /// `filter` must be resolved, without a mismatch, in the state that `schema` is from.
     public init(
@@ -44,6 +46,7 @@ public struct CustomerQuery: Sendable {
         self.init(
             of: project, state.customerSchema(of: project), filter: selection.filter,
             text: selection.text, at: now)
+        chatCustomers = state.chatCustomers(matching: selection.text, in: project)
         guard let wanted = selection.isUnsubscribed else { return }
         let unsubscribed = state.unsubscribedCustomers(of: project)
         isWanted = { (unsubscribed[$0] != nil) == wanted }
@@ -141,7 +144,10 @@ public struct CustomerQuery: Sendable {
         guard !text.isEmpty else { return all }
         let terms = terms
         // A text without searchable words finds nobody.
-        return terms.isEmpty
-            ? ["0"] : all + terms.map { CustomerSQL.any([$0.inName, $0.inProfile]) }
+        guard !terms.isEmpty else { return ["0"] }
+        let words = terms.map { CustomerSQL.any([$0.inName, $0.inProfile]) }
+        guard !chatCustomers.isEmpty else { return all + words }
+        let numbers = chatCustomers.map { "\($0.rawValue)" }.joined(separator: ",")
+        return all + [CustomerSQL.any(["+user IN (\(numbers))", words.joined(separator: " AND ")])]
     }
 }

@@ -9,15 +9,19 @@ package struct StatisticsQuery: Sendable {
     /// In milliseconds since 1970.
     package let span: Range<Int64>
     package let now: LogTime
+    private let kinds: [ChatKind]
     private let members: [AgentID]
     /// The agents who are online now.
     private let onlineSince: [AgentID: LogTime]
 
+    /// Without a kind, it counts all sessions.
     package init(
-        of project: ProjectID, in span: Range<Int64>, at now: LogTime, members: [AgentID],
+        of project: ProjectID, kind: ChatKind? = nil, in span: Range<Int64>, at now: LogTime,
+        members: [AgentID],
         onlineSince: [AgentID: LogTime]
     ) {
         self.project = project
+        kinds = kind.map { [$0] } ?? Array(ChatKind.allCases)
         self.span = span
         self.now = now
         self.members = members
@@ -81,7 +85,9 @@ package struct StatisticsQuery: Sendable {
     }
 
     private func allTimeCounts(_ tables: StatisticsTables) throws(StorageError) -> FactCounts {
-        try tables.tallies(of: project, .project, in: TimeBuckets.allTime, .countsOnly)
+        // Of all kinds, so that a report has the same columns for each.
+        let parts = try tables.parts(of: project, Array(ChatKind.allCases))
+        return try tables.tallies(of: parts, .project, in: TimeBuckets.allTime, .countsOnly)
             .values.first?.counts ?? FactCounts()
     }
 
@@ -103,6 +109,7 @@ package struct StatisticsQuery: Sendable {
         private let query: StatisticsQuery
         private let tables: StatisticsTables
         private let scope: StatisticsTables.Scope
+        private let parts: [StatisticsTables.Part]
         private(set) var owned: [Int64: Int64]
 
         init(
@@ -110,7 +117,8 @@ package struct StatisticsQuery: Sendable {
             from start: Int64
         ) throws(StorageError) {
             (self.query, self.tables, self.scope) = (query, tables, scope)
-            owned = try tables.tallies(of: query.project, scope, in: .min..<start, .countsOnly)
+            parts = try tables.parts(of: query.project, query.kinds)
+            owned = try tables.tallies(of: parts, scope, in: .min..<start, .countsOnly)
                 .mapValues(\.counts.open)
         }
 
@@ -118,7 +126,7 @@ package struct StatisticsQuery: Sendable {
             in period: Range<Int64>, _ precision: StatisticsTables.Precision
         ) throws(StorageError) -> [Int64: Numbers.Figures] {
             let now = query.now.milliseconds
-            let tallies = try tables.tallies(of: query.project, scope, in: period, precision)
+            let tallies = try tables.tallies(of: parts, scope, in: period, precision)
             let future = try counts(in: period, from: now)
             let recent = try counts(in: period, from: now - Numbers.Limits.inTimeMilliseconds)
             var found: [Int64: Numbers.Figures] = [:]
@@ -143,7 +151,7 @@ package struct StatisticsQuery: Sendable {
             in period: Range<Int64>, from start: Int64
         ) throws(StorageError) -> [Int64: FactCounts] {
             let part = period.clamped(to: start ..< .max)
-            return try tables.tallies(of: query.project, scope, in: part, .countsOnly)
+            return try tables.tallies(of: parts, scope, in: part, .countsOnly)
                 .mapValues(\.counts)
         }
     }
@@ -185,7 +193,8 @@ package struct StatisticsQuery: Sendable {
         }
 
         private func tallies(in span: Range<Int64>) throws(StorageError) -> [Int64: Tally] {
-            try tables.tallies(of: StatisticsTables.onlineTime, .everyAgent, in: span, .countsOnly)
+            try tables.tallies(
+                of: [StatisticsTables.onlineTime], .everyAgent, in: span, .countsOnly)
         }
     }
 }

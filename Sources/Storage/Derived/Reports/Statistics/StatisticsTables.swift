@@ -8,7 +8,17 @@ import Wire
 /// | `statistics_sources` | The facts of each session, online span or row of kept totals |
 /// | `statistics_facts` | The same facts by time, for the ends of a range and small ranges |
 /// | `statistics_buckets` | Their sums per `TimeBuckets` bucket, for each project and agent |
+///
+/// The column `project` holds a `Part`, so that each kind of chat has its own facts and sums.
 struct StatisticsTables: ReportAggregate {
+    /// The sessions of one kind in one project. That of private chats is the project's ID.
+    struct Part {
+        let rawValue: Int64
+
+        init(_ project: ProjectID, _ kind: ChatKind = .bot) {
+            rawValue = project.rawValue | Int64(kind.rawValue) << 60
+        }
+    }
     /// Whose facts are added up.
     enum Scope {
         case project
@@ -50,7 +60,7 @@ struct StatisticsTables: ReportAggregate {
             + " WITHOUT ROWID",
     ]
     /// Online time belongs to no project and is kept under this ID.
-    static let onlineTime = ProjectID(0)
+    static let onlineTime = Part(ProjectID(0))
     /// Stands in for an agent's ID where the sums are the project's.
     static let wholeProject: Int64 = -1
     /// The second part of a session's key, where an online span has its start.
@@ -96,9 +106,13 @@ struct StatisticsTables: ReportAggregate {
         switch change {
         case .click, .audit: return
         case .keptTotals(let project, let minor, let totals, _, _):
-            try replace(
-                [-project.rawValue, minor], with: totals?.facts ?? [], in: project,
-                moments: totals?.moments ?? 0)
+            // Totals do not split their moments, so the first kind with facts has them all.
+            var moments = totals?.moments ?? 0
+            for kind in ChatKind.allCases {
+                let (part, facts) = (Part(project, kind), totals?.facts(of: kind) ?? [])
+                try replace([-part.rawValue, minor], with: facts, in: part, moments: moments)
+                if !facts.isEmpty { moments = 0 }
+            }
         case .session(let change):
             let facts = try longHistories.facts(of: change.id, change.history)
             let key = [change.id.rawValue, Self.sessionMinor]
@@ -112,9 +126,9 @@ struct StatisticsTables: ReportAggregate {
     }
 
     private mutating func replace(
-        _ key: [Int64], with facts: [Fact], in project: ProjectID?, moments: Int64 = 1
+        _ key: [Int64], with facts: [Fact], in part: Part?, moments: Int64 = 1
     ) throws(StorageError) {
-        let new = (project: project?.rawValue ?? 0, facts: facts)
+        let new = (project: part?.rawValue ?? 0, facts: facts)
         let old = try source(key) ?? (project: new.project, facts: [])
         guard old != new else { return }
         var before = Dictionary(grouping: old.facts, by: \.at.milliseconds)
@@ -198,9 +212,18 @@ struct StatisticsTables: ReportAggregate {
 
     // MARK: Reading
 
+    /// The parts of a project that have facts.
+    func parts(of project: ProjectID, _ kinds: [ChatKind]) throws(StorageError) -> [Part] {
+        try kinds.map { Part(project, $0) }.filter { part throws(StorageError) in
+            defer { getFacts.reset() }
+            getFacts.bind([part.rawValue, .min, .max])
+            return try getFacts.step()
+        }
+    }
+
     /// Adds up the facts in a range, by agent ID or under `wholeProject`.
     func tallies(
-        of project: ProjectID, _ scope: Scope, in span: Range<Int64>, _ precision: Precision
+        of parts: [Part], _ scope: Scope, in span: Range<Int64>, _ precision: Precision
     ) throws(StorageError) -> [Int64: Tally] {
         var tallies: [Int64: Tally] = [:]
         func tally(_ agent: Int64) -> Tally {
@@ -217,9 +240,9 @@ struct StatisticsTables: ReportAggregate {
             }
         let ofAgents = !agents.contains(Self.wholeProject)
         let pieces = precision == .exact ? [.init(span: span)] : TimeBuckets.cover(span)
-        for piece in pieces {
+        for (part, piece) in parts.flatMap({ part in pieces.map { (part, $0) } }) {
             guard let level = piece.level else {
-                try forEachFact(of: project, in: piece.span) { fact in
+                try forEachFact(of: part, in: piece.span) { fact in
                     guard let agent = ofAgents ? fact.agent?.rawValue : Self.wholeProject,
                         ofAgents ? agents.contains(agent) : fact.countsForProject
                     else { return }
@@ -232,7 +255,7 @@ struct StatisticsTables: ReportAggregate {
             }
             defer { getBuckets.reset() }
             getBuckets.bind([
-                project.rawValue, Self.tier(level, ofAgents: ofAgents), piece.span.lowerBound,
+                part.rawValue, Self.tier(level, ofAgents: ofAgents), piece.span.lowerBound,
                 piece.span.upperBound, agents.lowerBound, agents.upperBound,
             ])
             while try getBuckets.step() {
@@ -246,13 +269,17 @@ struct StatisticsTables: ReportAggregate {
         return tallies
     }
 
-    /// Whether a range has at most `limit` moments; see `KeptTotals.exactMoments`.
+    /// Whether a range has at most `limit` moments of all kinds; see `KeptTotals.exactMoments`.
     func hasFew(of project: ProjectID, in span: Range<Int64>, limit: Int) throws(StorageError)
         -> Bool
     {
-        defer { countFacts.reset() }
-        countFacts.bind([project.rawValue, span.lowerBound, span.upperBound, Int64(limit + 1)])
-        return try countFacts.step() && countFacts.integer(0) <= limit
+        var moments: Int64 = 0
+        for part in try parts(of: project, Array(ChatKind.allCases)) {
+            defer { countFacts.reset() }
+            countFacts.bind([part.rawValue, span.lowerBound, span.upperBound, Int64(limit + 1)])
+            if try countFacts.step() { moments += countFacts.integer(0) }
+        }
+        return moments <= limit
     }
 
     /// Whether the online span with this start has ended and is counted.
@@ -261,10 +288,10 @@ struct StatisticsTables: ReportAggregate {
     }
 
     private func forEachFact(
-        of project: ProjectID, in span: Range<Int64>, _ visit: (Fact) -> Void
+        of part: Part, in span: Range<Int64>, _ visit: (Fact) -> Void
     ) throws(StorageError) {
         defer { getFacts.reset() }
-        getFacts.bind([project.rawValue, span.lowerBound, span.upperBound])
+        getFacts.bind([part.rawValue, span.lowerBound, span.upperBound])
         while try getFacts.step() {
             for fact in try facts(getFacts.bytes(1), after: getFacts.integer(0)) { visit(fact) }
         }
