@@ -21,7 +21,8 @@ export function authorName({ author, agent }) {
 export function authorLabel(item) {
     const name = authorName(item);
     if (!item.staff) return name;
-    return textOr(`message.staff.${item.staff.role}`, t('message.staff.member', { name }), { name });
+    const member = t('message.staff.member', { name });
+    return textOr(`message.staff.${item.staff.role}`, member, { name });
 }
 
 /** The label above a bubble. For a manager, that of a group's member opens the author's dialog. */

@@ -5,6 +5,7 @@ import { dayAndTime } from '../../lib/format.js';
 import { parts, t, textOr } from '../../lib/i18n.js';
 import { paragraph } from '../../lib/richtext/format.js';
 import { kindName, reachOf, ruleName } from '../../lib/words.js';
+import { isConnectedChat, session, state } from '../../state/store.js';
 import { outcomeSentence } from '../outcomes/words.js';
 import { authorName } from './authors.js';
 import { bubble, messageContent } from './bubble.js';
@@ -68,7 +69,7 @@ const RENDERERS = {
     translation: null, // It is shown in the item that it translates.
     unbarred: line('info'),
     unblocked: line('info'),
-    unreachable: (row) => eventLine(row, 'warn', reachOf(row.item.text || 'notAllowed').event),
+    unreachable,
     woke: line('bell', (item) => ({ agent: 'wokenBy', customer: 'wokenByCustomer' })[
         item.snooze.wokenBy]),
 };
@@ -111,6 +112,13 @@ function message(row) {
 function assigned(row) {
     const to = nameOf(row.item.decision?.chosen) || nameOf(row.item.to);
     return eventLine(row, 'claim', sentence(to ? 'assigned' : 'unassigned', row.item, to));
+}
+
+/** In a Business chat or a group, the note above the composer gives the reason. */
+function unreachable(row) {
+    const each = session(state.route.id);
+    return eventLine(row, 'warn', each && isConnectedChat(each) ? t('event.chatUnavailable')
+        : reachOf(row.item.text || 'notAllowed').event);
 }
 
 function handover(row) {
