@@ -13,6 +13,8 @@ extension API {
         var deliveries: CheckView
         /// Only in a project with a bot program.
         var botProgram: CheckView?
+        /// Only in a project that serves Business accounts or client groups.
+        var chats: CheckView?
         /// Whether the nodes' clocks and log time agree.
         var clocks: CheckView
     }
@@ -34,6 +36,7 @@ extension API {
         var agent: Named?
         var link: Named?
         var pool: Named?
+        var chat: Named?
         var session: String?
         var code: String
         var values: FindingValues
@@ -91,6 +94,7 @@ extension Checkup.Check {
         case .signIns: ("signIns", "Sign-ins")
         case .deliveries: ("deliveries", "Deliveries")
         case .botProgram: ("botProgram", "Bot program")
+        case .chats: ("chats", "Accounts and groups")
         }
     }
 }

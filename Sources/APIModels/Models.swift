@@ -101,6 +101,10 @@ package enum API {
             var hasBot: Bool?
             /// True while customers are asked for ratings.
             var hasRatings: Bool?
+            /// True if Business accounts or groups are turned on, or the project has some.
+            var hasChats: Bool?
+            /// The accounts and groups that wait for approval; only for managers, and absent if 0.
+            var chatRequests: Int?
             /// True while messages can be translated.
             var translation: Bool?
             /// Absent below feature level 5, where the console lists every feature.

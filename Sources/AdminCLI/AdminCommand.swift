@@ -35,6 +35,7 @@ public struct AdminCommand {
         case "agent": try agent(words)
         case "link": try link(words)
         case "hook": try hook(words)
+        case "chat": try chat(words)
         case "session": try session(words)
         case "customer": try customer(words)
         case "two-factor": try twoFactor(words)

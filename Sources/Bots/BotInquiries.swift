@@ -20,11 +20,13 @@ package final class BotInquiries {
     }
     /// What Telegram said of the bot and of the webhook.
     package typealias Answers = (
-        bot: CheckupEvidence.Answer<Text>, webhook: CheckupEvidence.Answer<CheckupEvidence.Webhook>
+        bot: CheckupEvidence.Answer<Text>, webhook: CheckupEvidence.Answer<CheckupEvidence.Webhook>,
+        switches: CheckupEvidence.BotSwitches?
     )
 
     private struct Inquiry {
         var bot: CheckupEvidence.Answer<Text>?
+        var switches: CheckupEvidence.BotSwitches?
         var webhook: CheckupEvidence.Answer<CheckupEvidence.Webhook>?
         /// Those who wait; empty once their patience is over.
         var askers: [(Answers) -> Void] = []
@@ -61,7 +63,15 @@ package final class BotInquiries {
         inquiries[project] = Inquiry(askers: [completion], timer: timer)
         client.call(.getMe, token: token) { [weak self] result in
             let answer = BotInquiries.read(result) { BotIdentity($0)?.username }
-            self?.took(project) { $0.bot = answer }
+            self?.took(project) {
+                $0.bot = answer
+                guard case .told(let bot) = BotInquiries.read(result, BotIdentity.init) else {
+                    return
+                }
+                $0.switches = CheckupEvidence.BotSwitches(
+                    connectsToAccounts: bot.canConnectToBusiness, joinsGroups: bot.canJoinGroups,
+                    hasPrivacyMode: !bot.canReadAllGroupMessages)
+            }
         }
         client.call(.getWebhookInfo, token: token) { [weak self] result in
             let answer = BotInquiries.read(result) {
@@ -98,7 +108,10 @@ package final class BotInquiries {
     private static func answers(of inquiry: Inquiry) -> Answers {
         let seconds = Limits.patience.components.seconds
         let reason = Text("no response for \(seconds) seconds or more")
-        return (bot: inquiry.bot ?? .silent(reason), webhook: inquiry.webhook ?? .silent(reason))
+        return (
+            bot: inquiry.bot ?? .silent(reason), webhook: inquiry.webhook ?? .silent(reason),
+            switches: inquiry.switches
+        )
     }
 
     private static func read<Value>(

@@ -94,6 +94,7 @@ package final class APIServer: NodeDelegate {
             CustomerActionHandlers(context: context, segments: segments),
             ChatTagHandlers(context: context),
             ConversionHandlers(context: context),
+            ConnectedChatHandlers(context: context),
             HookHandlers(context: context),
             LinkReportHandlers(context: context),
             MenuHandlers(context: context, moderation: moderation),

@@ -8,6 +8,12 @@ public struct BotIdentity: Hashable, Sendable {
     public var username: Text
     /// The name for people.
     public var name: Text
+    /// Whether it can be connected to a Business account.
+    public var canConnectToBusiness: Bool
+    /// Whether it can be added to groups.
+    public var canJoinGroups: Bool
+    /// Whether privacy mode is off.
+    public var canReadAllGroupMessages: Bool
 
     /// The result of `getMe`; nil when it is something else.
     public init?(_ result: JSONValue) {
@@ -17,6 +23,9 @@ public struct BotIdentity: Hashable, Sendable {
         self.id = id
         self.username = username
         name = result["first_name"]?.text ?? ""
+        canConnectToBusiness = result["can_connect_to_business"] == true
+        canJoinGroups = result["can_join_groups"] == true
+        canReadAllGroupMessages = result["can_read_all_group_messages"] == true
     }
 }
 

@@ -34,6 +34,7 @@ struct CodedFinding {
         case .agent(let finding): agent(finding)
         case .session(let finding): session(finding)
         case .program(let finding): program(finding)
+        case .chat(let finding): chat(finding)
         case .more(let others, _): Self("more", .init(count: others))
         }
     }
@@ -142,6 +143,24 @@ struct CodedFinding {
             Self("programBacklog", .init(count: updates, at: since.text))
         case .dropped(let updates, let at):
             Self("programDropped", .init(count: Int(clamping: updates), at: at.text))
+        }
+    }
+
+    private static func chat(_ finding: Checkup.ChatFinding) -> Self {
+        switch finding {
+        case .served(let chats): Self("chatsServed", .init(count: chats))
+        case .requests(let chats): Self("chatRequests", .init(count: chats))
+        case .businessModeOff: Self("businessModeOff")
+        case .groupsNotAllowed: Self("groupsNotAllowed")
+        case .privacyModeOn: Self("privacyModeOn")
+        case .privacyMode: Self("privacyMode")
+        case .disconnected: Self("chatDisconnected")
+        case .removed: Self("botRemoved")
+        case .restricted: Self("botRestricted")
+        case .cannotReply: Self("cannotReply")
+        case .missingRights(_, let rights):
+            Self("missingRights", .init(expected: rights.checkupWords.map(\.name)))
+        case .programAlsoAnswers(let chats): Self("programAlsoAnswers", .init(count: chats))
         }
     }
 

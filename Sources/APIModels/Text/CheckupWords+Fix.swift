@@ -10,6 +10,7 @@ extension CheckupWords {
         case .agent(let finding): fix(finding)
         case .session(let finding): fix(finding)
         case .program(let finding): fix(finding)
+        case .chat(let finding): fix(finding)
         case .more: nil
         }
     }

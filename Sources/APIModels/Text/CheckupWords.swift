@@ -26,6 +26,7 @@ package struct CheckupWords {
             index: index, project: "\(project)", at: time.text,
             verdict: max(checkup.verdict, verdict).word, checks: checkup.ten.map(view),
             deliveries: view(checkup.deliveries), botProgram: checkup.botProgram.map(view),
+            chats: checkup.chats.map(view),
             clocks: API.CheckView(
                 id: "clocks", title: "Clocks", verdict: verdict.word,
                 evidence: evidence.isEmpty ? [fine] : evidence, fix: findings.first?.fix))
@@ -56,6 +57,7 @@ package struct CheckupWords {
         case .agent(let finding): tell(finding, in: &evidence)
         case .session(let finding): tell(finding, in: &evidence)
         case .program(let finding): evidence.text = program(finding)
+        case .chat(let finding): tell(finding, in: &evidence)
         case .more(let others, _): evidence.text = "\(others) more not shown."
         }
         return evidence
@@ -267,7 +269,7 @@ package struct CheckupWords {
     }
 
     /// A number with its noun.
-    private func count(_ number: Int, _ noun: String) -> String {
+    func count(_ number: Int, _ noun: String) -> String {
         "\(number) \(noun)\(number == 1 ? "" : "s")"
     }
 

@@ -69,7 +69,9 @@ extension RoutingState {
     package func view(_ project: Project, for viewer: AgentID, at time: LogTime)
         -> API.Me.OwnProject
     {
-        API.Me.OwnProject(
+        let isManager = permissions(of: viewer, in: project.id).contains(.manage)
+        let chatRequests = isManager ? chatRequestCount(in: project) : 0
+        return API.Me.OwnProject(
             id: "\(project.id)", name: project.settings.name.string,
             botUsername: project.settings.botUsername.string, status: project.lifecycle.word,
             mode: project.settings.mode.word,
@@ -81,6 +83,8 @@ extension RoutingState {
             outcomeTypesRevision: outcomeTypesRevision(of: project.id),
             hasBot: hasBot(project.id) ? true : nil,
             hasRatings: project.settings.ratings.enabled ? true : nil,
+            hasChats: usesConnectedChats(project) ? true : nil,
+            chatRequests: chatRequests > 0 ? chatRequests : nil,
             translation: translates(project.id) ? true : nil,
             visibleFeatures: visibleFeatures(of: project).map(API.Me.FeatureReasons.init))
     }

@@ -14,7 +14,7 @@ extension AdminCommand {
         if output.isJSON { return output.show(found) }
         let checks =
             (found["checks"]?.elements ?? [])
-            + ["botProgram", "deliveries", "clocks"].map { found[$0] ?? .null }
+            + ["botProgram", "chats", "deliveries", "clocks"].map { found[$0] ?? .null }
         var table = TextTable(heads: ["VERDICT", "CHECK", "FINDINGS"])
         for check in checks where check.members != nil {
             let first = [TextTable.cell(check["verdict"]), TextTable.cell(check["title"])]

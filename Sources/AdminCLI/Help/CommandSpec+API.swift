@@ -154,6 +154,26 @@ extension CommandSpec {
         .init("hook remove HOOK", "Delete an outgoing webhook", example: "hook remove 12"),
     ]
 
+    private static let chats: [CommandSpec] = [
+        .init(
+            "chat list PROJECT", "List a project's Business accounts and client groups", [limit],
+            example: "chat list shop_bot"),
+        .init(
+            "chat show PROJECT CHAT", "Show an account or group", example: "chat show shop_bot 57"),
+        .init(
+            "chat approve PROJECT CHAT [FIELD...]", "Let its messages reach the agents",
+            example: "chat approve shop_bot 57 signsReplies:=true"),
+        .init(
+            "chat set PROJECT CHAT FIELD...", "Change its options",
+            example: "chat set shop_bot 57 anonymousAdministrators=staff"),
+        .init(
+            "chat decline PROJECT CHAT", "Decline a request, or revoke an approval",
+            example: "chat decline shop_bot 57"),
+        .init(
+            "chat remove PROJECT CHAT", "Remove a request or a declined chat from the list",
+            example: "chat remove shop_bot 57"),
+    ]
+
     private static let sessions: [CommandSpec] = [
         .init(
             "session list", "List sessions",

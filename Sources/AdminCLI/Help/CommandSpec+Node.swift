@@ -36,6 +36,7 @@ extension CommandSpec {
         "level": "Show or raise the feature level",
         "project": "Manage projects, one for each bot", "agent": "Manage accounts",
         "link": "Manage magic links", "hook": "Manage outgoing webhooks",
+        "chat": "Approve Business accounts and client groups",
         "session": "Find and handle sessions", "decision": "Explain routing decisions",
         "customer": "Export or erase a customer's data",
         "completion": "Print a completion script for bash, zsh or fish",

@@ -27,6 +27,7 @@ struct ProjectWatch {
         var outcomeTypesRevision: String?
         var hasBot: Bool
         var translates: Bool
+        var chatRequests: Int
         var visibleFeatures: VisibleFeatures?
 
         init(_ project: Project, in state: RoutingState) {
@@ -39,6 +40,7 @@ struct ProjectWatch {
             outcomeTypesRevision = state.outcomeTypesRevision(of: project.id)
             hasBot = state.hasBot(project.id)
             translates = state.translates(project.id)
+            chatRequests = state.chatRequestCount(in: project)
             visibleFeatures = state.visibleFeatures(of: project)
             for member in project.members { permissions[member.agent] = member.permissions }
         }

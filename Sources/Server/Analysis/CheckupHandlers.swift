@@ -24,7 +24,8 @@ struct CheckupHandlers: Handlers {
 
     private func inquire(_ project: Project, _ call: APICall) {
         guard let token = secrets.botToken(of: project) else {
-            return respondCheckup(project.id, (bot: .noToken, webhook: .noToken), call)
+            return respondCheckup(
+                project.id, (bot: .noToken, webhook: .noToken, switches: nil), call)
         }
         botInquiries.ask(
             about: project.id, token: token, needed: state.neededUpdateKinds(of: project.id)
@@ -47,6 +48,7 @@ struct CheckupHandlers: Handlers {
         var evidence = CheckupEvidence(
             bot: answers.bot, webhook: webhook, addresses: addresses.map { Text($0) })
         evidence.reader = call.caller.agent
+        evidence.switches = answers.switches
         guard let checkup = state.checkup(of: project, evidence, at: time) else {
             return call.respond(Problem.notFound)
         }

@@ -15,6 +15,8 @@ extension Checkup {
         case session(SessionFinding)
         /// About the bot program.
         case program(ProgramFinding)
+        /// About Business accounts and client groups.
+        case chat(ChatFinding)
         /// So many findings more, none worse than this.
         case more(Int, Verdict)
 
@@ -27,6 +29,7 @@ extension Checkup {
             case .agent(let finding): finding.verdict
             case .session(let finding): finding.verdict
             case .program(let finding): finding.verdict
+            case .chat(let finding): finding.verdict
             case .more(_, let verdict): verdict
             }
         }

@@ -30,6 +30,8 @@ public struct Checkup: Hashable, Sendable {
         case deliveries
         /// Whether the project's bot program takes its updates; only if it has one.
         case botProgram
+        /// Whether Business accounts and client groups work; only if they are turned on.
+        case chats
     }
     /// How bad it is.
     public enum Verdict: UInt8, Hashable, Sendable, CaseIterable, Comparable {
@@ -72,9 +74,11 @@ public struct Checkup: Hashable, Sendable {
     public let deliveries: Result
     /// Nil unless the project has a bot program.
     public let botProgram: Result?
+    /// Nil unless the project serves Business accounts or client groups.
+    public let chats: Result?
     /// The worst of all.
     public var verdict: Verdict {
-        max((ten + [deliveries]).map(\.verdict).max()!, botProgram?.verdict ?? .ok)
+        (ten + [deliveries, botProgram, chats].compactMap { $0 }).map(\.verdict).max()!
     }
 
     /// Findings of one check that are told one by one.
@@ -137,6 +141,8 @@ public struct CheckupEvidence: Hashable, Sendable {
     }
     /// The bot's username, as getMe tells it.
     public var bot: Answer<Text>
+    /// Nil if getMe failed.
+    public var switches: BotSwitches?
     /// The webhook.
     public var webhook: Answer<Webhook>
     /// How the nodes are reached from outside, each without a final slash.
@@ -158,11 +164,15 @@ extension RoutingState {
         of project: ProjectID, _ evidence: CheckupEvidence, at time: LogTime
     ) -> Checkup? {
         guard let slot = roomSlots[project] else { return nil }
-        let ten = Checkup.Check.allCases.filter { $0 != .deliveries && $0 != .botProgram }
+        let ten = Checkup.Check.allCases.filter {
+            ![.deliveries, .botProgram, .chats].contains($0)
+        }
+        let hasChats = rooms[slot].project.settings.chats.isOn
         return Checkup(
             ten: ten.map { check($0, slot, evidence, at: time) },
             deliveries: check(.deliveries, slot, evidence, at: time),
-            botProgram: hasProgram(project) ? check(.botProgram, slot, evidence, at: time) : nil)
+            botProgram: hasProgram(project) ? check(.botProgram, slot, evidence, at: time) : nil,
+            chats: hasChats ? check(.chats, slot, evidence, at: time) : nil)
     }
 
     private func check(
@@ -182,6 +192,7 @@ extension RoutingState {
             case .signIns: signIns(in: slot, at: time).map { .agent($0) }
             case .deliveries: deliveries(in: slot, evidence, at: time)
             case .botProgram: programFindings(in: slot, at: time).map { .program($0) }
+            case .chats: chatFindings(in: slot, evidence.switches).map { .chat($0) }
             }
         return Checkup.Result(check, findings)
     }
