@@ -6,15 +6,17 @@ public enum BotMethod: Hashable, Sendable {
     case getMe
     /// A text to a chat; at most `MessageText.limit` code points.
     case sendMessage(
-        chat: Int64, text: Text, entities: [MessageEntity] = [], replyTo: Int64? = nil,
+        chat: Recipient, text: Text, entities: [MessageEntity] = [], replyTo: Int64? = nil,
         topic: Int64 = 0, markup: JSONValue? = nil)
     /// A picture that Telegram already has; the caption may be empty.
     case sendPhoto(
-        chat: Int64, fileID: Text, caption: Text, entities: [MessageEntity] = [], topic: Int64 = 0,
+        chat: Recipient, fileID: Text, caption: Text, entities: [MessageEntity] = [],
+        topic: Int64 = 0,
         markup: JSONValue? = nil)
     /// The same for a file that is sent as a document.
     case sendDocument(
-        chat: Int64, fileID: Text, caption: Text, entities: [MessageEntity] = [], topic: Int64 = 0,
+        chat: Recipient, fileID: Text, caption: Text, entities: [MessageEntity] = [],
+        topic: Int64 = 0,
         markup: JSONValue? = nil)
     /// Replaces the bot's commands in private chats for a two-letter language, or (empty) for all
     /// others. Commands of the default scope, as BotFather sets them, are hidden but not changed.
@@ -23,14 +25,18 @@ public enum BotMethod: Hashable, Sendable {
     case deleteMyCommands(language: Text)
     /// Replaces the text of a message of ours.
     case editMessageText(
-        chat: Int64, message: Int64, text: Text, entities: [MessageEntity] = [])
+        chat: Recipient, message: Int64, text: Text, entities: [MessageEntity] = [])
     /// Replaces the caption of a message of ours that has a file; at most 1,024 code points.
     case editMessageCaption(
-        chat: Int64, message: Int64, caption: Text, entities: [MessageEntity] = [])
-    /// Deletes a message.
-    case deleteMessage(chat: Int64, message: Int64)
+        chat: Recipient, message: Int64, caption: Text, entities: [MessageEntity] = [])
+    /// Deletes a message in one of the bot's own chats. Telegram ignores a Business connection.
+    case deleteMessage(chat: Recipient, message: Int64)
+    /// Deletes a message of a Business account, whose message IDs are unique across its chats.
+    case deleteBusinessMessage(connection: Text, message: Int64)
+    /// Marks a Business account's chat as read up to a message.
+    case readBusinessMessage(chat: Recipient, message: Int64)
     /// Shows for five seconds what the bot is doing, as `typing`.
-    case sendChatAction(chat: Int64, action: Text, topic: Int64 = 0)
+    case sendChatAction(chat: Recipient, action: Text, topic: Int64 = 0)
     /// Ends the wait of a pressed button; the text is shown, at most 200 characters.
     case answerCallbackQuery(id: Text, text: Text? = nil, showsAlert: Bool = false)
     /// Prepares the download of a file of at most 20 MB.
@@ -60,6 +66,8 @@ public enum BotMethod: Hashable, Sendable {
         case .editMessageText: "editMessageText"
         case .editMessageCaption: "editMessageCaption"
         case .deleteMessage: "deleteMessage"
+        case .deleteBusinessMessage: "deleteBusinessMessages"
+        case .readBusinessMessage: "readBusinessMessage"
         case .sendChatAction: "sendChatAction"
         case .answerCallbackQuery: "answerCallbackQuery"
         case .getFile: "getFile"
@@ -90,7 +98,7 @@ public enum BotMethod: Hashable, Sendable {
         switch self {
         case .getMe, .getWebhookInfo: break
         case .sendMessage(let chat, let text, let entities, let replyTo, let topic, let markup):
-            json.field("chat_id", chat)
+            chat.write(into: &json)
             if topic != 0 { json.field("message_thread_id", topic) }
             json.field("text", text)
             Self.write(entities, into: &json)
@@ -104,7 +112,7 @@ public enum BotMethod: Hashable, Sendable {
             Self.write(markup, into: &json)
         case .sendPhoto(let chat, let fileID, let caption, let entities, let topic, let markup),
             .sendDocument(let chat, let fileID, let caption, let entities, let topic, let markup):
-            json.field("chat_id", chat)
+            chat.write(into: &json)
             if topic != 0 { json.field("message_thread_id", topic) }
             if case .sendPhoto = self {
                 json.field("photo", fileID)
@@ -127,20 +135,24 @@ public enum BotMethod: Hashable, Sendable {
             Self.writeScope(language, into: &json)
         case .deleteMyCommands(let language): Self.writeScope(language, into: &json)
         case .editMessageText(let chat, let message, let text, let entities):
-            json.field("chat_id", chat)
+            chat.write(into: &json)
             json.field("message_id", message)
             json.field("text", text)
             Self.write(entities, into: &json)
         case .editMessageCaption(let chat, let message, let caption, let entities):
-            json.field("chat_id", chat)
+            chat.write(into: &json)
             json.field("message_id", message)
             json.field("caption", caption)
             Self.write(entities, as: "caption_entities", into: &json)
-        case .deleteMessage(let chat, let message):
-            json.field("chat_id", chat)
+        case .deleteBusinessMessage(let connection, let message):
+            json.field("business_connection_id", connection)
+            json.key("message_ids")
+            JSONValue.array([.int(message)]).write(into: &json)
+        case .deleteMessage(let chat, let message), .readBusinessMessage(let chat, let message):
+            chat.write(into: &json)
             json.field("message_id", message)
         case .sendChatAction(let chat, let action, let topic):
-            json.field("chat_id", chat)
+            chat.write(into: &json)
             if topic != 0 { json.field("message_thread_id", topic) }
             json.field("action", action)
         case .answerCallbackQuery(let id, let text, let showsAlert):

@@ -46,10 +46,10 @@ public struct BotUpload: Hashable, Sendable {
         }
     }
     /// To whom.
-    public var chat: Int64
+    public var chat: Recipient
     /// One file, or the 2 to 10 files of an album.
     public var items: [Item]
-    /// The topic of the private chat; 0 outside topics.
+    /// The topic of the chat; 0 outside topics.
     public var topic: Int64
     /// The ID of the quoted message.
     public var replyTo: Int64?
@@ -57,7 +57,7 @@ public struct BotUpload: Hashable, Sendable {
     public var markup: JSONValue?
 
     /// A call of these parts.
-    public init(chat: Int64, _ items: [Item], topic: Int64 = 0, replyTo: Int64? = nil) {
+    public init(chat: Recipient, _ items: [Item], topic: Int64 = 0, replyTo: Int64? = nil) {
         precondition(!items.isEmpty, "an upload has a file")
         self.chat = chat
         self.items = items
@@ -97,7 +97,10 @@ public struct BotUpload: Hashable, Sendable {
     /// The request's body: the arguments, then the content of each item.
     public func body(_ files: [ArraySlice<UInt8>], boundary: Text) -> [UInt8] {
         var form = Form(boundary: boundary, capacity: files.reduce(16 << 10) { $0 + $1.count })
-        form.field("chat_id", Array("\(chat)".utf8))
+        if let connection = chat.connection {
+            form.field("business_connection_id", connection.utf8)
+        }
+        form.field("chat_id", Array("\(chat.chat)".utf8))
         if topic != 0 { form.field("message_thread_id", Array("\(topic)".utf8)) }
         if let replyTo {
             let quote: JSONValue = [
