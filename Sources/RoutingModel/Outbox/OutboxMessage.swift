@@ -54,6 +54,10 @@ public struct OutboxMessage: Hashable, Sendable {
     package var isPaused = false
     /// The agent's own words, if `text` is their translation. Only the history shows them.
     package var original: OriginalText?
+    /// The Business account or group that it goes through; nil in a private chat.
+    public package(set) var connectedChat: ConnectedChatID?
+    /// Whether `notBefore` comes from Telegram's rate limit for `connectedChat`.
+    package var isPostponed = false
 
     package init(
         id: OutboxID, session: SessionID, ordinal: Int64, project: ProjectID, chat: TelegramID,

@@ -50,6 +50,7 @@ public struct FamilyCommand: Hashable, Sendable {
         RetentionCommand.self,
         SecurityCommand.self,
         SeenCommand.self,
+        SendingCommand.self,
         SnoozeCommand.self,
         StaffCommand.self,
         TotalsCommand.self,

@@ -7,6 +7,11 @@ extension RoutingState {
             .filter { $0.id != message.id }
     }
 
+    /// How many messages a call for a queued message would send.
+    public func callSize(of message: OutboxMessage) -> Int {
+        1 + albumMates(of: message).count { $0.state == .queued }
+    }
+
     /// The messages that share the result of a message's call, while that result is open.
     public func carried(by message: OutboxMessage) -> [OutboxMessage] {
         switch message.state {

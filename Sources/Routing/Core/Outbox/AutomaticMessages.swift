@@ -89,7 +89,7 @@ extension RoutingState {
         guard session.chatKind == .bot || connectedChat(of: chat)?.options.automaticMessages == true
         else { return }
         for part in parts.prefix(freeParts) {
-            guard !outgoing.isFull(chat) else { return }
+            guard !isOutboxFull(for: session) else { return }
             queue(part.text, part.entities, number: usedParts, by: .automatic, in: &session)
         }
     }

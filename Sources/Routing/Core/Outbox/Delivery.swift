@@ -28,7 +28,17 @@ extension RoutingState {
             ordinal: session.historyCount, project: session.project, chat: session.user,
             agent: agent, at: now.time, text: text)
         message.topic = session.topic
+        if session.chatKind != .bot { message.connectedChat = address(of: session.chat)?.chat }
         return message
+    }
+
+    /// Whether too many messages wait for a session's customer, or for their whole group.
+    func isOutboxFull(for session: Session) -> Bool {
+        if outgoing.isFull(session.chat) { return true }
+        guard session.chatKind == .group, let group = address(of: session.chat)?.chat else {
+            return false
+        }
+        return outgoing.count(of: group) >= Outbox.groupLimit
     }
 
     /// A new leader's office: what an older one was sending is in doubt. What it was changing or
@@ -59,7 +69,7 @@ extension RoutingState {
             if let notBefore = message.notBefore, now.time < notBefore { continue }
             message.state = .sending(epoch: epoch)
             message.attempts &+= 1
-            message.notBefore = nil
+            (message.notBefore, message.isPostponed) = (nil, false)
             message.companions = albumMates(of: message).filter { $0.state == .queued }.map(\.id)
             keep(message)
             started += 1
@@ -79,13 +89,13 @@ extension RoutingState {
         switch result {
         case .sent(let messageID):
             settle(id, .sent(messageID: messageID))
-            noteArrival(in: message.session)
+            noteArrival(of: message)
         case .sentFile(let messageID, let file):
             settle(id, .sent(messageID: messageID), file)
-            noteArrival(in: message.session)
+            noteArrival(of: message)
         case .sentAlbum(let parts):
             settleAlbum(message, parts)
-            noteArrival(in: message.session)
+            noteArrival(of: message)
         case .uncertain(let reason): settle(id, .uncertain(reason: reason))
         case .failed(let reason, let unreachable):
             settle(id, .failed(reason: reason))
@@ -98,6 +108,7 @@ extension RoutingState {
             message.state = .queued
             message.notBefore = notBefore
             keep(message)
+            if message.isPostponed { announcePostponement(of: message) }
         }
         return .done(id: id.rawValue)
     }
@@ -116,6 +127,11 @@ extension RoutingState {
     mutating func resend(_ id: OutboxID, by agent: AgentID) -> Outcome {
         if let refusal = refusalToDecide(on: id, by: agent) { return .refused(refusal) }
         let message = outgoing[id]!
+        if message.connectedChat != nil,
+            case .failure(let obstacle) = destination(of: message, at: now.time)
+        {
+            return .refused(.invalid(obstacle.reason))
+        }
         // An album fails as a whole, and is repeated as a whole.
         for var each in [message] + albumMates(of: message) where each.state.isStuck {
             each.state = .queued

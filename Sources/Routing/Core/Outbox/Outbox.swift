@@ -37,6 +37,8 @@ struct Outbox: Equatable, Sendable {
     }
     /// Messages of one chat beyond which no more is accepted.
     static let chatLimit = 256
+    /// The same for the pending messages of a group, over all its topics. They take five minutes.
+    static let groupLimit = 100
 
     private var messages = ShardedDictionary<OutboxID, OutboxMessage>(shards: 256)
     private var lines = ShardedDictionary<Chat, Line>(shards: 256)
@@ -50,6 +52,8 @@ struct Outbox: Equatable, Sendable {
     private var pending: [ProjectID: OrderedSet<OutboxID>] = [:]
     /// The same for the messages of broadcasts, which are not in `pending`.
     private var ofBroadcasts: [BroadcastID: OrderedSet<OutboxID>] = [:]
+    /// The messages of `pending` that go through a Business account or to a group.
+    private var ofConnectedChats: [ConnectedChatID: OrderedSet<OutboxID>] = [:]
 
     /// A message.
     subscript(id: OutboxID) -> OutboxMessage? { messages[id] }
@@ -126,6 +130,9 @@ struct Outbox: Equatable, Sendable {
     /// How many of a project's messages are queued or being sent.
     func count(of project: ProjectID) -> Int { pending[project]?.count ?? 0 }
 
+    /// How many messages of a connected chat are queued or being sent.
+    func count(of chat: ConnectedChatID) -> Int { ofConnectedChats[chat]?.count ?? 0 }
+
     /// How many messages a broadcast has here.
     func count(of broadcast: BroadcastID) -> Int { ofBroadcasts[broadcast]?.count ?? 0 }
 
@@ -188,6 +195,11 @@ struct Outbox: Equatable, Sendable {
     }
 
     private mutating func setPending(_ message: OutboxMessage, _ isPending: Bool) {
+        if let chat = message.connectedChat {
+            var ids = ofConnectedChats.removeValue(forKey: chat) ?? OrderedSet()
+            if isPending { ids.insert(message.id) } else { ids.remove(message.id) }
+            if !ids.isEmpty { ofConnectedChats[chat] = ids }
+        }
         if let broadcast = message.broadcast {
             var ids = ofBroadcasts.removeValue(forKey: broadcast) ?? OrderedSet()
             if isPending { ids.insert(message.id) } else { ids.remove(message.id) }

@@ -52,8 +52,9 @@ extension RoutingState {
         } else if parts.isEmpty, prompt.keyboard?.buttons.isEmpty == false {
             parts = [FormattedText(Self.blankPrompt)]
         }
-        let chat = Chat(project: session.project, user: session.user)
-        guard !parts.isEmpty, parts.count <= freeParts, !outgoing.isFull(chat) else { return nil }
+        guard !parts.isEmpty, parts.count <= freeParts, !isOutboxFull(for: session) else {
+            return nil
+        }
         var last: OutboxID?
         for (place, part) in parts.enumerated() {
             let endsEntry = prompt.endsEntry && place == parts.count - 1

@@ -17,8 +17,11 @@ extension RoutingState {
         }
         // It would bring words back, and a pseudonym is no chat.
         guard !isForgotten(session) else { return .refused(.wrongState) }
-        let chat = Chat(project: session.project, user: session.user)
-        guard !outgoing.isFull(chat) else {
+        let purpose: ChatDestination.Purpose = revision == .deletion ? .delete : .write
+        if let refusal = refusal(to: purpose, target, in: session, at: now.time) {
+            return .refused(refusal)
+        }
+        guard !isOutboxFull(for: session) else {
             return .refused(.invalid("too many messages wait for this chat"))
         }
         switch revision {
@@ -54,6 +57,7 @@ extension RoutingState {
             agent: agent, at: now.time, text: text)
         message.entities = entities
         message.act = act
+        if session.chatKind != .bot { message.connectedChat = address(of: session.chat)?.chat }
         message.original = revision.original
         keep(message)
         record(message.historyWhat, in: &session)

@@ -22,8 +22,13 @@ extension RoutingState {
 
     /// A message arrived: what only the desk or Telegram stood against is over. A block may have
     /// come after the message.
-    mutating func noteArrival(in id: SessionID) {
-        guard var session = sessions[id], let unreachable = session.unreachable,
+    mutating func noteArrival(of message: OutboxMessage) {
+        guard message.connectedChat == nil else {
+            // There, `unreachable` follows the chat's connection and approval instead.
+            if message.act.target == nil { noteCustomer(.paused(false), of: message.address) }
+            return
+        }
+        guard var session = sessions[message.session], let unreachable = session.unreachable,
             !unreachable.isFinal
         else { return }
         session.unreachable = nil

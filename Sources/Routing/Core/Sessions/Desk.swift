@@ -29,10 +29,12 @@ extension RoutingState {
         guard !parts.isEmpty, parts.count <= OutboxMessage.partsPerReply else {
             return .refused(.invalid("text"))
         }
-        guard !outgoing.isFull(Chat(project: session.project, user: session.user)) else {
+        guard !isOutboxFull(for: session) else {
             return .refused(.invalid("too many messages wait for this chat"))
         }
-        if let refusal = standingRefusal(session, by: agent, at: now.time) {
+        if let refusal = standingRefusal(session, by: agent, at: now.time)
+            ?? refusal(to: .write, in: session, at: now.time)
+        {
             return .refused(refusal)
         }
         if session.state != .assigned, claimRefusal(session, by: agent, at: now.time) == nil {
@@ -59,6 +61,7 @@ extension RoutingState {
         guard let session = sessions[id] else { return .notFound }
         return strangerRefusal(session, by: agent)
             ?? standingRefusal(session, by: agent, at: time)
+            ?? refusal(to: .write, in: session, at: time)
     }
 
     /// It is another agent's, or out of sight.

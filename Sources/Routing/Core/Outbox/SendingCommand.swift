@@ -1,0 +1,80 @@
+import Wire
+
+/// What the sender reports about messages to Business accounts and groups.
+public enum SendingCommand: Hashable, Sendable {
+    /// Telegram's rate limit for their chat holds the messages back. Their agents are told.
+    case postpone([OutboxID], until: LogTime)
+    /// Telegram refused a message because the bot is no longer in the group.
+    case removed(from: ConnectedChatID)
+}
+
+extension Command {
+    /// A report of the sender about a connected chat.
+    public static func sending(_ command: SendingCommand) -> Command { Command(command) }
+}
+
+extension RoutingState {
+    /// When a customer's next message is due, if a rate limit holds it back beyond `time`.
+    public func postponement(of customer: Chat, after time: LogTime) -> LogTime? {
+        guard let next = outgoing.messages(of: customer).first(where: { $0.state == .queued }),
+            next.isPostponed, let due = next.notBefore, time < due
+        else { return nil }
+        return due
+    }
+
+    fileprivate mutating func postpone(_ ids: [OutboxID], until: LogTime) -> Outcome {
+        for id in ids {
+            guard var message = outgoing[id], message.connectedChat != nil, !message.state.isStuck
+            else { continue }
+            message.isPostponed = true
+            message.notBefore = max(message.notBefore ?? until, until)
+            keep(message)
+            announcePostponement(of: message)
+        }
+        return .done(id: 0)
+    }
+
+    /// Makes consoles read the session again, whose view says when the message is due.
+    mutating func announcePostponement(of message: OutboxMessage) {
+        if sessions.row(of: message.session) != nil { draft.sessions.note(message.session) }
+    }
+}
+
+extension SendingCommand: CommandFamily {
+    var traits: CommandTraits { CommandTraits(.fifth, isIdempotent: true) }
+
+    var forJournal: Command { Command(self) }
+
+    var customerTraces: [CustomerTrace] { [] }
+    func evictedSessions(in state: RoutingState) -> [SessionID] { [] }
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
+
+    func apply(to state: inout RoutingState) -> Outcome {
+        switch self {
+        case .postpone(let ids, let until): return state.postpone(ids, until: until)
+        case .removed(let id):
+            guard state.connectedChat(id)?.kind == .group else { return .refused(.notFound) }
+            state.noteDisconnection(of: id)
+            return .done(id: id.rawValue)
+        }
+    }
+
+    enum Tag: UInt8, CaseIterable {
+        case postpone = 232
+        case removed = 233
+    }
+
+    func encode(into writer: inout ByteWriter) {
+        switch self {
+        case .postpone(let ids, let until): put(.postpone, ids, until, into: &writer)
+        case .removed(let id): put(.removed, id, into: &writer)
+        }
+    }
+
+    init(_ tag: Tag, from r: inout ByteReader) throws(WireError) {
+        switch tag {
+        case .postpone: self = .postpone(try r.take(), until: try r.take())
+        case .removed: self = .removed(from: try r.take())
+        }
+    }
+}
