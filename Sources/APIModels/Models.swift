@@ -270,6 +270,8 @@ package enum API {
         var profileRevision: String?
         /// Absent unless replies did not arrive and await a decision.
         var undelivered: Undelivered?
+        /// Only in Business accounts and groups.
+        var sending: Sending?
         /// Only for one session: why its owner was chosen.
         package var decision: Decision?
         /// Only for one session that waits: what refuses each agent now.
@@ -315,6 +317,7 @@ package enum API {
             json.field("botOnly", ifAny: botOnly)
             json.field("profileRevision", ifAny: profileRevision)
             json.field("undelivered", object: undelivered)
+            json.field("sending", encoding: sending)
             json.field("decision", object: decision)
             json.field("blockers", objects: blockers)
             json.field("releases", encoding: releases)

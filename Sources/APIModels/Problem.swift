@@ -23,6 +23,8 @@ package struct Problem: Error, Encodable {
     var moderation: API.ModerationMark?
     /// Reasons of a transfer that needs confirmation, or of a refused claim.
     package var reasons: [API.Reason]?
+    /// With `cannot_reply`, the code of the `ReplyObstacle`.
+    var obstacle: String?
     /// The owner who was quicker.
     package var owner: API.Named?
     /// The session's version now, or the setting's.

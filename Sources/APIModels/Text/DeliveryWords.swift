@@ -8,15 +8,18 @@ package struct DeliveryWords {
     /// What the reason means.
     let kind: BotFailure.Kind
     private let isWalletBlocked: Bool
+    private let obstacle: ReplyObstacle?
 
     /// The words for a reason that `DeliveryState.failed` has.
     init(reason: Text) {
         kind = reason == DeliveryWords.noToken ? .unauthorized : BotFailure.Kind(reason: reason)
         isWalletBlocked = reason == WalletRule.failure
+        obstacle = ReplyObstacle(reason: reason)
     }
 
     /// The code of the failure.
     var code: String {
+        if let obstacle { return obstacle.rawValue }
         if isWalletBlocked { return "walletBlocked" }
         return switch kind {
         case .blockedByUser, .userDeactivated, .chatNotFound, .forbidden:
@@ -28,6 +31,7 @@ package struct DeliveryWords {
 
     /// What to do, in one or two sentences.
     var advice: String {
+        if let obstacle { return obstacle.advice }
         if isWalletBlocked {
             return "Remove the address from the text or the customer's fields, or ask a manager "
                 + "to approve it and send the message again."

@@ -135,7 +135,8 @@ extension RoutingState {
                 API.Undelivered(
                     messages: $0.messages.map { "\($0)" }, index: "\($0.index)",
                     author: named($0.author), agent: session.decidingAgent.map { named($0) })
-            })
+            },
+            sending: sendingView(of: session, at: time))
     }
 
     /// Where a customer came from.

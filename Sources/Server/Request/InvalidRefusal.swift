@@ -9,6 +9,7 @@ enum InvalidRefusal {
     static func problem(_ reason: Text) -> Problem {
         let stored = reason.string
         if let problem = conflicts[stored] ?? invalid[stored] { return problem }
+        if let obstacle = ReplyObstacle(reason: reason) { return Problem(obstacle) }
         return stored.contains(" ")
             ? .invalid(stored) : .invalidField(stored, .format, "is not valid.")
     }

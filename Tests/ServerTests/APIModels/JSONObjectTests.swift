@@ -66,6 +66,7 @@ import Wire
             profileRevision: "p",
             undelivered: API.Undelivered(
                 messages: ["q"], index: "r", author: Self.named, agent: Self.named),
+            sending: API.Sending(canReply: true, canDelete: false),
             decision: Self.decision,
             blockers: [], releases: [API.Release(code: "j", text: "k")], triedAll: false)
         check(session, absent: ["waiting"])

@@ -1,0 +1,49 @@
+import Routing
+import Wire
+
+extension API {
+    /// Whether and how agents can write to a customer in a Business account or a group.
+    struct Sending: Encodable {
+        struct Obstacle: Encodable {
+            var code: String
+            var text: String
+            var advice: String
+        }
+        struct Account: Encodable {
+            var name: String
+            var username: String
+        }
+
+        var canReply: Bool
+        var canDelete: Bool
+        var obstacle: Obstacle?
+        var account: Account?
+        var windowClosesAt: String?
+        var marksRead: Bool?
+        var isSigned: Bool?
+        var waitsUntil: String?
+    }
+}
+
+extension RoutingState {
+    /// Nil in a private chat and for an erased customer.
+    func sendingView(of session: Session, at time: LogTime) -> API.Sending? {
+        guard session.chatKind != .bot, let address = address(of: session.chat),
+            let chat = connectedChat(address.chat)
+        else { return nil }
+        let found = obstacle(to: .write, address, chat, at: time)
+        var view = API.Sending(
+            canReply: found?.allowsAttempt ?? true,
+            canDelete: obstacle(to: .delete, address, chat, at: time) == nil,
+            obstacle: found.map { .init(code: $0.rawValue, text: $0.text, advice: $0.advice) },
+            waitsUntil: postponement(of: session.chat, after: time)?.text)
+        if let connection = chat.connection {
+            view.account = .init(name: chat.title.string, username: chat.username.string)
+            view.windowClosesAt = address.windowEnd?.text
+            if connection.rights.contains(.read) { view.marksRead = true }
+        } else if chat.options.signsReplies {
+            view.isSigned = true
+        }
+        return view
+    }
+}
