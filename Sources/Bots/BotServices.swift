@@ -19,6 +19,7 @@ package final class BotServices {
     package let callbackAnswers: CallbackAnswers
     package let connections: ConnectionLookups
     package let typing: TypingIndicator
+    package let readMarks: ReadMarks
     package let programCalls: ProgramCalls
     package var webhooks: WebhookRegistrar { WebhookRegistrar(node: node) }
     let webhookCertificates: WebhookCertificates
@@ -45,6 +46,7 @@ package final class BotServices {
         callbackAnswers = CallbackAnswers(client: client)
         connections = ConnectionLookups(loop: node.loop, client: client)
         typing = TypingIndicator(client: client)
+        readMarks = ReadMarks(client: client)
         programCalls = ProgramCalls(node: node, client: client)
         webhookCertificates = WebhookCertificates(node: node, listenerTLS: listenerTLS)
         reachWatch = ReachWatch(node: node)

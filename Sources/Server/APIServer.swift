@@ -60,6 +60,7 @@ package final class APIServer: NodeDelegate {
             SessionActionHandlers(context: context),
             SessionListHandlers(context: context),
             TypingHandlers(context: context, indicator: services.typing),
+            ReadMarkHandlers(context: context, marks: services.readMarks),
             MessageHandlers(context: context, moderation: moderation),
             FileHandlers(context: context, botFiles: services.botFiles),
             UploadHandlers(

@@ -280,16 +280,21 @@ package final class FileSender: Job {
         guard let token = node.secrets.botToken(of: node.state.project(message.project)) else {
             return finish(turn, message, .failed(reason: DeliveryWords.noToken, unreachable: nil))
         }
+        let addressed: AddressedMessage
+        switch node.delivery.address(message) {
+        case .success(let found): addressed = found
+        case .failure(let obstacle):
+            return finish(turn, message, .failed(reason: obstacle.reason, unreachable: nil))
+        }
         // Telegram does not group documents with other kinds, so an album changes as a whole.
         let asDocuments = held[file.key]?.isRejectedAsPhoto == true
-        let items = zip(files, messages).map { BotUpload.Item($0, of: $1, asDocument: asDocuments) }
+        var items = zip(files, messages).map { BotUpload.Item($0, of: $1, asDocument: asDocuments) }
+        // Only the first file is signed, because Telegram shows an album's caption only if no other file has one.
+        (items[0].caption, items[0].entities) = (addressed.content.text, addressed.entities)
         let hasPhoto = items.contains { $0.kind == .photo }
-        var upload = BotUpload(
-            chat: message.chat.rawValue, items, topic: node.delivery.topic(of: message),
-            replyTo: message.replyTo?.messageID)
-        upload.markup = message.keyboard?.markup
+        let upload = addressed.upload(items)
         let boundary = BotUpload.boundary(SecureRandom.uint64(), SecureRandom.uint64())
-        let makeForm: @Sendable () -> [UInt8] = { [upload] in
+        let makeForm: @Sendable () -> [UInt8] = {
             upload.body(contents, boundary: boundary)
         }
         let send = { [weak self] (form: [UInt8]) in
@@ -303,7 +308,8 @@ package final class FileSender: Job {
                 }
                 finish(
                     turn, message,
-                    node.delivery.result(of: answer, for: message, sent: messages.map(\.id)))
+                    node.delivery.result(
+                        of: answer, for: message, to: addressed, sent: messages.map(\.id)))
             }
         }
         // Copying 20 MB into the form would stall the loop.

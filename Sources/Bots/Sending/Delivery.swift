@@ -91,6 +91,13 @@ package final class Delivery: Job {
         // One that leaves takes no turn: it could not commit what became of it.
         guard !node.isStopping, !isPaused, let epoch = node.officeEpoch else { return }
         let plan = scheduler.plan(epoch: epoch)
+        for (until, ids) in plan.postpone {
+            node.submit(.sending(.postpone(ids, until: until))) { [weak self] answer in
+                guard let self else { return }
+                if case .applied = answer { return scheduler.postponed(ids) }
+                node.after(Limits.recordAgain) { [weak self] in self?.scheduler.postponed(ids) }
+            }
+        }
         for message in plan.resume { call(message, epoch: epoch) }
         var ready: [OutboxMessage] = []
         for message in plan.start {
@@ -157,6 +164,13 @@ package final class Delivery: Job {
             scheduler.endedCall(message, wasMade: false)
             return block(message, epoch)
         }
+        let addressed: AddressedMessage
+        switch address(message) {
+        case .success(let found): addressed = found
+        case .failure(let obstacle):
+            scheduler.endedCall(message, wasMade: false)
+            return finish(message, epoch, .failed(reason: obstacle.reason, unreachable: nil))
+        }
         unwritten[message.id] = (message, epoch)
         var isBegun = false
         let begin = { [weak self] in
@@ -178,18 +192,15 @@ package final class Delivery: Job {
             if !isBegun {
                 guard unwritten.removeValue(forKey: message.id) != nil else { return }
             }
-            finish(message, epoch, result(of: answer, for: message))
+            finish(message, epoch, result(of: answer, for: message, to: addressed))
         }
-        let topic = topic(of: message)
-        var sent = message
-        if unformatted.contains(message.id) { sent.entities = [] }
         guard let picture = message.picture else {
-            let method = sent.method(topic: topic)
-            return client.call(method, token: token, begin: begin, completion: completion)
+            return client.call(addressed.method, token: token, begin: begin, completion: completion)
         }
         files.send(
             StoredFileSender.Attempt(
-                message: sent, picture: picture, topic: topic, token: token, begin: begin,
+                message: message, addressed: addressed, picture: picture, token: token,
+                begin: begin,
                 completion: completion))
     }
 
@@ -214,9 +225,14 @@ package final class Delivery: Job {
         }
     }
 
-    /// The topic that the next call for a message names; 0 for none.
-    func topic(of message: OutboxMessage) -> Int64 {
-        topicless.contains(message.id) ? 0 : message.topic
+    /// A message as its next call sends it, or why no call can be made.
+    func address(_ message: OutboxMessage) -> Result<AddressedMessage, ReplyObstacle> {
+        node.state.destination(of: message, at: node.logTime).map { destination in
+            var addressed = AddressedMessage(message, to: destination)
+            if topicless.contains(message.id) { addressed.topic = 0 }
+            if unformatted.contains(message.id) { addressed.removeFormatting() }
+            return addressed
+        }
     }
 
     private func retryWithoutTopic(_ message: OutboxMessage, _ reason: Text) -> DeliveryResult {
@@ -242,7 +258,7 @@ package final class Delivery: Job {
     /// upload in order.
     func result(
         of answer: Result<HTTPResponse, BotClient.Failure>, for message: OutboxMessage,
-        sent: [OutboxID] = []
+        to addressed: AddressedMessage, sent: [OutboxID] = []
     ) -> DeliveryResult {
         switch answer {
         case .failure(let failure):
@@ -253,21 +269,33 @@ package final class Delivery: Job {
             }
         case .success(let response):
             let answer = read(response, of: message)
+            if let chat = message.connectedChat, case .retryAfter(let seconds, let reason) = answer
+            {
+                return held(message, in: chat, seconds: Int64(seconds), reason)
+            }
+            let isPrivate = addressed.destination.kind == .bot
             let isKept = scheduler.broadcasts.review(answer, to: message)
             return switch answer {
             case .failed(let failure) where isKept: retry(after: 0, failure.description)
             case .ok(let result): done(message, result, sent)
             case .retryAfter(let seconds, let reason):
                 held(message, seconds: Int64(seconds), reason)
-            case .failed(let failure) where failure.isTopicGone && topic(of: message) != 0:
+            case .failed(let failure)
+            where isPrivate && addressed.topic != 0 && failure.isTopicGone:
                 retryWithoutTopic(message, failure.description)
             case .failed(let failure) where failure.isAboutEntities && mayDropEntities(of: message):
                 retryUnformatted(message, failure.description)
             case .failed(let failure):
                 if let target = message.act.target, failure.isDoneAlready {
                     .sent(messageID: target.messageID)
-                } else {
+                } else if isPrivate {
                     .failed(reason: failure.description, unreachable: unreachable(failure))
+                } else if let reason = ChatRefusals(node: node).reason(
+                    for: failure, of: message, sentTo: addressed.destination)
+                {
+                    .failed(reason: reason, unreachable: nil)
+                } else {
+                    retry(message, failure.description)
                 }
             case .unavailable(let reason): inDoubt(message, reason)
             }
@@ -289,6 +317,18 @@ package final class Delivery: Job {
     ) -> DeliveryResult {
         scheduler.pace.refused(message.address, pause: seconds * 1_000_000_000, now: node.loop.now)
         return retry(after: seconds * 1000, reason)
+    }
+
+    /// A group's or an account's 429 is about that chat, as with slow mode, so the bot goes on.
+    private func held(
+        _ message: OutboxMessage, in chat: ConnectedChatID, seconds: Int64, _ reason: Text
+    ) -> DeliveryResult {
+        let now = node.loop.now
+        scheduler.chats.hold(chat, until: now + seconds * 1_000_000_000, now: now)
+        let until = node.logTime.adding(milliseconds: seconds * 1000)
+        // It only explains the wait, so its loss does no harm.
+        node.submit(.sending(.postpone([message.id], until: until))) { _ in }
+        return .retry(notBefore: until, reason: reason)
     }
 
     private func done(_ message: OutboxMessage, _ result: JSONValue, _ sent: [OutboxID])
@@ -401,28 +441,5 @@ extension Event {
         if case .outboxQueued(let id) = self { return id }
         if case .outboxChanged(let id) = self { return id }
         return nil
-    }
-}
-
-extension OutboxMessage {
-    /// The call that does it.
-    fileprivate func method(topic: Int64) -> BotMethod {
-        let entities = entities.map(MessageEntity.init)
-        return switch act {
-        // What sends a file is the call of who has it; see `FileSender`.
-        case .send, .sendFile:
-            .sendMessage(
-                chat: chat.rawValue, text: text, entities: entities, replyTo: replyTo?.messageID,
-                topic: topic, markup: keyboard?.markup)
-        case .edit(let target):
-            .editMessageText(
-                chat: chat.rawValue, message: target.messageID, text: text, entities: entities)
-        case .editCaption(let target):
-            .editMessageCaption(
-                chat: chat.rawValue, message: target.messageID, caption: text,
-                entities: entities)
-        case .delete(let target):
-            .deleteMessage(chat: chat.rawValue, message: target.messageID)
-        }
     }
 }

@@ -20,6 +20,9 @@ final class DeliveryScheduler {
         /// The longest pause for a bot with queued messages, in nanoseconds. It covers changes that
         /// name no bot, such as a withdrawn message or a file's node that is back.
         static let recheck: Int64 = 1_000_000_000
+        /// A message whose connected chat has to wait longer is postponed in the replicated outbox,
+        /// where its agent and the next leader see it. In nanoseconds.
+        static let unexplainedPause: Int64 = 2_000_000_000
     }
     /// The result of one pass.
     struct Plan {
@@ -27,6 +30,8 @@ final class DeliveryScheduler {
         var start: [OutboxMessage] = []
         /// Messages whose `startSending` was committed after its request had timed out.
         var resume: [OutboxMessage] = []
+        /// Messages for which `SendingCommand.postpone` is to be committed, by the end of the wait.
+        var postpone: [LogTime: [OutboxID]] = [:]
     }
 
     /// What one pass reads. Each use of the node's own state would copy it.
@@ -35,6 +40,7 @@ final class DeliveryScheduler {
         let epoch: UInt64
         let now: Int64
         let time: LogTime
+        var postpone: [LogTime: [OutboxID]] = [:]
 
         init(_ node: any BotContext, epoch: UInt64) {
             state = node.state
@@ -43,6 +49,9 @@ final class DeliveryScheduler {
     }
 
     var pace = SendingPace()
+    var chats = ConnectedChatPace()
+    /// Messages whose postponement is not committed yet.
+    private var postponing: Set<OutboxID> = []
     /// Messages that were chosen and whose result is not committed yet. A file leaves the set when
     /// its node takes over.
     private(set) var underWay: Set<OutboxID> = []
@@ -87,12 +96,18 @@ final class DeliveryScheduler {
     /// A chosen text is about to be written to its connection.
     func called(_ message: OutboxMessage) {
         pace.called(message.address, now: node.loop.now)
+        if let chat = message.connectedChat {
+            chats.called(message.id, in: chat, now: node.loop.now)
+        }
         wake(message.project)
     }
 
     /// A chosen text needs its connection no more.
     func endedCall(_ message: OutboxMessage, wasMade: Bool) {
-        if !wasMade { pace.gaveUp(message.address) }
+        if !wasMade {
+            pace.gaveUp(message.address)
+            if let chat = message.connectedChat { chats.giveBack(message.id, in: chat) }
+        }
         connections.release(for: message.project)
         broadcasts.ended(message)
         wake(message.project)
@@ -112,6 +127,7 @@ final class DeliveryScheduler {
             endedCall(message, wasMade: false)
         } else {
             pace.ended(message.address, now: node.loop.now)
+            if let chat = message.connectedChat { chats.giveBack(message.id, in: chat) }
         }
         finished(message)
     }
@@ -122,6 +138,9 @@ final class DeliveryScheduler {
         changed(message.id)
         wake(message.project)
     }
+
+    /// A postponement was committed, or is to be tried again.
+    func postponed(_ ids: [OutboxID]) { postponing.subtract(ids) }
 
     private func wake(_ project: ProjectID) {
         due.insert(project)
@@ -175,6 +194,7 @@ final class DeliveryScheduler {
         let projects = due
         due = []
         for project in projects { serve(project, pass, into: &plan) }
+        plan.postpone = pass.postpone
         return plan
     }
 
@@ -231,6 +251,10 @@ final class DeliveryScheduler {
         let answer = pace.choose(message.address, isUpload: message.file != nil, now: now)
         guard isOpen(message.project, answer) else { return false }
         if message.file == nil { connections.take(for: message.project) }
+        if let chat = message.connectedChat, node.state.connectedChat(chat)?.kind == .group {
+            let size = node.state.callSize(of: message)
+            chats.take(message.id, size: size, in: chat, now: now)
+        }
         underWay.insert(message.id)
         broadcasts.began(message)
         node.bots.programCalls.countOwnMessage(of: message.project)
@@ -257,7 +281,12 @@ final class DeliveryScheduler {
             let found = pass.state.outboxFirst(of: project, in: lane, at: time) { message in
                 if underWay.contains(message.id) { return false }
                 if let file = message.file, !(turns.mayBegin(file) && mayUpload) { return false }
-                guard let wait = pace.pause(of: message.address, now: now) else { return true }
+                let shared = message.connectedChat.flatMap {
+                    self.pause(of: $0, for: message, pass)
+                }
+                guard let wait = shared ?? pace.pause(of: message.address, now: now) else {
+                    return true
+                }
                 pause = min(pause, wait)
                 return false
             }
@@ -271,6 +300,23 @@ final class DeliveryScheduler {
         }
         wake(project, after: pause)
         return nil
+    }
+
+    /// How long a message has to wait for its group or account. A long wait postpones it.
+    private func pause(of chat: ConnectedChatID, for message: OutboxMessage, _ pass: Pass) -> Int64?
+    {
+        let size = pass.state.callSize(of: message)
+        guard let wait = chats.pause(of: chat, size: size, now: pass.now) else { return nil }
+        guard wait > Limits.unexplainedPause, postponing.insert(message.id).inserted else {
+            return wait
+        }
+        // Otherwise single messages would take each place that an album waits for.
+        if size > 1 { chats.hold(chat, until: pass.now + wait, now: pass.now) }
+        // Messages that are due in the same millisecond go in the order in which they were written.
+        let due = pass.time.milliseconds + wait / 1_000_000
+        pass.postpone[LogTime(milliseconds: (due / 1000 + 1) * 1000), default: []].append(
+            message.id)
+        return wait
     }
 
     /// A broadcast's next message, if the bot has room to spare. Shortens `pause` to the time that

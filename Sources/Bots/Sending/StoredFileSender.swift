@@ -32,8 +32,8 @@ final class StoredFileSender {
     /// One attempt at a message, which may take several calls.
     struct Attempt {
         var message: OutboxMessage
+        var addressed: AddressedMessage
         var picture: StoredFileID
-        var topic: Int64
         var token: Text
         /// Asked before each call whether it is still wanted.
         var begin: () -> Bool
@@ -41,7 +41,6 @@ final class StoredFileSender {
 
         fileprivate var key: Key { Key(file: picture, isDocument: message.isDocument) }
         fileprivate var mayOmitFile: Bool { message.origin == nil }
-        fileprivate var entities: [MessageEntity] { message.entities.map(MessageEntity.init) }
     }
 
     /// Replaces a picture that has no caption, because a message cannot be empty.
@@ -86,11 +85,12 @@ final class StoredFileSender {
     }
 
     private func send(_ attempt: Attempt, as fileID: Text) {
-        let message = attempt.message
-        let call = message.isDocument ? BotMethod.sendDocument : BotMethod.sendPhoto
+        let addressed = attempt.addressed
+        let call = attempt.message.isDocument ? BotMethod.sendDocument : BotMethod.sendPhoto
         let method = call(
-            message.chat.rawValue, fileID, message.text, attempt.entities, attempt.topic,
-            message.keyboard?.markup)
+            addressed.recipient, fileID, addressed.content.text, addressed.entities,
+            addressed.topic,
+            addressed.markup)
         client.call(method, token: attempt.token, begin: attempt.begin) { [weak self] answer in
             guard let self else { return }
             if case .failed(let failure)? = BotAnswer(answer), failure.isUnknownFile {
@@ -111,9 +111,8 @@ final class StoredFileSender {
         let item = BotUpload.Item(
             kind: message.isDocument ? .document : .photo,
             fileName: BotUpload.Item.nameForTelegram(file.name), mimeType: file.mimeType,
-            caption: message.text, entities: attempt.entities)
-        var upload = BotUpload(chat: message.chat.rawValue, [item], topic: attempt.topic)
-        upload.markup = message.keyboard?.markup
+            caption: attempt.addressed.content.text, entities: attempt.addressed.entities)
+        let upload = attempt.addressed.upload([item])
         let boundary = BotUpload.boundary(SecureRandom.uint64(), SecureRandom.uint64())
         let form = upload.body([bytes[...]], boundary: boundary)
         uploader.upload(upload, form: form, boundary: boundary, token: attempt.token) {
@@ -151,12 +150,10 @@ final class StoredFileSender {
     }
 
     private func sendText(_ attempt: Attempt) {
-        let message = attempt.message
+        let (addressed, text) = (attempt.addressed, attempt.addressed.content.text)
         let method = BotMethod.sendMessage(
-            chat: message.chat.rawValue,
-            text: message.text.isEmpty ? Self.substitute : message.text, entities: attempt.entities,
-            topic: attempt.topic,
-            markup: message.keyboard?.markup)
+            chat: addressed.recipient, text: text.isEmpty ? Self.substitute : text,
+            entities: addressed.entities, topic: addressed.topic, markup: addressed.markup)
         client.call(
             method, token: attempt.token, begin: attempt.begin, completion: attempt.completion)
     }

@@ -1,4 +1,5 @@
 import HTTP
+import Routing
 import Telegram
 import Wire
 
@@ -11,11 +12,16 @@ package final class TypingIndicator {
         self.client = client.sibling(maxConnections: 2, answerBytes: 64 << 10)
     }
 
-    /// Only a deleted topic is worth a second call: the indicator lasts five seconds.
-    package func show(in chat: Int64, topic: Int64, token: Text) {
-        let method = BotMethod.sendChatAction(chat: chat, action: "typing", topic: topic)
+    /// Shows the indicator for five seconds.
+    package func show(in chat: ChatDestination, token: Text) {
+        show(in: chat, topic: chat.topic, token: token)
+    }
+
+    /// Only a deleted topic of a private chat is worth a second call.
+    private func show(in chat: ChatDestination, topic: Int64, token: Text) {
+        let method = BotMethod.sendChatAction(chat: Recipient(chat), action: "typing", topic: topic)
         client.call(method, token: token) { [weak self] answer in
-            guard topic != 0, case .success(let response) = answer,
+            guard topic != 0, chat.kind == .bot, case .success(let response) = answer,
                 case .failed(let failure) = response.botAnswer, failure.isTopicGone
             else { return }
             self?.show(in: chat, topic: 0, token: token)

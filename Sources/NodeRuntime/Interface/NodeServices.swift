@@ -53,6 +53,8 @@ package struct NodeServices {
     package let connections: ConnectionLookups
     /// Sends typing indicators.
     package let typing: TypingIndicator
+    /// Marks the chats of Business accounts as read.
+    package let readMarks: ReadMarks
     /// Passes the calls of bot programs on to Telegram.
     package let programCalls: ProgramCalls
 
@@ -82,6 +84,7 @@ package struct NodeServices {
         callbackAnswers = bots.callbackAnswers
         connections = bots.connections
         typing = bots.typing
+        readMarks = bots.readMarks
         programCalls = bots.programCalls
     }
 }

@@ -26,9 +26,12 @@ final class TypingHandlers: Handlers {
         }
         call.respondNothing()
         guard session.state == .assigned, !session.isOutOfReach,
+            case .success(let chat) = state.destination(
+                of: Chat(project: session.project, user: session.user), topic: session.topic,
+                to: .write, at: logTime),
             let token = secrets.botToken(of: state.project(session.project)),
             pace.mayTell(id, now: loop.now)
         else { return }
-        indicator.show(in: session.user.rawValue, topic: session.topic, token: token)
+        indicator.show(in: chat, token: token)
     }
 }
