@@ -30,6 +30,7 @@ final class UpdateHandler {
     private let log: Log
     private let callbackAnswers: CallbackAnswers
     private let chatIntake: ChatIntake
+    private let accountLinking: AccountLinking
     /// Unsealed webhook secrets, by project.
     private var webhookSecrets: [ProjectID: Text] = [:]
     /// Projects known to be active, so that an ordinary message needs no look at `state`.
@@ -45,6 +46,7 @@ final class UpdateHandler {
         (self.node, self.clicks, self.moderation) = (node, clicks, moderation)
         (loop, log, callbackAnswers) = (services.loop, services.log, services.callbackAnswers)
         chatIntake = ChatIntake(node: node, lookups: services.connections)
+        accountLinking = AccountLinking(node: node, services: services)
     }
 
     var state: RoutingState { _read { yield node.state } }
@@ -92,6 +94,13 @@ final class UpdateHandler {
             return refuse(source, problem.sentence)
         }
         guard !node.isOverloaded, !node.isStopping else { return refuse(source, "busy") }
+        // The link's secret must reach neither the log nor a bot program.
+        if let start = AccountLinkStart(update), node.level >= .fifth {
+            return accountLinking.redeem(start, in: project) { [self] isTaken in
+                guard isTaken else { return refuse(source, "the account link was not committed") }
+                finish(source, Self.accepted)
+            }
+        }
         if case .other(let kind) = update.content, node.level >= .fifth,
             let content = ChatUpdate(kind: kind, body: body)
         {
