@@ -8191,11 +8191,14 @@ components:
               description: >-
                 The message type, such as `text` or `photo`. If the customer's message matches a moderation rule with
                 the action `confirm`, or the bot program has deleted it, the type is `withheld` and `text` is empty. For
-                an agent's message that was deleted or withdrawn, the type is `deleted`.
+                an agent's message that was deleted or withdrawn, and a deleted message of a Business chat, it is `deleted`.
             at: {$ref: '#/components/schemas/Time'}
             from: {type: string, enum: [customer, agent, bot]}
             summary: {type: boolean, description: True if `text` is a summary that Roundhouse wrote.}
             forwarded: {type: boolean, description: True if the customer forwarded the message.}
+            author:
+              type: string
+              description: The name of the client in a group, or of staff who wrote in Telegram, whose `from` is `agent`.
         unread:
           type: integer
           minimum: 0
@@ -8489,13 +8492,15 @@ components:
           description: |
             The type of item:
 
-            - `message`: A message from the customer or an agent, or an automatic message.
+            - `message`: A message from the customer, an agent or `staff`, or an automatic message.
             - `revised`, `deleted`: An agent edited or deleted the message in `of`. If that message was already sent,
               this item has its own `delivery`.
-            - `edited`: The customer edited a message. The item has the new content and is added to the customer's
+            - `edited`: The customer or `staff` edited a message. The item has the new content and is added to the customer's
               latest session. A live location has one such item, which is overwritten with each new position.
             - `reaction`: The customer set or removed a reaction on the message in `of`. `text` is a summary. The item is
               added to the customer's latest session and never opens or reopens one.
+            - `messagesDeleted`: Either side of a Business chat deleted the messages in `numbers`, which can belong to
+              earlier sessions. Telegram does not say who deleted them.
             - `callback`: The customer pressed a button. `text` is the callback data.
             - `assigned`: Routing assigned the waiting session to the agent in `to`.
             - `claimed`, `gaveBack`, `completed`, `reopened`: `agent` claimed, unassigned, completed or reopened the
@@ -8535,13 +8540,38 @@ components:
           enum: [message, revised, deleted, edited, callback, assigned, claimed, transferred, gaveBack, requeued, completed, reopened,
             blocked, unblocked, unreachable, rerouted, alerted, autoCompleted, tookOver, handedOver, barred, unbarred, flooded,
             noted, remarked, snoozed, woke, tagged, moderated, reaction, replyTarget, handover, returnedToBot, botEnded,
-            refused, broadcast, menu, outcome, translation, rating]
+            refused, broadcast, menu, outcome, translation, rating, messagesDeleted]
         from:
           type: string
-          enum: [customer, agent, system, bot]
+          enum: [customer, agent, system, bot, staff]
           description: >-
             The origin of the item. `bot` is the project's bot program. `system` covers automatic messages and all
-            other events that the customer did not cause, such as claims and transfers.
+            other events that the customer did not cause, such as claims and transfers. `staff` occurs only in Business
+            chats and groups, for what somebody other than the customer wrote in Telegram itself.
+        author: {$ref: '#/components/schemas/Author'}
+        staff:
+          type: object
+          description: >-
+            Present if `from` is `staff`. The item has the fields of a customer's message or edit, and `agent` if the
+            author is known as an agent.
+          required: [role, isAnswer]
+          properties:
+            role:
+              type: string
+              enum: [owner, agent, colleague, administrator, automatic, channel, bot]
+              description: >-
+                The Business account's owner, a linked agent, a listed colleague or an anonymous administrator, who can
+                all answer. The others never do: a greeting, away or scheduled message (`automatic`), a post from the
+                group's channel, or another bot.
+            isAnswer:
+              type: boolean
+              description: >-
+                Whether it counted as an answer. It is false in a completed session, and if a later message of the
+                customer arrived first.
+        numbers:
+          type: array
+          items: {type: string, pattern: '^[0-9]+$'}
+          description: In `messagesDeleted`, the `number` of each deleted message. Empty after an erasure.
         bot:
           type: object
           description: >-
@@ -8602,16 +8632,19 @@ components:
           type: string
           description: >-
             The passage that the customer quoted from the message they replied to. The history and search omit it once
-            the bot program has deleted that message.
+            that message is `deleted`.
         deleted:
           type: boolean
           description: >-
-            True in the history for a customer's message that the bot program has deleted, and for its edits. Show such
-            an item only on request. Needs feature level 5.
+            True in the history for a customer's message that the bot program has deleted, for any deleted message of a
+            Business chat, and for their edits. Show such an item only on request. Needs feature level 5.
         number:
           type: string
           pattern: '^[0-9]+$'
-          description: The Telegram message ID. An outgoing message has one only after it is sent.
+          description: >-
+            The Telegram message ID. An outgoing message has one only after it is sent. Telegram starts again at 1 when
+            a basic group becomes a supergroup, so a basic group's IDs have 10,000,000,000 added, also in `ofNumber`
+            and `replyToNumber`.
         album:
           type: string
           maxLength: 64
@@ -8779,6 +8812,19 @@ components:
         version:
           $ref: '#/components/schemas/Index'
           description: The version of the project's moderation rules at the time of the match.
+    Author:
+      type: object
+      description: Who wrote a message, edit or reaction in a group, or the owner's message in a Business chat.
+      required: [id, kind]
+      properties:
+        id:
+          type: string
+          pattern: '^-?[0-9]+$'
+          description: The Telegram ID of the user, or of the chat on whose behalf they wrote. `0` after an erasure.
+        name: {type: string, description: "The person's name or the chat's title. In an event, names require `includeContent`."}
+        username: {type: string}
+        kind: {type: string, enum: [person, anonymousAdministrator, channel, bot]}
+        signature: {type: string, description: An anonymous administrator's title or a post's signature.}
     Origin:
       type: object
       description: The original sender of a message.
@@ -10772,7 +10818,13 @@ components:
               required: [ordinal, from, kind]
               properties:
                 ordinal: {type: string, description: The message's position in the session's history.}
-                from: {type: string, enum: [customer, agent, system, bot]}
+                from:
+                  type: string
+                  enum: [customer, agent, system, bot, staff]
+                  description: >-
+                    `staff` answered in Telegram itself, in a Business chat or a group. Greetings, channel posts and
+                    other bots' messages there are from `system`.
+                author: {$ref: '#/components/schemas/Author'}
                 kind:
                   type: string
                   description: >-
@@ -12592,8 +12644,9 @@ components:
             properties:
               index: {type: integer}
               kind: {type: string}
-              from: {type: string, enum: [customer, agent, system, bot]}
-              message: {type: integer, description: The Telegram message ID of a customer's message.}
+              from: {type: string, enum: [customer, agent, system, bot, staff]}
+              message: {type: integer, description: The Telegram message ID of a message from the customer or staff.}
+              author: {type: string, description: The `id` of the history item's `author`.}
               agent: {type: string}
               to: {type: string}
               text: {type: string}

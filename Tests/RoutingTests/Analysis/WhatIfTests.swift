@@ -16,6 +16,7 @@ import Wire
         var random = RandomWorld(seed: 40_000 + seed, hasBots: seed > 12)
         random.hasTranslation = seed % 6 == 2
         if seed % 4 == 2 { random.allowPhones() }
+        if seed % 4 == 0 || seed == 10 { random.serveConnectedChats() }
         for _ in 0..<Self.steps.warmUp { random.step() }
         var tape = try Tape(after: random.world)
         let first = random.world.index

@@ -22,6 +22,8 @@ struct RandomWorld {
     var hasMenus = false
     /// Whether messages are translated. It needs the newest level.
     var hasTranslation = false
+    /// The customers in connected chats; see `serveConnectedChats`.
+    var connectedCustomers: [(chat: Chat, kind: ChatKind)] = []
     /// Whether agents use their phones; see `allowPhones`.
     var hasPhones = false
     /// Whether most projects ask for ratings, as in a third of the worlds at the newest level.
@@ -96,6 +98,7 @@ struct RandomWorld {
     }
 
     private mutating func randomCommand() -> Command {
+        if !connectedCustomers.isEmpty, dice.once(in: 3) { return writingInConnectedChat() }
         if hasPhones, dice.once(in: 3) { return usingPhone() }
         if hasTranslation, dice.once(in: 3) { return translating() }
         if hasMenus, dice.once(in: 2) { return usingMenu() }

@@ -127,7 +127,7 @@ enum Samples {
             seenConditions, adSpend,
             [.profile(.purge([SessionID(40)])), menuAnswer, menuWithChoices],
             customerImport, customerActions,
-            formattedTexts,
+            formattedTexts, authoredUpdates,
             [.conversions(.resend(ConversionDestinationID(9), sequence: 3, by: AgentID(2)))],
         ]
         return parts.flatMap { $0 }

@@ -18,7 +18,8 @@ import Wire
         customerTag: "t",
         chosen: named, override: false, candidates: [candidate, candidate])
     private static let last = API.LastMessage(
-        text: "a\nb", kind: "text", at: "at", from: "customer", summary: true, forwarded: false)
+        text: "a\nb", kind: "text", at: "at", from: "customer", summary: true, forwarded: false,
+        author: "Ada")
     private static let customer = API.Customer(
         id: "6", name: "客户", username: "user", language: "zh", isBlocked: true,
         unreachable: "blockedBot", isBarred: false, isUnsubscribed: true, unsubscribedBy: "staff",
@@ -96,7 +97,10 @@ import Wire
             bot: API.BotDetails(messageId: "5", action: "sent", buttons: []),
             buttons: [[API.BotDetails.Button(text: "Help", data: "d")]], added: ["x"],
             removed: ["y"],
-            replyTarget: API.TargetResult(since: "z", met: true), decision: Self.decision)
+            replyTarget: API.TargetResult(since: "z", met: true),
+            author: API.Author(Author(id: 7, name: "Ada")),
+            staff: API.StaffDetails(role: "owner", isAnswer: true), numbers: ["3"],
+            decision: Self.decision)
         check(
             item,
             absent: ["location", "contact", "forwardedFrom", "externalReply", "file", "moderation"])

@@ -9,11 +9,6 @@ extension RoutingState {
         if level >= .fifth, let chat = update.chat, let refusal = refusal(ofCustomer: chat) {
             return .refused(refusal)
         }
-        if case .staff(let message, _, false) = update.content,
-            let refusal = refusal(ofCustomer: Chat(project: update.project, user: message.user))
-        {
-            return .refused(refusal)
-        }
         if noteSeen(update.updateID, in: slot) { return .duplicate }
         switch update.content {
         case .message(let message):
