@@ -375,6 +375,7 @@ extension RoutingState {
     mutating func offerToBot(
         _ arrival: Arrival, _ chat: Chat, after previous: Session?, isNew: Bool, in slot: Int
     ) -> SessionID? {
+        guard arrival.message.extras.chatKind == .bot else { return nil }
         if rooms[slot].project.settings.botProgram.enabled {
             return openForBot(arrival, chat, after: previous, in: slot)
         }

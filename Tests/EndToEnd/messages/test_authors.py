@@ -29,12 +29,12 @@ def reply(desk, session, text, **more):
 
 
 def test_a_groups_messages_name_their_authors_everywhere(new_desk):
-    desk = new_desk(["Ana"])
+    desk = new_desk("Ana")
     group = client_group(desk)
     ada, bo = new_person(desk, "Ada Byron", username="ada"), new_person(desk, "Bo Chen")
     receiver = Receiver()
     try:
-        desk.admin.post(f"/api/v1/projects/{desk.id}/webhooks", {
+        desk.admin.post(f"/api/v1/projects/{desk.id}/hooks", {
             "url": receiver.url, "events": ["message.received", "message.sent"]})
         desk.admin.put(f"/api/v1/projects/{desk.id}/colleagues/{bo}", {"name": "Bo Chen"})
         desk.wait_known()
@@ -64,7 +64,7 @@ def test_a_groups_messages_name_their_authors_everywhere(new_desk):
 
 
 def test_the_owners_file_can_be_downloaded_and_quoted(new_desk):
-    desk = new_desk(["Ana"])
+    desk = new_desk("Ana")
     desk.open_console("Ana")
     account, ada = business_account(desk), new_person(desk, "Ada")
     account.customer_writes(ada, "Prices?")
@@ -72,7 +72,7 @@ def test_the_owners_file_can_be_downloaded_and_quoted(new_desk):
     session = account.session(ada)
     item = item_with(desk, session, "Our list")
     assert (item["staff"]["role"], item["file"]["name"]) == ("owner", "list.pdf")
-    file = desk.admin.call(
+    file = desk.admin.send(
         "GET", f"/api/v1/sessions/{session['id']}/messages/{item['ordinal']}/file")
     assert (file.status, len(file.body)) == (200, item["file"]["size"])
     reply(desk, session, "See page 2", replyTo=item["ordinal"])
@@ -80,7 +80,7 @@ def test_the_owners_file_can_be_downloaded_and_quoted(new_desk):
 
 
 def test_deleted_messages_are_marked_and_leave_search(new_desk):
-    desk = new_desk(["Ana"])
+    desk = new_desk("Ana")
     desk.open_console("Ana")
     account, ada = business_account(desk), new_person(desk, "Ada")
     numbers = [account.customer_writes(ada, "zebra one"), account.owner_writes(ada, "zebra two")]
@@ -98,7 +98,7 @@ def test_deleted_messages_are_marked_and_leave_search(new_desk):
 
 
 def test_numbers_from_before_an_upgrade_reach_no_other_message(new_desk):
-    desk = new_desk(["Ana"])
+    desk = new_desk("Ana")
     desk.open_console("Ana")
     group, ada = client_group(desk, supergroup=False), new_person(desk, "Ada")
     old = group.write(ada, "old")
