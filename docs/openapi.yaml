@@ -4162,6 +4162,185 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/projects/{id}/chats:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: listChats
+      tags: [administration]
+      summary: List Business accounts and client groups
+      description: >-
+        While the `chats` setting has a kind turned on, connecting the bot to an account, adding it to a group or a first
+        message creates a request. A project keeps the newest 500 requests. Requires the `manage` permission.
+      parameters:
+        - {name: status, in: query, description: Only chats with this status., schema: {$ref: '#/components/schemas/ConnectedChatStatus'}}
+        - {name: kind, in: query, description: Only chats of this kind., schema: {type: string, enum: [business, group]}}
+        - name: q
+          in: query
+          description: Only chats whose title, username or Telegram ID contains this text, in any case.
+          schema: {type: string}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/Behind'}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The project's chats, newest first.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ConnectedChats'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/projects/{id}/chats/{chat}:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - {$ref: '#/components/parameters/ChatID'}
+    get:
+      operationId: getChat
+      tags: [administration]
+      summary: Retrieve an account or group
+      description: >-
+        Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The chat.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ConnectedChat'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    patch:
+      operationId: updateChat
+      tags: [administration]
+      summary: Change the options of an account or group
+      description: >-
+        Omitted fields keep their values. Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/ChatOptions'}}}
+      responses:
+        '200':
+          description: The updated chat.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ConnectedChat'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+    delete:
+      operationId: removeChat
+      tags: [administration]
+      summary: Remove an account or group from the list
+      description: >-
+        Removes a request or a declined chat. Its next message creates a new request. Fails with 409 `chat_in_use` if it
+        is approved or has stored conversations. Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses:
+        '204':
+          description: The chat was removed.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/chats/{chat}/approve:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - {$ref: '#/components/parameters/ChatID'}
+    post:
+      operationId: approveChat
+      tags: [administration]
+      summary: Approve an account or group
+      description: >-
+        From now on, its messages reach the agents; earlier ones were not stored. A declined chat can be approved too, and
+        continues its conversations. Fails with 409 `too_many_chats` if the project has 10,000 approved and declined
+        chats. Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: false
+        content: {application/json: {schema: {$ref: '#/components/schemas/ChatOptions'}}}
+      responses:
+        '200':
+          description: The approved chat.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ConnectedChat'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/chats/{chat}/decline:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - {$ref: '#/components/parameters/ChatID'}
+    post:
+      operationId: declineChat
+      tags: [administration]
+      summary: Decline an account or group
+      description: >-
+        Declines a request or revokes an approval. The chat's messages are ignored, and it makes no new request. Its open
+        sessions stay open, but no reply can be sent. The bot does not leave the chat. Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses:
+        '200':
+          description: The declined chat.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ConnectedChat'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
   /api/v1/projects/{id}/segments:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -6992,6 +7171,12 @@ components:
       in: path
       required: true
       schema: {$ref: '#/components/schemas/ID'}
+    ChatID:
+      name: chat
+      in: path
+      required: true
+      description: The `id` of the account or group, as listed.
+      schema: {$ref: '#/components/schemas/ID'}
     BroadcastID:
       name: broadcast
       in: path
@@ -7138,7 +7323,7 @@ components:
         The request conflicts with the current state, and nothing was changed (`version_conflict`, `already_exists`,
         `wrong_state`, `not_head`, `refused`, `no_candidate`, `owned`, `other_bot`, `hook_off`, `needs_level`,
         `foreign_webhook`, `archived`, `deleted`, `not_archived`, `not_enrolled`, `two_factor_required`, `cancelled`,
-        `bot_conflict`, `transaction_conflict`, `segment_outdated`).
+        `bot_conflict`, `transaction_conflict`, `segment_outdated`, `chat_in_use`, `too_many_chats`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     InvalidLink:
       description: The one-time link is unknown, expired, used or replaced (`invalid_link`).
@@ -7240,6 +7425,7 @@ components:
             - behind
             - bot_conflict
             - cancelled
+            - chat_in_use
             - code_required
             - confirm_text
             - cross_site
@@ -7296,6 +7482,7 @@ components:
             - text_blocked
             - token_managed
             - too_large
+            - too_many_chats
             - too_many_codes
             - too_many_sign_ins
             - transaction_conflict
@@ -8045,7 +8232,7 @@ components:
 
     OptionalFeature:
       type: string
-      enum: [customers, broadcasts, menu, ratings, translation, revenue, botProgram]
+      enum: [customers, broadcasts, menu, ratings, translation, revenue, botProgram, chats]
 
     OwnProject:
       type: object
@@ -8064,6 +8251,8 @@ components:
         tags: {type: array, items: {type: string}, description: The tags available for the project's sessions.}
         hasBot: {type: boolean, description: Present and true while `botProgram` is enabled.}
         hasRatings: {type: boolean, description: Present and true while `ratings` is enabled.}
+        hasChats: {type: boolean, description: 'Present and true if `chats` has a kind turned on, or the project has an account or group.'}
+        chatRequests: {type: integer, description: 'The accounts and groups that wait for approval. Only for managers, and absent if there are none.'}
         visibleFeatures:
           type: object
           description: >-
@@ -9959,6 +10148,84 @@ components:
         hours: {$ref: '#/components/schemas/Hours'}
         botProgram: {$ref: '#/components/schemas/BotProgramSettings'}
         ratings: {$ref: '#/components/schemas/RatingSettings'}
+        chats: {$ref: '#/components/schemas/ChatSettings'}
+    ChatSettings:
+      type: object
+      description: >-
+        The kinds of chats that the project serves besides private chats with its bot. A manager must also approve each
+        account and group. Requires feature level 5. An update keeps the fields that it omits.
+      properties:
+        business: {type: boolean, default: false, description: Chats with Telegram Business accounts that connect the bot.}
+        groups: {type: boolean, default: false, description: Groups that the bot is a member of.}
+    ConnectedChatStatus: {type: string, enum: [requested, approved, declined]}
+    ChatOptions:
+      type: object
+      properties:
+        automaticMessages: {type: boolean, description: Whether the project's automatic messages are sent there. Off at first.}
+        signsReplies: {type: boolean, description: Whether replies in a group begin with the agent's name. Off at first.}
+        anonymousAdministrators:
+          type: string
+          enum: [client, staff]
+          description: Whether a group's anonymous administrators open sessions (`client`, at first) or answer them.
+        answeredBy:
+          type: string
+          enum: [agents, both]
+          description: With `agents`, as at first, a bot program's messages to this chat are refused.
+    ConnectedChat:
+      type: object
+      description: A Business account that has connected the project's bot, or a group that the bot was added to.
+      required: [id, kind, telegramId, title, username, status, requestedAt, addedBy, connected, customers,
+        automaticMessages, signsReplies, anonymousAdministrators, answeredBy]
+      properties:
+        id: {$ref: '#/components/schemas/ID'}
+        kind: {type: string, enum: [business, group]}
+        telegramId:
+          type: string
+          description: The owner's user ID, or the group's chat ID, which changes when it becomes a supergroup.
+        title: {type: string, description: The owner's name or the group's title.}
+        username: {type: [string, 'null']}
+        status: {$ref: '#/components/schemas/ConnectedChatStatus'}
+        requestedAt: {$ref: '#/components/schemas/Time'}
+        addedBy:
+          type: [object, 'null']
+          description: Who added the bot to a group, if that is known. It is kept only until a manager decides.
+          required: [telegramId, name, username]
+          properties:
+            telegramId: {type: string}
+            name: {type: string}
+            username: {type: [string, 'null']}
+        connected: {type: boolean, description: Whether the connection is enabled or the bot is in the group.}
+        customers: {type: integer, description: The number of people or topics whose conversations are stored.}
+        forum: {type: boolean, description: Whether the group has topics. Only for groups.}
+        membership: {type: string, enum: [member, administrator, restricted, removed], description: The bot's standing. Only for groups.}
+        rights:
+          type: object
+          description: What the owner lets the bot do. Only for Business accounts.
+          required: [reply, read, deleteSent, deleteAll]
+          properties:
+            reply: {type: boolean}
+            read: {type: boolean}
+            deleteSent: {type: boolean}
+            deleteAll: {type: boolean}
+        automaticMessages: {type: boolean}
+        signsReplies: {type: boolean}
+        anonymousAdministrators: {type: string, enum: [client, staff]}
+        answeredBy: {type: string, enum: [agents, both]}
+    ConnectedChats:
+      type: object
+      required: [index, items, next, counts]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        items: {type: array, items: {$ref: '#/components/schemas/ConnectedChat'}}
+        next: {$ref: '#/components/schemas/Next'}
+        counts:
+          type: object
+          description: The numbers of all the project's chats, whatever the filters.
+          required: [requested, approved, declined]
+          properties:
+            requested: {type: integer}
+            approved: {type: integer}
+            declined: {type: integer}
     RatingSettings:
       type: object
       description: >-
@@ -10323,6 +10590,7 @@ components:
           items: {$ref: '#/components/schemas/Check'}
         deliveries: {$ref: '#/components/schemas/Check', description: The check for undelivered messages.}
         botProgram: {$ref: '#/components/schemas/Check', description: Present only if the project has a bot program.}
+        chats: {$ref: '#/components/schemas/Check', description: Present only if the `chats` setting has a kind turned on.}
         clocks: {$ref: '#/components/schemas/Check', description: The check for clock skew in the cluster.}
     Verdict:
       description: >-
@@ -10357,9 +10625,12 @@ components:
             - `deliveries`: An open session, or one with `undelivered`, has `failed` or `uncertain` messages.
             - `botProgram`: The program has never connected, is not taking updates or is unreachable. The check also
               reports an update that has been in the backlog for a minute, and one dropped in the last 24 hours.
+            - `chats`: BotFather does not allow Business connections or groups, privacy mode hides a group's messages,
+              or the bot was disconnected, removed or restricted or lacks a right. The check also reports waiting
+              requests, and chats that a bot program may answer too.
             - `clocks`: A node's clock (`warning`) or log time (`problem`) is off by more than 5 seconds. See
               docs/operating/clocks.md.
-          enum: [botToken, webhook, links, roster, scope, seats, stalePages, notifications, completed, signIns, deliveries, botProgram, clocks]
+          enum: [botToken, webhook, links, roster, scope, seats, stalePages, notifications, completed, signIns, deliveries, botProgram, chats, clocks]
         title: {type: string}
         verdict: {$ref: '#/components/schemas/Verdict'}
         evidence:
@@ -10386,7 +10657,9 @@ components:
                   notificationsBlocked, notificationsNotChecked, active, neverSignedIn, inactive, completedQuiet,
                   blockedCustomerWrote, waitingAgain, delivered, deliveryFailed, deliveryUncertain,
                   deliveryDelayed, botAPIDown, programConnected, programNeverConnected, programDisconnected,
-                  programUnreachable, programBacklog, programDropped]
+                  programUnreachable, programBacklog, programDropped, chatsServed, chatRequests, businessModeOff,
+                  groupsNotAllowed, privacyModeOn, privacyMode, chatDisconnected, botRemoved, botRestricted,
+                  cannotReply, missingRights, programAlsoAnswers]
               values:
                 description: The values in `text`. Which ones are present depends on `code`.
                 type: object
@@ -10400,12 +10673,13 @@ components:
                   language: {type: string}
                   username: {type: string}
                   url: {type: string}
-                  expected: {type: array, items: {type: string}, description: "Expected usernames, URLs or update types."}
+                  expected: {type: array, items: {type: string}, description: "Expected usernames, URLs, update types or rights."}
                   cause: {type: string, description: "The kind of a polling, webhook or delivery failure."}
                   reason: {type: string, description: The failure as Telegram or the node reported it.}
               agent: {$ref: '#/components/schemas/Named'}
               link: {$ref: '#/components/schemas/Named'}
               pool: {$ref: '#/components/schemas/Named'}
+              chat: {$ref: '#/components/schemas/Named'}
               session: {$ref: '#/components/schemas/ID'}
         registerURL:
           type: string
@@ -10494,6 +10768,7 @@ components:
         hours: {oneOf: [{$ref: '#/components/schemas/Hours'}, {type: 'null'}]}
         botProgram: {$ref: '#/components/schemas/BotProgramSettings'}
         ratings: {$ref: '#/components/schemas/RatingSettings'}
+        chats: {$ref: '#/components/schemas/ChatSettings'}
         hoursKnownUntil:
           oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
           description: >-
@@ -11483,6 +11758,7 @@ components:
             changedPushDevices,
             createdBroadcast, changedBroadcast, removedBroadcast, startedBroadcast, pausedBroadcast, resumedBroadcast,
             cancelledBroadcast, sentBroadcastTrial,
+            approvedChat, changedChat, declinedChat, removedChat,
             createdSegment, changedSegment, removedSegment, exportedCustomers, exportedConversions,
             importedCustomers,
             resentConversion, startedCustomerAction, cancelledCustomerAction, changedSubscription,
@@ -11498,7 +11774,7 @@ components:
           type: object
           required: [kind, id, name]
           properties:
-            kind: {type: string, enum: [agent, project, pool, link, token, hook, conversionDestination, broadcast, erasure, session, cluster]}
+            kind: {type: string, enum: [agent, project, pool, link, token, hook, conversionDestination, broadcast, chat, erasure, session, cluster]}
             status: {type: string, enum: [archived, deleted], description: Absent for anything in use.}
             id: {type: string}
             name: {type: string}

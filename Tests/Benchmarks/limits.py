@@ -23,6 +23,7 @@ from driver.waiting import free_ports
 from limit_cases import (  # noqa: F401
     administration,
     broadcasts,
+    chats,
     click_ids,
     conversions,
     customer_import,

@@ -28,7 +28,7 @@ extension CommandSpec {
         lifecycle("project", "shop_bot", Option("--confirm", "Complete its open sessions")), agents,
         lifecycle(
             "agent", "ana", Option("--hand-over AGENT", "The agent who gets the open sessions")),
-        security, links, lifecycle("link", "spring"), hooks, sessions, customers, tools,
+        security, links, lifecycle("link", "spring"), hooks, chats, sessions, customers, tools,
     ].joined()
         .map { $0.adding(connection) }
 

@@ -47,6 +47,7 @@ extension CommandSpec {
         ("ADDRESS", "HOST:PORT, with a host name or an IP address"),
         ("PROJECT", "A project's ID, bot username or name"), ("AGENT", "An agent's ID or login"),
         ("LINK", "A link's ID or code"), ("USER", "A customer's Telegram user ID"),
+        ("CHAT", "The ID, title or username of a Business account or client group"),
         ("FIELD", "An API field, as name=TEXT or name:=JSON"),
         ("MEMBER", "LOGIN[:PERMISSIONS], by default LOGIN:reply,transfer"),
         ("TIME", "An RFC 3339 timestamp, or a duration before now such as 90m, 24h or 7d"),

@@ -24,7 +24,7 @@ DECLARATIONS = dict(re.findall(
     (ROOT / "Sources/RoutingModel/Projects/ProjectSettings.swift").read_text()))
 # These have schemas of their own, which the node's error messages do not describe.
 SCALARS = [name for name in DECLARATIONS
-           if name not in ("assignOffline", "hours", "botProgram", "ratings", "features")]
+           if name not in ("assignOffline", "hours", "botProgram", "ratings", "features", "chats")]
 
 
 @pytest.fixture(scope="module")
