@@ -74,6 +74,8 @@ public struct ConnectedChat: Hashable, Sendable {
     /// The log index of that upgrade, or 0. Telegram's message numbers in earlier history items
     /// belong to the former chat.
     public package(set) var migratedIndex: Int64 = 0
+    /// The time of that upgrade.
+    public package(set) var migratedAt: LogTime?
     /// The update that last changed the title, the username or `isForum`.
     package var descriptionUpdate: Int64 = 0
     /// The update that last reported the connection or the membership.
@@ -108,6 +110,7 @@ extension ConnectedChat {
         .init(5, \.connection), .init(6, \.formerConnectionID, default: ""), .init(7, \.addedBy),
         .init(8, \.isForum, default: false), .init(9, \.membership, default: .member),
         .init(10, \.formerTelegramID), .init(11, \.migratedIndex, default: 0),
+        .init(14, \.migratedAt),
         .init(12, \.descriptionUpdate, default: 0), .init(13, \.standingUpdate, default: 0),
     ])
 

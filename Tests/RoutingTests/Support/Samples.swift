@@ -129,6 +129,10 @@ enum Samples {
             customerImport, customerActions,
             formattedTexts, authoredUpdates,
             [.conversions(.resend(ConversionDestinationID(9), sequence: 3, by: AgentID(2)))],
+            [
+                .sending(.postpone([OutboxID(160)], until: LogTime(milliseconds: 4))),
+                .sending(.removed(from: ConnectedChatID(9))),
+            ],
         ]
         return parts.flatMap { $0 }
     }

@@ -37,6 +37,8 @@ extension RoutingState {
         let customer = Chat(project: project, user: message.user)
         guard var address = address(of: customer) else { return }
         address.isPaused = false
+        // A deletion is only inferred from a refused reply, and this message disproves it.
+        if address.topicState == .deleted { address.topicState = .open }
         if address.person != nil {
             let writtenAt = min(message.extras.context?.writtenAt ?? now.time, now.time)
             address.lastIncomingAt = max(address.lastIncomingAt ?? writtenAt, writtenAt)

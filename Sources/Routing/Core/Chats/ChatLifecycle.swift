@@ -68,6 +68,7 @@ extension RoutingState {
             return .done(id: chat.id.rawValue)
         }
         (chat.telegramID, chat.formerTelegramID, chat.migratedIndex) = (new, old, now.index)
+        chat.migratedAt = now.time
         if let twin { absorb(twin, into: &chat) }
         store(chat)
         return .done(id: chat.id.rawValue)

@@ -108,7 +108,7 @@ extension RoutingState {
             message.state = .queued
             message.notBefore = notBefore
             keep(message)
-            if message.isPostponed { announcePostponement(of: message) }
+            if message.isPostponed { announce([message.session]) }
         }
         return .done(id: id.rawValue)
     }

@@ -29,14 +29,9 @@ extension RoutingState {
             message.isPostponed = true
             message.notBefore = max(message.notBefore ?? until, until)
             keep(message)
-            announcePostponement(of: message)
+            announce([message.session])
         }
         return .done(id: 0)
-    }
-
-    /// Makes consoles read the session again, whose view says when the message is due.
-    mutating func announcePostponement(of message: OutboxMessage) {
-        if sessions.row(of: message.session) != nil { draft.sessions.note(message.session) }
     }
 }
 
