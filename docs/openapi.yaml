@@ -1339,6 +1339,33 @@ paths:
         '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/sessions/{id}/read:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: markSessionRead
+      tags: [sessions]
+      summary: Mark a Business chat as read
+      description: >-
+        Marks the customer's messages as read in the Business account, if the session's last message is the customer's
+        and `sending.marksRead` is true. Otherwise it does nothing. Only the assigned agent can call it. A node forwards
+        one mark per message. Marks are not stored or retried.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '204':
+          description: The request was accepted. This does not confirm that Telegram received the mark.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/sessions/{id}/messages/{ordinal}/file:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -7431,6 +7458,7 @@ components:
             - cross_site
             - current_password_required
             - customer_wrote
+            - cannot_reply
             - deleted
             - disk_full
             - disks_full
@@ -7539,6 +7567,9 @@ components:
           description: >-
             The moderation rule that the text matches. Present for `confirm_text` and `text_blocked`, unless a retried
             request was blocked by a rule that has changed since.
+        obstacle:
+          $ref: '#/components/schemas/ReplyObstacle'
+          description: Present for `cannot_reply`.
         reasons:
           description: Why the agent is not eligible for the session. Present for `refused` and `needs_confirmation`.
           type: array
@@ -8426,6 +8457,7 @@ components:
             or Telegram. Later changes to the customer's Telegram language do not affect it.
         tags: {type: array, items: {type: string}}
         botOnly: {type: boolean, description: Present and true if it began with the bot and never reached a person.}
+        sending: {$ref: '#/components/schemas/Sending'}
         undelivered:
           description: >-
             Present while replies of agents are `failed` or `uncertain` and await a decision, in any state of the
@@ -8562,6 +8594,57 @@ components:
         index: {$ref: '#/components/schemas/Index'}
         items: {type: array, items: {$ref: '#/components/schemas/Session'}}
         next: {$ref: '#/components/schemas/Next'}
+    ReplyObstacle:
+      description: |
+        Why a message cannot go to a Business account's customer or a group:
+
+        - `switchedOff`: The project's setting for this kind of chat is off.
+        - `notApproved`: The chat's approval was revoked.
+        - `disconnected`: The account's owner disconnected the bot.
+        - `noReplyRight`, `noDeleteRight`: The owner has not allowed the bot to reply, or to delete its messages.
+        - `windowClosed`: The customer has not written to the account for 24 hours.
+        - `paused`: Telegram refused a message, because the owner paused the bot in this chat or excluded the chat.
+        - `botRemoved`: The bot is no longer in the group.
+        - `cannotWrite`: The group does not allow the bot to write, or to send this kind of file.
+        - `topicClosed`, `topicDeleted`: The forum topic is closed or was deleted.
+        - `groupUpgraded`: The message to edit or delete was written before the group became a supergroup.
+      type: string
+      enum: [switchedOff, notApproved, disconnected, noReplyRight, noDeleteRight, windowClosed, paused, botRemoved,
+        cannotWrite, topicClosed, topicDeleted, groupUpgraded]
+    Sending:
+      description: Whether and how agents can write to the customer. Only in Business accounts and groups.
+      type: object
+      required: [canReply, canDelete]
+      properties:
+        canReply:
+          type: boolean
+          description: If false, replies, files, edits and resends fail with 409 `cannot_reply`.
+        canDelete: {type: boolean, description: Whether replies that were sent can be deleted.}
+        obstacle:
+          description: >-
+            What prevents a reply. With `paused` and `cannotWrite`, `canReply` stays true, because Telegram may not
+            announce their end. A delivered reply or a customer's message clears them.
+          type: object
+          required: [code, text, advice]
+          properties:
+            code: {$ref: '#/components/schemas/ReplyObstacle'}
+            text: {type: string, description: A human-readable explanation.}
+            advice: {type: string, description: A human-readable suggestion.}
+        account:
+          description: The Business account as which replies are sent.
+          type: object
+          required: [name, username]
+          properties:
+            name: {type: string}
+            username: {type: string, description: Empty if the account has none.}
+        windowClosesAt:
+          $ref: '#/components/schemas/Time'
+          description: 24 hours after the customer's last message to the account. No event announces this moment.
+        marksRead: {type: boolean, description: 'True if `POST /sessions/{id}/read` has an effect, otherwise absent.'}
+        isSigned: {type: boolean, description: "True if replies begin with the agent's name, otherwise absent."}
+        waitsUntil:
+          $ref: '#/components/schemas/Time'
+          description: Present while Telegram's rate limit for this chat holds back replies. The next try is at this time.
     Reason:
       description: A reason why an agent is not eligible for a session.
       type: object
@@ -8894,8 +8977,11 @@ components:
             - `walletBlocked`: The wallet rule found an unapproved address when the message was to be sent. Approve the
               address and resend, or send a new message.
             - `refused`: Telegram rejected the request. Fix the error described in `failure`.
+            - In a Business account or a group, also the codes of `ReplyObstacle`.
           type: string
-          enum: [blockedBot, deactivated, chatNotFound, notAllowed, badToken, walletBlocked, refused]
+          enum: [blockedBot, deactivated, chatNotFound, notAllowed, badToken, walletBlocked, refused, switchedOff,
+            notApproved, disconnected, noReplyRight, noDeleteRight, windowClosed, paused, botRemoved, cannotWrite,
+            topicClosed, topicDeleted, groupUpgraded]
         advice: {type: string, description: A human-readable suggestion for resolving the failure.}
         outbox:
           $ref: '#/components/schemas/ID'

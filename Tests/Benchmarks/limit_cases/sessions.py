@@ -189,6 +189,11 @@ def typing(world: World, op: Operation) -> None:
     op.worst("no input", world.own_session()["id"])
 
 
+@case("markSessionRead")
+def mark_read(world: World, op: Operation) -> None:
+    op.worst("no input", world.own_session()["id"])
+
+
 @case("file")
 def file(world: World, op: Operation) -> None:
     content = base64.urlsafe_b64encode(bytes(FILE_BYTES)).decode().rstrip("=")
