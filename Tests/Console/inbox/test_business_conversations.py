@@ -1,0 +1,96 @@
+"""Conversations of a Telegram Business account."""
+
+from accessibility import check_both_themes
+from connected_chats import business_account, new_person
+from driver.waiting import wait_until
+from office import Office
+from playwright.sync_api import Locator, Page, expect
+from shared_console import Inbox
+from steps import enable_program, read_session, send
+from test_every_page import OVERFLOW
+
+
+def message(page: Page, text: str) -> Locator:
+    return page.locator(".message", has_text=text)
+
+
+def test_an_agent_answers_as_the_account_and_sees_what_happens_in_telegram(inbox: Inbox) -> None:
+    page, account = inbox.ana, business_account(inbox, "Maria Lopez")
+    enable_program(inbox)
+    inbox.admin.put(f"/api/v1/projects/{inbox.project}", {"features": ["broadcasts"]})
+    ada = new_person(inbox, "Ada Byron")
+    question = account.customer_writes(ada, "Is the blue one in stock?")
+    account.greets(ada, "Thanks for writing!")
+    expect(page.locator(".session")).to_contain_text("Via Maria Lopez")
+    expect(page.locator(".session")).not_to_contain_text("Undelivered")
+    read_session(page, "Ada Byron")
+    expect(page.locator(".head")).to_contain_text("Via Maria Lopez")
+    expect(page.locator(".reply-notes")).to_contain_text("You write as Maria Lopez")
+    expect(page.locator(".panel-facts").first).to_contain_text(f"Telegram ID{ada}")
+    expect(message(page, "Thanks for writing!")).to_contain_text("Automatic message from Telegram")
+    for name in ("Return to bot", "Unsubscribe"):
+        expect(page.get_by_role("button", name=name)).to_have_count(0)
+    wait_until("the chat is read", lambda: account.screen(ada)["read_up_to"] >= question)
+
+    send(page, "It is.")
+    account.wait_reply(ada, "It is.")
+    own = account.owner_writes(ada, "I will put it aside.")
+    expect(page.locator(".message.ours", has_text="put it aside")).to_contain_text(
+        "Maria Lopez · written in Telegram")
+    account.edit(ada, own, "I will keep it until Friday.")
+    expect(page.locator(".log")).to_contain_text("Maria Lopez edited a message")
+    account.delete(ada, question)
+    expect(message(page, "in stock")).to_contain_text("Deleted in Telegram")
+    expect(page.locator(".log").get_by_text("Is the blue one in stock?")).to_be_hidden()
+    check_both_themes(page, "business-conversation")
+
+
+def test_an_obstacle_is_explained_at_once_and_keeps_the_draft(inbox: Inbox) -> None:
+    page, account = inbox.ana, business_account(inbox)
+    ada = new_person(inbox, "Ada Byron")
+    account.customer_writes(ada, "Hello")
+    read_session(page, "Ada Byron")
+    send(page, "One moment")
+    sent = message(page, "One moment")
+    expect(sent.get_by_role("button", name="Delete")).to_have_count(1)
+    reply, notes = page.get_by_role("textbox", name="Reply"), page.locator(".reply-notes")
+    reply.fill("Half a sentence")
+
+    account.connect(["can_read_messages"])
+    expect(notes).to_contain_text("has not allowed the bot to reply")
+    expect(sent.get_by_role("button")).to_have_text(["Reply"])
+    account.disconnect()
+    expect(notes).to_contain_text("has disconnected the bot")
+    expect(page.get_by_role("button", name="Send", exact=True)).to_be_disabled()
+    expect(reply).to_be_focused()
+    reply.press("Enter")
+    expect(page.locator("#notices")).to_contain_text("has disconnected the bot")
+    expect(reply).to_have_text("Half a sentence")
+
+    account.reconnect()
+    expect(notes).not_to_contain_text("disconnected")
+    account.pause(ada)
+    reply.press("Enter")
+    expect(notes).to_contain_text("has paused the bot")
+    account.resume(ada)
+    message(page, "Half a sentence").get_by_role("button", name="Send again").click()
+    account.wait_reply(ada, "Half a sentence")
+    expect(notes).not_to_contain_text("paused")
+
+
+def test_the_window_runs_out_on_a_phone_in_chinese(office: Office) -> None:
+    account = business_account(office)
+    office.add_agent("Ana")
+    page = office.desk_of("Ana", width=390, height=844, locale="zh-CN",
+                          prepare=lambda page: page.clock.install())
+    account.customer_writes(new_person(office, "Ada Byron"), "你好")
+    read_session(page, "Ada Byron")
+    notes = page.locator(".reply-notes")
+    expect(notes).to_contain_text("回复时限还剩 2")
+    page.clock.fast_forward("23:30:00")
+    expect(notes.locator(".soon")).to_contain_text("分钟")
+    page.clock.fast_forward("31:00")
+    expect(notes).to_contain_text("24 小时内回复")
+    expect(page.locator(".composer .send")).to_be_disabled()
+    assert not page.evaluate(OVERFLOW)
+    check_both_themes(page, "business-window-phone")

@@ -1,0 +1,94 @@
+"""Conversations of a client group, and a manager's actions on its members."""
+
+import json
+
+from accessibility import check_both_themes, violations
+from connected_chats import client_group, forum, new_person
+from office import Office
+from playwright.sync_api import Page, expect
+from shared_console import Inbox
+from steps import read_session, send
+
+
+def choose(page: Page, author: str, *buttons: str) -> None:
+    page.locator(".log").get_by_role("button", name=author).first.click()
+    for name in buttons:
+        page.get_by_role("dialog").get_by_role("button", name=name, exact=True).click()
+
+
+def test_each_author_is_named_and_a_closed_topic_is_explained(inbox: Inbox) -> None:
+    page, group = inbox.ana, forum(inbox, "Northwind", signsReplies=True)
+    topic = group.create_topic("Billing")
+    ada, bob = new_person(inbox, "Ada Byron"), new_person(inbox, "<i>Bob</i>")
+    group.write(ada, "The invoice is wrong.", topic=topic)
+    group.write(ada, "It is number 17.", topic=topic)
+    group.write_anonymously("Please hurry.", signature="CFO", topic=topic)
+    second = group.write(bob, "Mine too.", topic=topic)
+    expect(page.locator(".session .text")).to_have_text("<i>Bob</i>: Mine too.")
+    expect(page.locator(".session .tags")).to_contain_text("Group")
+    read_session(page, "Northwind / Billing")
+    expect(page.locator(".message .sender")).to_have_text(
+        ["Ada Byron", "Anonymous administrator · CFO", "<i>Bob</i>"])
+    expect(page.locator("button.sender")).to_have_count(0)
+    expect(page.locator(".panel-facts").first).to_contain_text(f"Telegram ID{group.chat_id}")
+    expect(page.locator(".reply-notes")).to_contain_text("sees your reply, with your name")
+    group.edit(second, "Mine is right after all.")
+    expect(page.locator(".log")).to_contain_text("<i>Bob</i> edited a message")
+
+    send(page, "I will correct it.")
+    assert group.wait_reply("I will correct it.")["topic"] == topic
+    group.close_topic(topic)
+    expect(page.locator(".reply-notes")).to_contain_text("This topic is closed.")
+    check_both_themes(page, "group-conversation")
+    group.reopen_topic(topic)
+    expect(page.get_by_role("button", name="Send", exact=True)).to_be_enabled()
+
+
+def test_a_reply_that_waits_for_the_limit_says_so(inbox: Inbox) -> None:
+    page, group = inbox.ana, client_group(inbox, "Northwind")
+    inbox.standin.configure(inbox.bots[inbox.project], rate_limited=True)
+    group.write(new_person(inbox), "Hello")
+    read_session(page, "Northwind")
+    group.use_up_limit(50)
+    send(page, "One moment")
+    expect(page.locator(".reply-notes")).to_contain_text("Your reply waits")
+    expect(page.get_by_role("button", name="Send", exact=True)).to_be_enabled()
+
+
+def test_a_manager_marks_blocks_exports_and_erases_one_member(office: Office) -> None:
+    group = client_group(office, "Northwind")
+    office.add_agent("Wei", permissions=("reply", "manage"))
+    page = office.desk_of("Wei")
+    ada, tom = new_person(office, "Ada Byron", "ada"), new_person(office, "Tom Okafor")
+    group.write(ada, "My card number is 4111.")
+    group.write(tom, "Let me look.")
+    read_session(page, "Northwind")
+    dialog = page.get_by_role("dialog")
+
+    choose(page, "Tom Okafor", "Mark as colleague", "Mark as colleague")
+    expect(page.locator("#notices")).to_contain_text("Tom Okafor is a colleague")
+    group.write(tom, "It is fixed.")
+    expect(page.locator(".message.ours")).to_contain_text("Tom Okafor · written in Telegram")
+
+    choose(page, "Ada Byron", "Block", "Block")
+    expect(page.locator("#notices")).to_contain_text("Ada Byron is blocked")
+    choose(page, "Ada Byron")
+    expect(dialog).to_contain_text(f"@adaTelegram ID{ada}StatusClient · Blocked by the team")
+    assert violations(page) == []
+    with page.expect_download() as download:
+        dialog.get_by_role("button", name="Export data").click()
+    exported = json.dumps(json.loads(download.value.path().read_text())["sessions"])
+    assert "4111" in exported
+    assert "Let me look." not in exported
+
+    choose(page, "Ada Byron", "Erase person", "Erase")
+    expect(page.locator(".message").first).to_contain_text("Erased member")
+    expect(page.locator(".log")).not_to_contain_text("4111")
+    expect(page.locator(".log")).to_contain_text("Let me look.")
+
+    page.goto(f"{office.url}/#/admin/projects/{office.project}/chats")
+    colleague = page.get_by_role("group", name="Tom Okafor")
+    colleague.get_by_role("button", name="Remove").click()
+    dialog.get_by_role("button", name="Remove").click()
+    expect(colleague).to_have_count(0)
+    assert office.admin.get(f"/api/v1/projects/{office.project}/colleagues")["items"] == []
