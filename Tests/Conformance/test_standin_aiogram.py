@@ -9,6 +9,7 @@ import struct
 
 import pytest
 
+from aiogram_models import assert_known
 from standin_process import TOKEN, WAIT, StandIn
 
 CUSTOMER = 5_000_000_017
@@ -31,20 +32,6 @@ async def client(standin, token=TOKEN):
 def standin():
     with StandIn("--seed", 7) as process:
         yield process
-
-
-def assert_known(value, path="value"):
-    """Fails when a model, or one anywhere inside it, has a field that aiogram does not know."""
-    if hasattr(value, "model_extra"):
-        assert not value.model_extra, f"{path} has {sorted(value.model_extra)}"
-        for name in type(value).model_fields:
-            assert_known(getattr(value, name), f"{path}.{name}")
-    elif isinstance(value, (list, tuple)):
-        for index, element in enumerate(value):
-            assert_known(element, f"{path}[{index}]")
-    elif isinstance(value, dict):
-        for name, element in value.items():
-            assert_known(element, f"{path}[{name!r}]")
 
 
 async def newest_update(bot, update_id):
