@@ -289,6 +289,12 @@ extension RoutingState {
         if !wasWithBot { tellProgram(.ended(.completed), of: session) }
     }
 
+    /// An erasure has redacted some items of a session that stays.
+    mutating func didRedact(_ ordinals: Set<Int64>, in session: Session) {
+        removeHookContent(ofItems: ordinals, in: session)
+        dropTranslationClaims(on: ordinals, in: session)
+    }
+
     mutating func didCompleteForErasure(_ chat: Chat) { eraseHandoverUpdates(of: chat) }
 
     /// From now on, the press that brought a person is a new request and no double tap.

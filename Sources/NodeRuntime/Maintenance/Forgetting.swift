@@ -79,6 +79,9 @@ final class Forgetting: Job {
         // First, because an erasure does not find the histories of deleted sessions.
         let tombstones = node.state.tombstones
         if !tombstones.isEmpty { return purge(tombstones) }
+        if let command = node.state.nextBusinessChatErasure {
+            return put(command) { [self] in look() }
+        }
         if let erasure = node.state.erasureUnderWay {
             return read { reader throws(StorageError) in
                 try reader.verifySums(of: [.history, .click])
@@ -161,13 +164,64 @@ final class Forgetting: Job {
 
     private func eraseNext(_ erasure: Erasure, _ sessions: ArraySlice<SessionID>) {
         guard let session = sessions.first else {
-            return put(.erasure(.finishErasure(erasure.id))) { [self] in
-                node.log.info("customer erased", ["erasure": .count(erasure.id.rawValue)])
-                look(after: Limits.look)
-            }
+            return redactSharedHistories(erasure) { [self] in finish(erasure) }
         }
         erase(erasure, session, from: 0) { [self] in
             forgetClicks(of: session) { [self] in eraseNext(erasure, sessions.dropFirst()) }
+        }
+    }
+
+    private func finish(_ erasure: Erasure) {
+        put(.erasure(.finishErasure(erasure.id))) { [self] in
+            guard erasure.parent == nil else { return look() }
+            node.log.info("customer erased", ["erasure": .count(erasure.id.rawValue)])
+            look(after: Limits.look)
+        }
+    }
+
+    /// Removes a person from other customers' histories, in three passes: the first learns their
+    /// names, the second redacts other people's messages, and the third their own.
+    private func redactSharedHistories(_ erasure: Erasure, then next: @escaping () -> Void) {
+        guard let person = erasure.user,
+            node.state.hasSharedHistories(naming: Chat(project: erasure.project, user: person))
+        else { return next() }
+        func pass(_ redaction: HistoryRedaction, own: Bool, then next: @escaping () -> Void) {
+            var redaction = redaction
+            redaction.includesOwnMessages = own
+            scan(SharedHistoryScan(erasure.project, for: redaction)) { [self] found, resume in
+                put(.erasure(.redactSession(erasure.id, found.session, found.items)), then: resume)
+            } then: { _ in
+                next()
+            }
+        }
+        var isNamed = false
+        let unnamed = HistoryRedaction(of: person, before: erasure.id.rawValue)
+        scan(SharedHistoryScan(erasure.project, for: unnamed)) { _, resume in
+            isNamed = true
+            resume()
+        } then: { redaction in
+            guard isNamed else { return next() }
+            pass(redaction, own: false) { pass(redaction, own: true, then: next) }
+        }
+    }
+
+    /// Runs a scan to its end. `handle` gets each finding, and resumes the scan.
+    private func scan(
+        _ current: SharedHistoryScan,
+        handle: @escaping (SharedHistoryScan.Finding, @escaping () -> Void) -> Void,
+        then next: @escaping (HistoryRedaction) -> Void
+    ) {
+        guard node.officeEpoch == office else { return look(after: Limits.look) }
+        // A later request must not wait for a long scan: it would erase what is written meanwhile.
+        if let command = node.state.nextBusinessChatErasure {
+            return put(command) { [self] in scan(current, handle: handle, then: next) }
+        }
+        guard !current.isFinished else { return next(current.redaction) }
+        read { reader throws(StorageError) in
+            try current.step(reader)
+        } then: { [self] (step: (next: SharedHistoryScan, found: SharedHistoryScan.Finding?)) in
+            let resume = { [self] in scan(step.next, handle: handle, then: next) }
+            if let found = step.found { handle(found, resume) } else { resume() }
         }
     }
 

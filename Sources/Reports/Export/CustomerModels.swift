@@ -17,6 +17,9 @@ extension API {
         }
         struct OneSession: Encodable {
             var id: String
+            var kind: String
+            /// Present if the session is another customer's, and `items` has only the person's.
+            var isPartial: Bool?
             var state: String
             var openedAt: String
             @Null var completedAt: String?
@@ -29,7 +32,22 @@ extension API {
             var links: [Led]
             /// Absent if the session has none.
             var outcomes: [OutcomeView]?
+            /// The profile that the person has in a Business chat; absent if there is none.
+            var profile: Profile?
             var items: [Item]
+        }
+        /// A Business account that the person owns, or a request of a group that they added.
+        struct OwnChat: Encodable {
+            var id: String
+            var kind: String
+            var status: String
+            /// The person's name and username, as stored with the chat.
+            var name: String
+            var username: String
+        }
+        struct Colleague: Encodable {
+            var name: String
+            var username: String
         }
         struct LastBroadcast: Encodable {
             var broadcast: Named
@@ -57,6 +75,10 @@ extension API {
         var profile: Profile?
         /// The values of removed fields and choices, which stay until the profile next changes.
         var removedValues: [String]?
+        /// Absent if there are none.
+        var chats: [OwnChat]?
+        /// Absent unless the project lists the person as a colleague.
+        var colleague: Colleague?
         /// False when there is more than one answer holds.
         var whole: Bool
         /// Where the rest begins, perhaps within the last session's items.
@@ -103,7 +125,7 @@ extension API {
             by = state.named(erasure.by)
             askedAt = erasure.askedAt.text
             customer = "\(erasure.pseudonym)"
-            sessions = Int(erasure.sessions)
+            sessions = state.erasedSessionCount(of: erasure)
             finishedAt = erasure.finishedAt?.text
             finishedIndex = erasure.finishedAt == nil ? nil : "\(erasure.finishedIndex)"
             let isFinished = erasure.finishedAt != nil
@@ -124,7 +146,10 @@ extension API.CustomerData {
         let queued = state.program(of: scan.project).backlog.updates(of: scan.user)
         unsubscribedBy = state.unsubscribedCustomers(of: scan.project)[scan.user]?.word
         isUnsubscribed = unsubscribedBy == nil ? nil : true
-        guard !scan.sessions.isEmpty || !queued.isEmpty || isUnsubscribed == true,
+        let chat = Chat(project: scan.project, user: scan.user)
+        guard
+            !scan.sessions.isEmpty || !queued.isEmpty || isUnsubscribed == true
+                || scan.isContinued || state.hasChatData(of: chat),
             let project = state.project(scan.project)
         else { return nil }
         self.index = index
@@ -134,7 +159,16 @@ extension API.CustomerData {
         whole = scan.next == nil
         next = scan.next.map { "\($0.session)-\($0.ordinal)" }
         sessions = scan.sessions
-        let chat = Chat(project: project.id, user: scan.user)
+        let own = state.connectedChats(naming: chat).map {
+            OwnChat(
+                id: "\($0.id)", kind: "\($0.kind.word)", status: $0.status.word,
+                name: ($0.addedBy?.name ?? $0.title).string,
+                username: ($0.addedBy?.username ?? $0.username).string)
+        }
+        if !own.isEmpty { chats = own }
+        colleague = state.colleague(scan.user, of: scan.project).map {
+            Colleague(name: $0.account.name.string, username: $0.account.username.string)
+        }
         if let (id, at) = state.lastBroadcast(of: chat) {
             let name = state.broadcast(id)?.content.name.string ?? "broadcast \(id)"
             lastBroadcast = LastBroadcast(
@@ -168,6 +202,14 @@ extension API.CustomerData.OneSession {
         self.state = session.state.word
         openedAt = session.openedAt.text(in: zone)
         completedAt = session.completedAt?.text(in: zone)
+        kind = "\(session.chatKind.word)"
+        items = []
+        guard !piece.isPartial else {
+            // The rest describes another customer. A group's title only says where they wrote.
+            name = session.chatKind == .group ? session.name.string : ""
+            (isPartial, username, language, tags, links) = (true, "", "", [], [])
+            return
+        }
         name = session.name.string
         username = session.username.string
         language = session.language.string
@@ -175,7 +217,9 @@ extension API.CustomerData.OneSession {
         tags = state.tags(of: session.id).map(\.string)
         links = session.touches.map { .init($0, piece.clicks[$0.key], in: state, zone: zone) }
         if session.hasOutcomes { outcomes = session.outcomes.map { state.view($0, in: session) } }
-        items = []
+        if session.chatKind == .business, !session.profile.isEmpty {
+            profile = API.Profile(of: session.chat, session.profile, in: state)
+        }
     }
 
     /// Adds the items of a piece, and the links that only those items have.

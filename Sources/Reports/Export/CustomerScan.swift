@@ -28,6 +28,8 @@ package final class CustomerScan: @unchecked Sendable {
     /// What a step read of a session.
     struct Piece {
         var session: Session
+        /// Whether the session is another customer's, in which the person has written.
+        var isPartial = false
         var items: [(ordinal: Int64, item: HistoryItem)] = []
         /// The links in `items` that the session does not list: it keeps only a few.
         var unlisted: [Touch] = []
@@ -47,8 +49,14 @@ package final class CustomerScan: @unchecked Sendable {
     let zone: Zone
     private var size: AnswerSize
     private var lastSession: Int64?
-    /// Those of the customer that are not read to their end.
-    private var found: ArraySlice<Session> = []
+    /// The numbers of the person's Business chats.
+    private let businessChats: Set<TelegramID>
+    /// Whether other customers' sessions are searched for the person's messages.
+    private let readsSharedHistories: Bool
+    /// The sessions that are not read to their end.
+    private var found: ArraySlice<SessionID> = []
+    /// The sessions that the customer's own name as their predecessors.
+    private var predecessors: [SessionID] = []
     /// The next item of the first of them.
     private var ordinal: Int64 = 0
     private var piece: Piece?
@@ -59,13 +67,16 @@ package final class CustomerScan: @unchecked Sendable {
     /// Reads from a place on; nil: from the beginning. `latest` is the customer's latest session.
     package init(
         _ user: TelegramID, of project: ProjectID, from start: Place? = nil,
-        latest: SessionID? = nil,
+        latest: SessionID? = nil, businessChats: [TelegramID] = [],
+        readsSharedHistories: Bool = false,
         zone: Zone = .utc, size: AnswerSize = AnswerSize()
     ) {
         self.user = user
         self.project = project
         self.start = start ?? Place(session: SessionID(1), ordinal: 0)
         self.latest = latest
+        self.businessChats = Set(businessChats)
+        self.readsSharedHistories = readsSharedHistories
         self.size = size
         self.zone = zone
         lastSession = self.start.session.rawValue - 1
@@ -76,11 +87,18 @@ package final class CustomerScan: @unchecked Sendable {
     package func step(_ reader: StateReader) throws(StorageError) -> Bool {
         if let lastSession {
             try findSessions(after: lastSession, reader)
-        } else if let session = found.first {
-            try takeItems(of: session, reader)
+        } else {
+            var budget = Limits.rows
+            while piece == nil, budget > 0, let id = found.first {
+                budget -= try takeItems(of: id, reader) + 1
+            }
         }
         return lastSession != nil || !found.isEmpty
     }
+
+    /// Whether it continues an earlier response. The remaining histories may have no message of
+    /// the person.
+    var isContinued: Bool { readsSharedHistories && start.session != SessionID(1) }
 
     /// The session that `show` needs, and its predecessor, whose row may have been lost.
     package var sessionsToShow: [SessionID] {
@@ -110,16 +128,25 @@ package final class CustomerScan: @unchecked Sendable {
         for row in rows {
             // The row's checksum held: what can't be read is of a release that is newer.
             guard let session = try? Session(id: SessionID(row.major), value: row.value),
-                session.project == project, session.user == user
+                session.project == project
             else { continue }
-            found.append(session)
+            if isOwn(session) {
+                found.append(session.id)
+                if let previous = session.previous { predecessors.append(previous) }
+            } else if readsSharedHistories, session.chatKind != .bot, !session.isErased {
+                found.append(session.id)
+            }
         }
         lastSession = rows.count < Limits.rows ? nil : rows.last?.major
         guard lastSession == nil else { return }
-        for case let id? in found.map(\.previous) + [latest] {
+        for id in predecessors + (latest.map { [$0] } ?? []) {
             if let error = corrupt[id] { throw error }
         }
-        if found.first?.id == start.session { ordinal = start.ordinal }
+        if found.first == start.session { ordinal = start.ordinal }
+    }
+
+    private func isOwn(_ session: Session) -> Bool {
+        session.user == user || businessChats.contains(session.user)
     }
 
     /// A corrupt row is empty, because it must fail only its own customer's export.
@@ -138,15 +165,26 @@ package final class CustomerScan: @unchecked Sendable {
         }
     }
 
-    private func takeItems(
-        of session: Session, _ reader: StateReader
-    ) throws(StorageError) {
+    /// Returns the number of rows that it read.
+    private func takeItems(of id: SessionID, _ reader: StateReader) throws(StorageError) -> Int {
+        // Retention or an erasure may have reached the session since it was found.
+        guard let row = try reader.row(.session, major: id.rawValue),
+            let session = try? Session(id: id, value: row), !session.isErased
+        else {
+            (found, ordinal) = (found.dropFirst(), 0)
+            return 0
+        }
         let rows = try reader.history(of: session.id, in: ordinal ... .max, limit: Limits.rows)
-        var piece = Piece(session: session)
+        var piece = Piece(session: session, isPartial: !isOwn(session))
         for row in rows where !size.isFull {
-            size.add(row.value)
             ordinal = row.minor + 1
             guard var item = try? HistoryItem(value: row.value) else { continue }
+            if piece.isPartial {
+                let source = try reader.source(of: item, at: row.minor, in: id)
+                guard let part = item.part(of: user, source: source) else { continue }
+                item = part
+            }
+            size.add(row.value)
             item.decision?.candidates = []
             piece.items.append((row.minor, item))
             if case .inbound(let message) = item.what, let touch = message.touch,
@@ -156,17 +194,19 @@ package final class CustomerScan: @unchecked Sendable {
                 try readClick(of: touch, into: &piece, reader)
             }
         }
-        if sessions.last?.id != "\(session.id)" {
+        if sessions.last?.id != "\(session.id)", !piece.isPartial {
             for touch in session.touches { try readClick(of: touch, into: &piece, reader) }
         }
-        self.piece = piece
+        if !piece.isPartial || !piece.items.isEmpty { self.piece = piece }
         if rows.count < Limits.rows, rows.last.map({ $0.minor < ordinal }) ?? true {
             found = found.dropFirst()
             ordinal = 0
         }
-        guard size.isFull, let session = found.first else { return }
-        next = Place(session: session.id, ordinal: ordinal)
-        found = []
+        if size.isFull, let session = found.first {
+            next = Place(session: session, ordinal: ordinal)
+            found = []
+        }
+        return rows.count
     }
 
     private func readClick(

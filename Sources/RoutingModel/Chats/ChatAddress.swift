@@ -26,7 +26,7 @@ public struct ChatAddress: Hashable, Sendable {
     /// The account or group.
     public package(set) var chat: ConnectedChatID
     /// The person who writes to a Business account; nil in a group.
-    public let person: TelegramID?
+    public package(set) var person: TelegramID?
     /// The topic of a forum; 0 for General and in other chats.
     public let topic: Int64
     /// May be empty.
@@ -42,17 +42,13 @@ public struct ChatAddress: Hashable, Sendable {
     /// When a new customer is removed unless they have a session by then.
     package var provisionalUntil: LogTime?
 
-    /// Stands for every person in the routing journal.
-    package static let anonymous = TelegramID(0)
-
     package init(chat: ConnectedChatID, person: TelegramID?, topic: Int64) {
         (self.chat, self.person, self.topic) = (chat, person, topic)
     }
 
-    /// The address without the person and the topic's name.
+    /// The address without the topic's name.
     package var forJournal: ChatAddress {
-        var address = ChatAddress(
-            chat: chat, person: person.map { _ in Self.anonymous }, topic: topic)
+        var address = ChatAddress(chat: chat, person: person, topic: topic)
         (address.topicState, address.topicUpdate) = (topicState, topicUpdate)
         (address.lastIncomingAt, address.isPaused) = (lastIncomingAt, isPaused)
         address.provisionalUntil = provisionalUntil

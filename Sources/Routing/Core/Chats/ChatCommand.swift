@@ -57,10 +57,7 @@ extension ChatCommand: CommandFamily {
         case .observe(let project, let sighting):
             sighting.isValid ? .chat(.observe(project, sighting.forJournal)) : .advance
         case .register(let id, let person, let topic, _):
-            .chat(
-                .register(
-                    id, person: person.map { _ in ChatAddress.anonymous }, topic: topic,
-                    topicName: ""))
+            .chat(.register(id, person: person, topic: topic, topicName: ""))
         case .note(_, .topicName, _): .advance
         case .migrate, .note, .decide: .chat(self)
         }
@@ -77,6 +74,10 @@ extension ChatCommand: CommandFamily {
     func evictedSessions(in state: RoutingState) -> [SessionID] { [] }
 
     func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self {
+        if case .register(let id, let person?, let topic, let name) = self {
+            let replaced = replace(Chat(project: .unnamed, user: person), index)
+            return .register(id, person: replaced, topic: topic, topicName: name)
+        }
         guard case .observe(let project, var sighting) = self, sighting.kind == .business else {
             return self
         }

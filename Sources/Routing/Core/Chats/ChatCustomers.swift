@@ -64,12 +64,19 @@ extension RoutingState {
     }
 
     mutating func endProvisionalTime(of customer: Chat) {
-        guard latestSession(project: customer.project, user: customer.user) != nil else {
-            return removeCustomer(customer)
-        }
         var address = chats.addresses[customer]!
         address.provisionalUntil = nil
         store(address, of: customer)
+        releaseCustomer(customer)
+    }
+
+    /// Removes a customer who has no session, unless a block is stored under their number.
+    mutating func releaseCustomer(_ customer: Chat) {
+        guard customer.user.isOfConnectedChat,
+            latestSession(project: customer.project, user: customer.user) == nil,
+            !rooms[roomSlots[customer.project]!].barred.contains(customer.user)
+        else { return }
+        removeCustomer(customer)
     }
 
     /// Moves the customers' times out of the future, after log time was set back.

@@ -135,6 +135,7 @@ extension RoutingState {
 
     mutating func noteChatSettingsChange(in slot: Int, from before: ProjectSettings) {
         let (project, settings) = (rooms[slot].project.id, rooms[slot].project.settings)
+        scheduleRequestExpiry(of: project)
         // The API accepts another bot only if the old token can no longer be decrypted.
         if let old = before.botID, let new = settings.botID, old != new {
             for id in connectedChatIDs(nil, .requested, in: project) { remove(connectedChat: id) }
@@ -182,6 +183,7 @@ extension RoutingState {
     }
 
     private mutating func announceChats(of project: ProjectID) {
+        scheduleRequestExpiry(of: project)
         let event = Event.projectChanged(project)
         if draft.applied.events.last != event { draft.applied.events.append(event) }
     }

@@ -57,7 +57,6 @@ struct ConnectedChats: Equatable, Sendable {
         addresses[customer] = address
         guard !isIndexed else { return }
         customers[address.chat, default: OrderedSet()].insert(customer.user)
-        guard address.person != ChatAddress.anonymous else { return }
         byPlace.list(customer.user, under: address.place)
         if let person = address.person {
             byPerson.list(customer.user, under: Chat(project: customer.project, user: person))

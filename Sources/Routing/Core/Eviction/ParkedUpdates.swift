@@ -83,12 +83,15 @@ extension RoutingState {
         let redaction = UpdateRedaction(of: chat.user, session)
         let (open, close) = (UInt8(ascii: "{"), UInt8(ascii: "}"))
         for (id, update) in parkedUpdates where update.chat.project == chat.project {
-            if update.chat == chat {
-                removeParkedUpdate(id)
-            } else if let start = update.body.firstIndex(of: open),
-                let end = update.body.lastIndex(of: close), start < end,
-                let fields = redaction.redacted(Array(update.body[start + 1..<end]))
+            var fields: [UInt8] = []
+            if let start = update.body.firstIndex(of: open),
+                let end = update.body.lastIndex(of: close), start < end
             {
+                fields = Array(update.body[start + 1..<end])
+            }
+            if update.chat == chat || redaction.isSender(of: fields) {
+                removeParkedUpdate(id)
+            } else if let fields = redaction.redacted(fields) {
                 let body = [open] + fields + [close]
                 keep(ParkedUpdate(update.chat, updateID: update.updateID, body: body), as: id)
             }

@@ -10,14 +10,17 @@ extension ErasureID {
     public var journalAlias: TelegramID { TelegramID(TelegramID.firstAlias + rawValue) }
 }
 
+extension ProjectID {
+    /// Passed to a `CustomerReplacement` by a command that does not name its project. The person's
+    /// erasure in any project then replaces their ID there.
+    public static let unnamed = ProjectID(0)
+}
+
 extension Command {
     /// The customer whose erasure the command requests.
     public var erasedChat: Chat? {
         if case .through(_, let command) = self { return command.erasedChat }
-        guard case .eraseCustomer(let user, let project, _)? = of(ErasureCommand.self) else {
-            return nil
-        }
-        return Chat(project: project, user: user)
+        return of(ErasureCommand.self)?.erasedChat
     }
 
     /// Replaces every user ID in the journal form of the entry `index`.
@@ -82,6 +85,12 @@ extension JournalBase {
             let owner = Chat(project: chat.project, user: TelegramID(chat.telegramID))
             chat.telegramID = replace(owner, index).rawValue
             value = chat.encoded()
+        } else if table == .chatCustomer {
+            var address = try ChatAddress(alone: value)
+            guard let person = address.person else { return }
+            let registered = minor - TelegramID(customerAt: 0).rawValue
+            address.person = replace(Chat(project: ProjectID(major), user: person), registered)
+            value = address.encodedAlone()
         } else if table == .erasure {
             var erasure = try Erasure(id: ErasureID(major), value: value)
             guard let user = erasure.user else { return }

@@ -71,6 +71,7 @@ extension RoutingState {
             scheduleRest(slot)
             scheduleTarget(slot)
             scheduleOpening(slot)
+            scheduleRequestExpiry(of: rooms[slot].project.id)
             expiries.set(.gone(rooms[slot].project.id), rooms[slot].gone?.next)
             for pool in rooms[slot].pools { scheduleRestriction(pool.id, in: slot) }
             if isDrainPending { noteDrain(slot) }

@@ -248,7 +248,7 @@ extension RowTable {
                 state.records.staff.set(try AccountLink(alone: row.value), of: AgentID(row.major))
             }
         case .colleague:
-            .loaded(.majorAndMinor, journal: .omit, customerData: false) {
+            .loaded(.majorAndMinor, journal: .omit, customerData: true) {
                 state, row throws(WireError) in
                 let chat = Chat(project: ProjectID(row.major), user: TelegramID(row.minor))
                 state.records.staff.set(try StaffAccount(alone: row.value), as: chat)
@@ -258,7 +258,7 @@ extension RowTable {
                 state.records.keyRotation = try KeyRotation(alone: row.value)
             }
         case .connectedChat:
-            .loaded(.major, journal: .redact(JournalBase.connectedChat), customerData: false) {
+            .loaded(.major, journal: .redact(JournalBase.connectedChat), customerData: true) {
                 state, row throws(WireError) in
                 state.chats.put(try ConnectedChat(id: ConnectedChatID(row.major), value: row.value))
             }

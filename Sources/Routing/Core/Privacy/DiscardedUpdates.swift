@@ -1,9 +1,10 @@
 extension RoutingState {
-    /// Whether the update would change no session: its project is archived or deleted, or it can
-    /// only join a session and its customer has none.
+    /// Whether the update would change no session: its project is archived or deleted, it can
+    /// only join a session and its customer has none, or a barred person wrote it in a group.
     public func discards(_ update: InboundUpdate) -> Bool {
         guard let chat = update.chat else { return false }
         return lifecycle(of: .project(update.project)) != .active
+            || (chat.user.isOfConnectedChat && isFromBarredAuthor(update))
             || (!update.mayOpenSession && !worksWithoutSession(update)
                 && latestSession(project: chat.project, user: chat.user) == nil)
     }

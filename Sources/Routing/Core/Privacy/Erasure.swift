@@ -29,6 +29,17 @@ public struct Erasure: Hashable, Sendable {
     public internal(set) var finishedAt: LogTime?
     /// The log index of that; 0 while it is under way.
     public internal(set) var finishedIndex: Int64 = 0
+    /// The person's erasure, if this one covers one of their Business chats (level 5).
+    public internal(set) var parent: ErasureID?
+    /// The lowest and the highest log index of the items that it redacted in other customers'
+    /// histories; 0 without such items (level 5).
+    var firstRedacted: Int64 = 0
+    var lastRedacted: Int64 = 0
+
+    /// The log indexes between which the search index must be rewritten; nil if there are none.
+    public var redactedIndexes: ClosedRange<Int64>? {
+        firstRedacted > 0 && firstRedacted <= lastRedacted ? firstRedacted...lastRedacted : nil
+    }
 
     /// Stands for the customer from here on: no number of Telegram's, and made of none.
     public var pseudonym: TelegramID { TelegramID(-id.rawValue) }
@@ -45,6 +56,11 @@ public struct Erasure: Hashable, Sendable {
 }
 
 extension Erasure {
+    private static let extras = ExtraFields<Erasure>([
+        .init(1, \.parent), .init(2, \.firstRedacted, default: 0),
+        .init(3, \.lastRedacted, default: 0),
+    ])
+
     func encoded() -> [UInt8] {
         var writer = ByteWriter(capacity: 48)
         writer.put(project)
@@ -54,6 +70,7 @@ extension Erasure {
         writer.put(sessions)
         writer.put(finishedAt)
         writer.put(finishedIndex)
+        if !Self.extras.areDefault(in: self) { Self.extras.encode(self, into: &writer) }
         return writer.bytes
     }
 
@@ -66,6 +83,7 @@ extension Erasure {
         sessions = try reader.take()
         finishedAt = try reader.take()
         finishedIndex = try reader.take()
+        if !reader.isAtEnd { try Self.extras.decode(into: &self, from: &reader) }
         try reader.expectEnd()
     }
 }
@@ -83,8 +101,15 @@ struct Erasures: Equatable, Sendable {
     /// The place of one.
     func place(of id: ErasureID) -> Int? { list.lastIndex { $0.id == id } }
 
-    /// The first that is under way.
-    var underWay: Erasure? { list.first { $0.finishedAt == nil } }
+    /// The first that is under way. Those of a person's Business chats precede the person's own.
+    var underWay: Erasure? {
+        guard let first = list.first(where: { $0.finishedAt == nil }) else { return nil }
+        return partUnderWay(of: first.id) ?? first
+    }
+
+    func partUnderWay(of id: ErasureID) -> Erasure? {
+        list.first { $0.parent == id && $0.finishedAt == nil }
+    }
 
     /// The key of the only row that says which entry finished an erasure last.
     static let markKey: Int64 = 1
@@ -126,25 +151,34 @@ extension RoutingState {
         guard let slot = roomSlots[project] else { return .refused(.notFound) }
         guard isManager(agent, of: project) else { return .refused(.forbidden) }
         let chat = Chat(project: project, user: user)
-        let last = latest[chat].flatMap { sessions[$0] }
         guard user.rawValue > 0,
-            last != nil || hasParkedUpdates(of: chat)
+            latest[chat].flatMap({ sessions[$0] }) != nil || hasParkedUpdates(of: chat)
+                || hasChatData(of: chat) || hasSharedHistories(naming: chat)
                 || Features.all.contains(where: { $0.hasData(of: chat, in: self) })
         else {
             return .refused(.notFound)
         }
-        guard erasures.list.count(where: { $0.finishedAt == nil }) < Erasure.Limits.underWay else {
+        let underWay = erasures.list.count { $0.finishedAt == nil && $0.parent == nil }
+        guard underWay < Erasure.Limits.underWay else {
             return .refused(.invalid("too many erasures are under way"))
         }
         let erasure = Erasure(
             id: ErasureID(now.index), project: project, by: agent, askedAt: now.time, user: user)
+        begin(erasure, of: chat, in: slot)
+        return .done(id: now.index)
+    }
+
+    /// Removes what is in memory. The customer's sessions must not be evicted.
+    mutating func begin(_ erasure: Erasure, of chat: Chat, in slot: Int) {
+        let (project, agent) = (erasure.project, erasure.by)
+        let last = latest[chat].flatMap { sessions[$0] }
+        defer { if level >= .fifth { eraseChatData(of: chat, in: slot) } }
         announceErasure(of: chat, latest: last, .early)
         eraseFromParkedUpdates(chat, last)
         announceErasure(of: chat, latest: last, .late)
         guard var session = last else {
             erasures.list.append(erasure)
-            writeErasure(erasures.list.count - 1)
-            return .done(id: now.index)
+            return writeErasure(erasures.list.count - 1)
         }
         unmarkForErasure(latest: &session)
         if session.state != .completed {
@@ -156,10 +190,7 @@ extension RoutingState {
             outgoing.remove(message.id)
             draft.messages.note(message.id)
         }
-        if rooms[slot].barred.contains(user) {
-            rooms[slot].barred.remove(user)
-            draft.applied.write(.customer, project.rawValue, user.rawValue, as: nil)
-        }
+        setBlock(false, of: chat.user, in: slot)
         listSessionsToErase(before: session)
         _ = latest.removeValue(forKey: chat)
         latest[Chat(project: project, user: erasure.pseudonym)] = session.id
@@ -167,7 +198,6 @@ extension RoutingState {
         let place = erasures.list.count - 1
         forgetHead(&session, place)
         store(session)
-        return .done(id: now.index)
     }
 
     /// A session says no more whose it was, and is filed under no tags.
@@ -227,6 +257,9 @@ extension RoutingState {
         guard erasures.list[place].finishedAt == nil else { return .done(id: id.rawValue) }
         let erasure = erasures.list[place]
         if level >= .fourth, hasSessionsLeft(erasure) { return .refused(.wrongState) }
+        guard businessChats(leftBy: erasure).isEmpty, erasures.partUnderWay(of: id) == nil else {
+            return .refused(.wrongState)
+        }
         erasures.list[place].user = nil
         unlistSessionsLeft(by: erasure)
         erasures.list[place].finishedAt = now.time

@@ -146,7 +146,7 @@ extension RoutingState {
         // Erased sessions of feature level 1 go in any order. A restart finds the newest one left.
         if latest[session.chat] == id {
             latest[session.chat] = session.isErased ? erasures.sessions[session.chat]?.last : nil
-            removeCustomer(session.chat)
+            releaseCustomer(session.chat)
         }
         setTombstone(id, items: session.historyCount)
         draft.applied.events.append(

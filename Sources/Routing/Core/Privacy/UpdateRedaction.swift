@@ -25,7 +25,7 @@ struct UpdateRedaction {
     /// In lower case.
     private var usernames: [[UInt8]] = []
     /// The names under which a forward can hide its sender's account.
-    private var fullNames: [Text] = []
+    private(set) var fullNames: [Text] = []
 
     /// The person's names are those of their latest session, and those in any of the updates.
     init(of user: TelegramID, _ session: Session?, seenIn updates: [[UInt8]] = []) {
@@ -46,7 +46,8 @@ struct UpdateRedaction {
         for part in value.elements ?? value.members?.map(\.value) ?? [] { learnNames(in: part) }
     }
 
-    private mutating func learn(name: Text, username: Text) {
+    /// Adds a name and a username to search for.
+    mutating func learn(name: Text, username: Text) {
         if !name.isEmpty, fullNames.count < Self.maxNames { fullNames.note(name) }
         if !username.isEmpty, usernames.count < Self.maxNames {
             usernames.note(username.utf8.map(Self.lowercased))
@@ -58,6 +59,18 @@ struct UpdateRedaction {
         guard mayName(fields), let update = Self.parse(fields) else { return nil }
         let result = redacted(update, key: "")
         return result == update ? nil : Array(result.serialized().dropFirst().dropLast())
+    }
+
+    /// Whether the person sent the message in an update's `fields`.
+    func isSender(of fields: [UInt8]) -> Bool {
+        guard mayName(fields), let members = Self.parse(fields)?.members else { return false }
+        return members.contains { isPerson($0.value["from"]) || isPerson($0.value["user"]) }
+    }
+
+    /// The forum topic of the message in an update's `fields`; 0 outside topics.
+    static func topic(in fields: [UInt8]) -> Int64 {
+        let message = parse(fields)?.members?.first { $0.value["is_topic_message"] == .bool(true) }
+        return message?.value["message_thread_id"]?.int ?? 0
     }
 
     private static func parse(_ fields: [UInt8]) -> JSONValue? {
@@ -160,7 +173,7 @@ struct UpdateRedaction {
     }
 
     /// Masks the person's ID and username in a text, a URL or a button's data.
-    private func masked(_ text: Text) -> Text {
+    func masked(_ text: Text) -> Text {
         var bytes = text.utf8
         func byte(_ place: Int) -> UInt8 { bytes.indices.contains(place) ? bytes[place] : 0 }
         for start in Self.places(of: digits, in: bytes) {

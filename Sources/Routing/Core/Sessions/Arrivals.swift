@@ -10,6 +10,7 @@ extension RoutingState {
             return .refused(refusal)
         }
         if noteSeen(update.updateID, in: slot) { return .duplicate }
+        if !rooms[slot].barred.isEmpty, isFromBarredAuthor(update) { return .done(id: 0) }
         switch update.content {
         case .message(let message):
             if message.user.isOfConnectedChat { noteIncoming(message, in: update.project) }
@@ -73,7 +74,7 @@ extension RoutingState {
     /// A message opens a session, opens a completed one again, or joins the open one.
     mutating func receive(_ arrival: inout Arrival, in slot: Int) -> SessionID {
         let chat = Chat(project: rooms[slot].project.id, user: arrival.message.user)
-        let isBarred = !rooms[slot].barred.isEmpty && rooms[slot].barred.contains(chat.user)
+        let isBarred = !rooms[slot].barred.isEmpty && self.isBarred(chat.user, of: chat.project)
         if case .click(let link, let key, let clickedAt, _, _, let project) = arrival.message.start
         {
             let touch = self.touch(
@@ -391,7 +392,7 @@ extension RoutingState {
             record(.edited(edited), in: &session)
             record(verdict: verdict, in: &session)
         }
-        if !rooms[slot].barred.contains(chat.user) {
+        if !isBarred(chat.user, of: chat.project) {
             if !session.isOfBot { noteEdit(of: &session, in: slot) }
             if isKept, session.last?.from != .bot { showEdit(message, verdict, in: &session) }
             wakeForCustomer(&session)

@@ -63,6 +63,7 @@ extension RoutingState {
         case .bot(let project): endIdle(project)
         case .feature(let timer): fire(timer)
         case .provisionalCustomer(let customer): endProvisionalTime(of: customer)
+        case .chatRequest(let project): expireOldestRequest(of: project)
         }
     }
 }

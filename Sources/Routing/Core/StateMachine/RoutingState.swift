@@ -298,6 +298,7 @@ enum Expiry: Hashable, Comparable, Sendable {
     case bot(ProjectID)
     case feature(FeatureTimer)
     case provisionalCustomer(Chat)
+    case chatRequest(ProjectID)
 }
 
 /// A moment at which a decision may turn out otherwise although nothing stored changes.

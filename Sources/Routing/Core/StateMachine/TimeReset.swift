@@ -10,6 +10,7 @@ extension RoutingState {
         announceTimeReset(.early)
         resetPhoneTimes()
         resetCustomerTimes()
+        removeRequestsFromFuture()
         for desk in desks.indices { resetAgent(desk) }
         for slot in rooms.indices { resetProject(slot) }
         for (epoch, interval) in seenClicks.cap(at: now.time) {

@@ -16,6 +16,16 @@ extension RoutingState {
         let before = features.programs.all[chat.project]?.backlog.page() ?? []
         removeUpdates(of: chat.project) { $0.user == chat.user }
         guard level >= .fifth else { return }
+        // Others write in a Business chat or a group too.
+        removeUpdates(of: chat.project) { $0.lane == chat.user.rawValue }
+        if let address = address(of: chat), address.person == nil,
+            let group = connectedChat(address.chat)
+        {
+            removeUpdates(of: chat.project) {
+                ($0.lane == group.telegramID || $0.lane == group.formerTelegramID)
+                    && UpdateRedaction.topic(in: $0.fields) == address.topic
+            }
+        }
         let redaction = UpdateRedaction(of: chat.user, session, seenIn: before.map(\.update.fields))
         for var queued in features.programs.all[chat.project]?.backlog.page() ?? [] {
             guard let fields = redaction.redacted(queued.update.fields) else { continue }

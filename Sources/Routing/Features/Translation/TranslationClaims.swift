@@ -145,6 +145,13 @@ extension RoutingState {
         return .done(id: Int64(released.count))
     }
 
+    /// Makes `storeTranslation` refuse the results that are under way for some items.
+    mutating func dropTranslationClaims(on ordinals: Set<Int64>, in session: Session) {
+        removeClaims(of: session.project) {
+            $0.session == session.id && ordinals.contains($0.message.ordinal)
+        }
+    }
+
     /// Removes and returns the matching claims of a project.
     @discardableResult
     mutating func removeClaims(of project: ProjectID, where matches: (TranslationClaim) -> Bool)

@@ -114,7 +114,7 @@ extension RoutingState {
         received message: InboundMessage, _ verdict: Verdict?, in session: Session
     ) {
         guard hasSubscriber(to: .messageReceived, in: session.project),
-            !rooms[roomSlots[session.project]!].barred.contains(session.user)
+            !isBarred(session.user, of: session.project)
         else { return }
         tellHooks(.messageReceived, in: session) { event, content in
             let isWithheld = verdict?.action == .confirm

@@ -106,6 +106,29 @@ extension RoutingState {
         }
     }
 
+    /// Deletes the content of the queued events about some messages of a session.
+    mutating func removeHookContent(ofItems ordinals: Set<Int64>, in session: Session) {
+        for id in features.hooks.ofProject[session.project] ?? [] {
+            for delivery in features.hooks.queues[id]?.waiting ?? [] {
+                guard case .conversation(let event) = delivery.what, event.session == session.id,
+                    let message = event.message, ordinals.contains(message.ordinal)
+                else { continue }
+                removeContent(of: delivery.sequence, from: id)
+            }
+        }
+    }
+
+    /// Deletes the content of the queued events about a person's messages in connected chats.
+    mutating func removeHookContent(writtenBy person: Chat) {
+        for id in features.hooks.ofProject[person.project] ?? [] {
+            let contents = features.hooks.queues[id]?.contents.all ?? [:]
+            for sequence in contents.filter({ $1.author?.id == person.user.rawValue }).keys.sorted()
+            {
+                removeContent(of: sequence, from: id)
+            }
+        }
+    }
+
     /// Deletes the content of one event, if it has any.
     mutating func removeContent(of sequence: Int64, from id: HookID) {
         guard features.hooks.queues[id]?.contents.remove(sequence) == true else { return }

@@ -38,7 +38,9 @@ struct WebhookFeature: Feature {
     ]
 
     static func hasData(of chat: Chat, in state: RoutingState) -> Bool { false }
-    static func erase(_ chat: Chat, latest: Session?, in state: inout RoutingState) {}
+    static func erase(_ chat: Chat, latest: Session?, in state: inout RoutingState) {
+        state.removeHookContent(writtenBy: chat)
+    }
     static func erase(_ session: inout Session, in state: inout RoutingState) {
         state.removeHookContent(of: session)
     }

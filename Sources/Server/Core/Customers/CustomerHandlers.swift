@@ -24,7 +24,7 @@ struct CustomerHandlers: Handlers {
         routes.api(.delete, "/projects/*/customers/*", scope: .manage, eraseCustomer)
         routes.api(.get, "/projects/*/erasures", scope: .read) { call throws(Problem) in
             let project = try call.managedProject().id
-            let erasures = state.erasureList.filter { $0.project == project }
+            let erasures = state.erasureList.filter { $0.project == project && $0.parent == nil }
             try call.respondPage(erasures, id: { $0.id.rawValue }, view: view)
         }
         routes.api(.get, "/projects/*/erasures/*", scope: .read) { call throws(Problem) in
@@ -38,11 +38,14 @@ struct CustomerHandlers: Handlers {
 
     private func exportCustomer(_ call: APICall) throws(Problem) {
         let project = try call.managedProject().id
-        let user = try call.customer
-        guard hasData(of: user, in: project) else { throw .notFound }
+        let user = state.person(behind: Chat(project: project, user: try call.customer))
+        let isShared = state.hasSharedHistories(naming: Chat(project: project, user: user))
+        guard isShared || hasData(of: user, in: project) else { throw .notFound }
         let scan = CustomerScan(
             user, of: project, from: try exportPlace(call),
-            latest: state.latestSession(project: project, user: user), zone: try call.zone)
+            latest: state.latestSession(project: project, user: user),
+            businessChats: state.customers(ofPerson: user, in: project),
+            readsSharedHistories: isShared, zone: try call.zone)
         try call.hold(quotas.reports)
         readOn(call, scan)
     }
@@ -51,6 +54,7 @@ struct CustomerHandlers: Handlers {
         state.latestSession(project: project, user: user) != nil
             || state.hasProgramUpdates(of: Chat(project: project, user: user))
             || state.isUnsubscribed(user, of: project)
+            || state.hasChatData(of: Chat(project: project, user: user))
     }
 
     /// The place in an export behind an earlier answer; nil: its beginning.
@@ -62,21 +66,46 @@ struct CustomerHandlers: Handlers {
 
     private func eraseCustomer(_ call: APICall) throws(Problem) {
         let project = try call.managedProject().id
-        let user = try call.customer
+        let user = state.person(behind: Chat(project: project, user: try call.customer))
         // Refused by the cluster, the customer's number would be in the log again, and for long.
         let chat = Chat(project: project, user: user)
-        guard hasData(of: user, in: project) || state.isNamedInBacklog(chat) else {
-            if state.isBarred(user, of: project) {
-                throw .invalid(
-                    "Only this customer's block is stored.", .state,
-                    hint: "Unblock the customer to remove it.")
-            }
-            guard case .done(let id)? = try call.earlierOutcome else { throw .notFound }
-            return respondBegun(ErasureID(id), call)
+        if hasData(of: user, in: project) || state.isNamedInBacklog(chat) {
+            return beginErasure(of: chat, call)
         }
-        call.submit(.erasure(.eraseCustomer(user, of: project, by: call.caller.agent))) { id in
-            respondBegun(ErasureID(id), call)
+        guard state.hasSharedHistories(naming: chat) else {
+            return try refuseErasure(of: chat, call)
         }
+        try call.hold(quotas.reports)
+        let redaction = HistoryRedaction(of: user, before: .max)
+        eraseIfFound(chat, by: SharedHistoryScan(project, for: redaction), call)
+    }
+
+    /// Erases a person who appears only in other customers' histories.
+    private func eraseIfFound(_ chat: Chat, by scan: SharedHistoryScan, _ call: APICall) {
+        call.read(skipsLost: true) { reader throws(StorageError) in
+            try scan.step(reader)
+        } completion: { step throws(Problem) in
+            if step.found != nil { return beginErasure(of: chat, call) }
+            guard step.next.isFinished else { return eraseIfFound(chat, by: step.next, call) }
+            try refuseErasure(of: chat, call)
+        }
+    }
+
+    private func beginErasure(of chat: Chat, _ call: APICall) {
+        let command = ErasureCommand.eraseCustomer(
+            chat.user, of: chat.project, by: call.caller.agent)
+        call.submit(.erasure(command)) { id in respondBegun(ErasureID(id), call) }
+    }
+
+    /// Responds for an unknown customer. A repeated request gets its first response.
+    private func refuseErasure(of chat: Chat, _ call: APICall) throws(Problem) {
+        if state.isBarred(chat.user, of: chat.project) {
+            throw .invalid(
+                "Only this customer's block is stored.", .state,
+                hint: "Unblock the customer to remove it.")
+        }
+        guard case .done(let id)? = try call.earlierOutcome else { throw .notFound }
+        respondBegun(ErasureID(id), call)
     }
 
     private func respondBegun(_ id: ErasureID, _ call: APICall) {

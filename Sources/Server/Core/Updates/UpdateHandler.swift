@@ -297,6 +297,11 @@ final class UpdateHandler {
             if let refusal = state.lifecycle(of: .project(update.project))?.refusal {
                 return completion(.applied(index: index, .refused(refusal)))
             }
+            if raw != nil, state.isFromBarredAuthor(update) {
+                let stored = state.storedPart(of: update)
+                return node.submit(
+                    .program(.update(stored, asks: nil, nil)), completion: completion)
+            }
             let command = raw.map {
                 programCommand(for: update, presser: $0.presser, body: $0.body)
             }

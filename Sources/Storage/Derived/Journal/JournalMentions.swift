@@ -91,7 +91,7 @@ struct JournalMentions: Sendable {
         for place in places {
             var users: Set<Int64> = []
             _ = try rewritten(place, offset, requests: &addition.requests) { chat, _ in
-                if chat.user.isOfTelegram { users.insert(chat.user.rawValue) }
+                if chat.user.isPersonal { users.insert(chat.user.rawValue) }
                 return chat.user
             }
             addition.rows += users.map { (place.part, $0, place.index, place.run) }
@@ -155,7 +155,8 @@ struct JournalMentions: Sendable {
         for place in try places(of: user) {
             var (isMentioned, requests) = (false, [Request]())
             let body = try rewritten(place, offset, requests: &requests) { chat, since in
-                if chat == request.chat, wasRefused ? since == id : since <= id {
+                let isOfProject = chat.project == request.chat.project || chat.project == .unnamed
+                if chat.user == user, isOfProject, wasRefused ? since == id : since <= id {
                     return request.id.journalAlias
                 }
                 if chat.user == user { isMentioned = true }
@@ -213,7 +214,7 @@ struct JournalMentions: Sendable {
                 place.run < 0
                 ? try Self.copyEntry(&reader, to: &writer, offset, replace)
                 : try Self.copyRow(&reader, to: &writer, at: place.index, replace)
-            if let request, request.chat.user.isOfTelegram { requests.append(request) }
+            if let request, request.chat.user.isPersonal { requests.append(request) }
         }
         return writer.bytes
     }
@@ -262,4 +263,9 @@ struct JournalMentions: Sendable {
             Request(id: erasure.id, chat: Chat(project: erasure.project, user: $0))
         }
     }
+}
+
+extension TelegramID {
+    /// The number of a connected chat's customer is made of a log index, and identifies nobody.
+    fileprivate var isPersonal: Bool { isOfTelegram && !isOfConnectedChat }
 }

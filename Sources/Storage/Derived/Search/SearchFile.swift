@@ -176,6 +176,17 @@ struct SearchFile: DerivedConnection {
         return ids.count
     }
 
+    /// Has the texts of some log entries indexed again, from what state.db holds now.
+    mutating func reindex(_ indexes: [ClosedRange<Int64>]) throws(StorageError) {
+        let places = SearchItem.placesPerIndex
+        try transact { (file) throws(StorageError) in
+            for range in indexes {
+                file.partitions.markStale(
+                    (range.lowerBound * places)...(range.upperBound * places + places - 1))
+            }
+        }
+    }
+
     /// The next texts of the first stale partition; nil if none is stale.
     func nextMove(limit: Int) throws(StorageError) -> Move? {
         guard let position = partitions.firstStale else { return nil }

@@ -143,6 +143,15 @@ struct SearchPartitions: Sendable {
         changed.insert(list[position].table)
     }
 
+    /// Notes that texts in a range of IDs have changed.
+    mutating func markStale(_ ids: ClosedRange<Int64>) {
+        for position in list.indices
+        where list[position].first <= ids.upperBound && end(of: position) > ids.lowerBound {
+            list[position].state = .stale
+            changed.insert(list[position].table)
+        }
+    }
+
     /// Hands the IDs below `end` from the first stale partition to the one before it, where the
     /// caller must insert their texts. With a nil `end`, hands over all and empties the table.
     mutating func shrinkFirstStale(to end: Int64?) throws(StorageError) {

@@ -84,6 +84,11 @@ public final class SearchStore: Sendable {
         try file.write { (file) throws(StorageError) in try file.remove(sessions, limit: limit) }
     }
 
+    /// See `SearchFile.reindex`.
+    func reindex(_ indexes: [ClosedRange<Int64>]) throws(StorageError) {
+        try file.write { (file) throws(StorageError) in try file.reindex(indexes) }
+    }
+
     /// Records that the texts of erased and deleted sessions were removed, up to these marks.
     func note(erased: Int64, swept: Int64? = nil) throws(StorageError) {
         try file.write { (file) throws(StorageError) in

@@ -50,7 +50,10 @@ struct SearchSweep: Sendable {
             case .unreported: break
             case .unknown: isDue = true
             case .known(let sessions):
-                if try store.remove(sessions, limit: rows) < rows { try store.note(erased: erased) }
+                if try store.remove(sessions, limit: rows) < rows {
+                    try reindexRedacted(through: erased, store, reader)
+                    try store.note(erased: erased)
+                }
                 return .busy
             }
         }
@@ -90,9 +93,29 @@ struct SearchSweep: Sendable {
         if known.count == rows, let last = known.last {
             comparison?.after = last
         } else {
+            try reindexRedacted(through: current.erased, store, reader)
             try store.note(erased: current.erased, swept: current.purged)
             comparison = nil
         }
+    }
+
+    /// Marks the partitions with items that erasures redacted in other customers' sessions.
+    private func reindexRedacted(
+        through end: Int64, _ store: SearchStore, _ reader: StateReader
+    ) throws(StorageError) {
+        let start = try store.progress().erased
+        guard start < end else { return }
+        // The scrub reports a row that cannot be decoded.
+        let finished = try reader.scan(.erasure, after: nil, limit: .max)
+            .compactMap { try? Erasure(id: ErasureID($0.major), value: $0.value) }
+            .filter { $0.finishedAt != nil }
+        // The state has forgotten some of them, which may have redacted anything.
+        let isIncomplete =
+            finished.count >= Erasure.Limits.finished
+            && finished.allSatisfy { $0.finishedIndex > start }
+        let recent = finished.filter { $0.finishedIndex > start && $0.finishedIndex <= end }
+        let indexes = isIncomplete ? [0...end] : recent.compactMap(\.redactedIndexes)
+        if !indexes.isEmpty { try store.reindex(indexes) }
     }
 
     /// Moves some texts out of a stale partition; false if there is none.

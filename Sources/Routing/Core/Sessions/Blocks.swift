@@ -1,0 +1,95 @@
+import Wire
+
+// Blocks by the team. A person's block covers their private chat, their Business chats and what
+// they write in groups. A group's block covers its topics.
+extension RoutingState {
+    /// The value of a barred customer's row.
+    private static let barredMark: UInt8 = 1
+
+    /// A manager, or the agent who has the session, bars a customer or lets them in again. What a
+    /// barred customer writes is kept in their last session; nothing is opened by it.
+    ///
+    /// It is about the customer, whatever becomes of a session; who saw one says which version, and
+    /// is refused when an open one has another owner since.
+    mutating func bar(
+        _ user: TelegramID, of project: ProjectID, by agent: AgentID, _ isBarred: Bool,
+        _ version: UInt64?
+    ) -> Outcome {
+        guard let slot = roomSlots[project] else { return .refused(.notFound) }
+        let chat = Chat(project: project, user: user)
+        let session = latest[chat].flatMap { sessions[$0] }
+        guard isManager(agent, of: project) || session?.owner == agent else {
+            return .refused(.forbidden)
+        }
+        if let version, let session, session.state != .completed,
+            let conflict = conflict(session, version)
+        {
+            return .refused(conflict)
+        }
+        guard self.isBarred(user, of: project) != isBarred else { return .done(id: 0) }
+        let holders =
+            isBarred
+            ? [person(behind: chat)] : blockHolders(of: chat).filter(rooms[slot].barred.contains)
+        let covered = Set(holders.flatMap { coveredCustomers(of: $0, in: project) }).sorted()
+            .filter { self.isBarred($0, of: project) != isBarred }
+        for holder in holders { setBlock(isBarred, of: holder, in: slot) }
+        for user in covered where self.isBarred(user, of: project) == isBarred {
+            let chat = Chat(project: project, user: user)
+            if isBarred { didBar(chat) } else { releaseCustomer(chat) }
+            guard var session = latest[chat].flatMap({ sessions[$0] }) else { continue }
+            if isBarred, session.state != .completed { closeOpen(&session, in: slot) }
+            record(.barred(by: agent, isBarred), in: &session)
+            store(session)
+        }
+        return .done(id: session?.id.rawValue ?? 0)
+    }
+
+    /// Adds or removes one entry of a project's blocks.
+    mutating func setBlock(_ isBarred: Bool, of user: TelegramID, in slot: Int) {
+        guard rooms[slot].barred.contains(user) != isBarred else { return }
+        if isBarred { rooms[slot].barred.insert(user) } else { rooms[slot].barred.remove(user) }
+        draft.applied.write(
+            .customer, rooms[slot].project.id.rawValue, user.rawValue,
+            as: isBarred ? [Self.barredMark] : nil)
+    }
+
+    /// Takes back a stored customer.
+    mutating func loadCustomer(_ slot: Int, _ user: TelegramID, value: [UInt8]) throws(WireError) {
+        guard value == [Self.barredMark] else { throw WireError(.badValue("customer"), offset: 0) }
+        rooms[slot].barred.insert(user)
+    }
+
+    /// Whether a customer of a project is barred: on their own, as a person or with their group.
+    public func isBarred(_ user: TelegramID, of project: ProjectID) -> Bool {
+        guard let slot = roomSlots[project], !rooms[slot].barred.isEmpty else { return false }
+        guard user.isOfConnectedChat else { return rooms[slot].barred.contains(user) }
+        return blockHolders(of: Chat(project: project, user: user))
+            .contains(where: rooms[slot].barred.contains)
+    }
+
+    /// Whether a barred person wrote a message or an edit in a group. It is discarded, because it
+    /// would change a session that serves the other members.
+    public func isFromBarredAuthor(_ update: InboundUpdate) -> Bool {
+        switch update.content {
+        case .message(let message), .edit(let message):
+            guard let author = message.extras.author else { return false }
+            return isBarred(TelegramID(author.id), of: update.project)
+        case .callback, .blocked, .unsupported, .staff, .deletion: return false
+        }
+    }
+
+    /// The numbers whose block covers a customer.
+    private func blockHolders(of chat: Chat) -> [TelegramID] {
+        guard let address = address(of: chat) else { return [chat.user] }
+        let wider = address.person ?? (address.topic == 0 ? nil : customer(at: address.chat))
+        return [chat.user] + (wider.map { [$0] } ?? [])
+    }
+
+    /// The customers that a block of a number covers.
+    private func coveredCustomers(of holder: TelegramID, in project: ProjectID) -> [TelegramID] {
+        guard let address = address(of: Chat(project: project, user: holder)) else {
+            return [holder] + customers(ofPerson: holder, in: project)
+        }
+        return address.person == nil && address.topic == 0 ? customers(of: address.chat) : [holder]
+    }
+}
