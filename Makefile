@@ -17,7 +17,7 @@ SWIFT_PATHS := Package.swift Sources Tests chaos
 .PHONY: help run build check test lagging sim mutations failover chaos bench scale catchup crowd
 .PHONY: bench-console bench-desk bench-reports limits upgrade-test fuzz lint format clean venv
 .PHONY: bench-compare bench-program bench-broadcast soak sizing test-long release-check
-.PHONY: bench-import bench-instructions bench-sustained
+.PHONY: bench-group bench-import bench-instructions bench-sustained
 .PHONY: install uninstall package package-test tarball-test kubernetes-test translation-test
 
 define HELP
@@ -55,6 +55,7 @@ Benchmark (see docs/internals/benchmarks.md)
   make bench-reports    time reports with SESSIONS=1000000 sessions and with a tenth
   make bench-program    compare a bot program through Roundhouse with a direct one
   make bench-broadcast  send a broadcast to 5,000 customers beside live traffic, and one to 100,000
+  make bench-group      check that a client group with 50 messages a second stalls and grows nothing
   make bench-import     import 10,000 and 100,000 customers, and compare the times
   make bench-console    compare the console with release 0.1.0: first load and script time
   make scale            compare erasure, restart and memory at SESSIONS=1000000 and at a tenth
@@ -201,6 +202,9 @@ bench-broadcast: build
 	@cluster/prepare bench-desk
 	@$(PROBES) desk-load
 	@python3 Tests/Benchmarks/broadcast.py
+
+bench-group: build
+	@python3 Tests/Benchmarks/busy_group.py
 
 bench-import: build
 	@cluster/prepare bench-desk

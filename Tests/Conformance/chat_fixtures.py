@@ -1,13 +1,10 @@
-"""Fixtures for the tests of Business accounts and groups. aiogram must accept every update."""
+"""A bot for the tests of Business accounts and groups. aiogram must accept every update."""
 
 import itertools
 
-import pytest
 from aiogram_models import parse_update
 from driver.bot_api import BotApi
 from driver.chats import BusinessAccount, Group
-from driver.standin import StandIn
-from driver.waiting import free_ports
 
 OWNER, ADA, BRUNO = 501, 502, 503
 _numbers = itertools.count(1000)
@@ -46,14 +43,3 @@ def only(chat, kind):
     """The content of the last action's single update, which must be of this kind."""
     [update] = chat.updates
     return update[kind]
-
-
-@pytest.fixture(scope="module")
-def server(tmp_path_factory):
-    with StandIn(free_ports(1)[0], tmp_path_factory.mktemp("standin") / "log") as standin:
-        yield standin
-
-
-@pytest.fixture
-def bot(server):
-    return Bot(server)

@@ -1,10 +1,8 @@
 """The fake Telegram server's Business accounts."""
 
 import pytest
-from chat_fixtures import ADA, BRUNO, OWNER, bot, only, server  # noqa: F401
+from chat_fixtures import ADA, BRUNO, OWNER, only
 from driver.chats import ALL_RIGHTS, BusinessAccount
-
-# ruff: noqa: F811
 
 
 @pytest.fixture

@@ -2,10 +2,8 @@
 
 import pytest
 from aiogram_models import assert_known
-from chat_fixtures import ADA, BRUNO, OWNER, bot, only, server  # noqa: F401
+from chat_fixtures import ADA, BRUNO, OWNER, only
 from driver.chats import ControlError
-
-# ruff: noqa: F811
 
 
 def change(update, kind="my_chat_member"):

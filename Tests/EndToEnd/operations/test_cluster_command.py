@@ -158,6 +158,17 @@ def test_the_demo_runs_and_ctrl_c_leaves_nothing(tmp_path, prepend):
             s for s in api.get("/api/v1/sessions", list="all", limit=20)["items"]
             if s["state"] == "assigned" and s["lastMessage"]
             and s["lastMessage"]["from"] == "agent"])
+        assert {(each["kind"], each["status"]) for each in api.get(f"{project}/chats")["items"]} == {
+            ("business", "approved"), ("group", "approved")}
+        for chat, kind in ("account", "business"), ("group", "group"):
+            printed = subprocess.check_output(
+                [ROOT / "cluster" / "demo-chat", "--ports", str(base), chat, "Anybody there?"],
+                text=True, timeout=60)
+            assert "Demo Visitor: Anybody there?" in printed
+            wait_until(f"the visitor's message in the {chat}", lambda: any(
+                item.get("text") == "Anybody there?"
+                for s in api.sessions("all") if s["customer"]["kind"] == kind
+                for item in api.history(s["id"])))
         segments = api.get(f"{project}/segments")["items"]
         assert {each["name"] for each in segments} == {"Active VIPs", "Buyers"}
         for segment in segments:
