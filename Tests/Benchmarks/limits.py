@@ -39,6 +39,7 @@ from limit_cases import (  # noqa: F401
     reports,
     sessions,
     spend,
+    staff,
     translation,
     two_factor,
 )

@@ -267,6 +267,7 @@ import Wire
             .raisedLevel, .rotatedKey, .storedFile, .deletedFile,
             .createdDestination, .changedDestination, .removedDestination,
             .correctedOutcome, .changedPushDevices, .changedSpend,
+            .changedTelegramAccount, .changedColleagues, .changedChatTags,
             .createdBroadcast, .changedBroadcast, .removedBroadcast, .startedBroadcast,
             .pausedBroadcast, .resumedBroadcast, .cancelledBroadcast, .sentBroadcastTrial,
             .changedMenuDraft, .publishedMenu, .unpublishedMenu,

@@ -127,6 +127,7 @@ struct RandomWorld {
                     [AccountPreference(name: "theme", value: dice.once(in: 2) ? "dark" : "")]))
         case 19 where isNewest && dice.once(in: 8): .requests(.cancel(by: dice.pick(agents)))
         case 55 where isNewest: security()
+        case 54 where isNewest && dice.once(in: 2): staffing()
         case 20: .setAway(dice.pick(agents), dice.once(in: 4))
         case 21...25: .renewLeases(node: 1, incarnation: 11, randomLeases())
         case 26:

@@ -137,6 +137,19 @@ enum Samples {
         return parts.flatMap { $0 }
     }
 
+    private static var staffAccounts: [Command] {
+        let (ana, project) = (AgentID(2), ProjectID(8))
+        let account = TelegramAccount(TelegramID(7), name: "n", username: "u")
+        return [
+            .staff(.issueLink(ana, secretHash: "s")),
+            .staff(.redeemLink(ana, secretHash: "s", account, in: project, updateID: 1)),
+            .staff(.unlink(ana, by: AgentID(3))),
+            .staff(.listColleague(account, as: ana, in: project, by: AgentID(3))),
+            .staff(.removeColleague(account.user, of: project, by: ana)),
+            .profile(.tagChat(ConnectedChatID(5), by: ana, [1])),
+        ]
+    }
+
     private static var formattedTexts: [Command] {
         let text = Localized("t").with(entities: [[TextEntity(.bold, 0, 1)]])
         var book = DeskBook()
@@ -224,9 +237,10 @@ enum Samples {
 
     private static var retention: [Command] {
         var totals = KeptTotals(quarter: 0)
-        totals.add([
-            Fact(.resolution, at: LogTime(milliseconds: 2), agent: AgentID(3), milliseconds: 4)
-        ])
+        totals.add(
+            [
+                Fact(.resolution, at: LogTime(milliseconds: 2), agent: AgentID(3), milliseconds: 4)
+            ], of: .bot)
         totals.add(.humanClicks, on: LinkID(5), clickedAt: LogTime(milliseconds: 1))
         let items = [HistoryItem.What.noted(by: AgentID(2))].map {
             HistoryItem(index: 41, at: time, what: $0, decision: nil)

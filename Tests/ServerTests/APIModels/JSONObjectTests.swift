@@ -20,8 +20,11 @@ import Wire
     private static let last = API.LastMessage(
         text: "a\nb", kind: "text", at: "at", from: "customer", summary: true, forwarded: false,
         author: "Ada")
+    private static let chat = API.CustomerChat(
+        id: "5", title: "t", topic: .init(id: "4", name: "n"))
     private static let customer = API.Customer(
-        id: "6", name: "客户", username: "user", language: "zh", isBlocked: true,
+        id: "6", kind: "group", telegramId: "-6", name: "客户", username: "user", language: "zh",
+        isBlocked: true,
         unreachable: "blockedBot", isBarred: false, isUnsubscribed: true, unsubscribedBy: "staff",
         firstSource: source,
         lastSource: source)
@@ -51,12 +54,14 @@ import Wire
         check(Self.decision)
         check(Self.last)
         check(Self.customer)
+        check(Self.chat)
     }
 
     @Test func `a session writes every property`() {
         let session = API.Session(
             id: "7", project: "8", state: "assigned", version: 9, owner: Self.named,
-            customer: Self.customer, source: Self.source, firstSource: Self.source, openedAt: "a",
+            customer: Self.customer, chat: Self.chat, source: Self.source, firstSource: Self.source,
+            openedAt: "a",
             waitingSince: "b", lastMessage: Self.last, unread: 2, canClaim: false, isAlerted: true,
             pool: Self.named, spokenLanguage: "en",
             replyLanguage: API.ReplyLanguageView(detected: "de", chosen: "off"),

@@ -179,6 +179,7 @@ extension RoutingState {
         precondition(customerCount(of: id) == 0, "a customer needs their chat")
         guard let chat = chats.remove(id) else { return }
         draft.applied.write(.connectedChat, id.rawValue, as: nil)
+        didRemoveChat(id)
         announceChats(of: chat.project)
     }
 

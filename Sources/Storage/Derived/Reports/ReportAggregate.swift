@@ -70,6 +70,7 @@ final class SessionChange {
     let history: SessionHistory
     /// Nil if the session was deleted.
     let project: ProjectID?
+    let chatKind: ChatKind
     /// A session never loses an outcome or a rating, so these are true for a deleted one.
     let mayHaveOutcomes: Bool
     let mayHaveRatings: Bool
@@ -78,6 +79,7 @@ final class SessionChange {
         self.id = id
         history = SessionHistory(session, reader)
         project = session?.project
+        chatKind = session?.chatKind ?? .bot
         mayHaveOutcomes = session?.hasOutcomes ?? true
         mayHaveRatings = session?.wasAskedForRating ?? true
         self.session = session

@@ -116,7 +116,7 @@ struct StatisticsTables: ReportAggregate {
         case .session(let change):
             let facts = try longHistories.facts(of: change.id, change.history)
             let key = [change.id.rawValue, Self.sessionMinor]
-            try replace(key, with: facts.all, in: change.project)
+            try replace(key, with: facts.all, in: change.project.map { Part($0, change.chatKind) })
         case .onlineSpan(let agent, let from, let span):
             let facts = span.map {
                 [Fact(.began, at: $0.from, agent: agent), Fact(.ended, at: $0.to, agent: agent)]
