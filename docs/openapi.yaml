@@ -292,6 +292,262 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/me/telegram-account:
+    get:
+      operationId: ownTelegramAccount
+      tags: [signing in]
+      summary: Retrieve the current agent's Telegram account
+      description: >-
+        Returns the Telegram account that the agent has linked, and the projects through whose bots they can link one.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The account and the projects.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/OwnTelegramAccount'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    delete:
+      operationId: unlinkOwnTelegramAccount
+      tags: [signing in]
+      summary: Unlink the current agent's Telegram account
+      description: >-
+        Also cancels an unused link. Requires feature level 5. Not available to API tokens.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses:
+        '204':
+          description: No account is linked.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/me/telegram-account/link:
+    post:
+      operationId: issueTelegramLink
+      tags: [signing in]
+      summary: Create a link for linking a Telegram account
+      description: >-
+        The Telegram account that opens the link and presses Start becomes the agent's, in every project in which the
+        agent has a permission. Its messages in client groups then count as the agent's answers. The link works once,
+        for 10 minutes, and replaces the agent's previous link. Its `/start` opens no session and reaches no bot
+        program. Fails with 422 `invalid` unless one of the agent's projects has the setting `chats` on. Requires
+        feature level 5. Not available to API tokens.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      requestBody:
+        required: false
+        content: {application/json: {schema: {$ref: '#/components/schemas/TelegramLinkRequest'}}}
+      responses:
+        '201':
+          description: The link, which cannot be retrieved again.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/TelegramLink'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/agents/{id}/telegram-account:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    delete:
+      operationId: unlinkTelegramAccount
+      tags: [administration]
+      summary: Unlink an agent's Telegram account
+      description: >-
+        Also cancels an unused link. Requires an administrator and feature level 5.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses:
+        '204':
+          description: No account is linked.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/colleagues:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: listColleagues
+      tags: [administration]
+      summary: List the team's Telegram accounts
+      description: >-
+        Returns the accounts that the project's agents have linked, and then the colleagues that its managers have
+        listed. Their messages in client groups count as answers and open no session. Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: All accounts.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Colleagues'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/projects/{id}/colleagues/{user}:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - name: user
+        in: path
+        required: true
+        description: The person's Telegram user ID.
+        schema: {$ref: '#/components/schemas/ID'}
+    put:
+      operationId: setColleague
+      tags: [administration]
+      summary: List a person as a colleague
+      description: >-
+        Adds the colleague, or replaces their details. Earlier messages stay as they are. A project can list 500
+        colleagues. Requires the `manage` permission and feature level 5.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/ColleagueChange'}}}
+      responses:
+        '200':
+          description: The colleague.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Colleague'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+    delete:
+      operationId: removeColleague
+      tags: [administration]
+      summary: Remove a listed colleague
+      description: >-
+        The person counts as a client again, unless an agent has linked the account. Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses:
+        '204':
+          description: The colleague is removed.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/chats/{chat}/tags:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - name: chat
+        in: path
+        required: true
+        description: The ID of the Business account or group.
+        schema: {$ref: '#/components/schemas/ID'}
+    get:
+      operationId: getChatTags
+      tags: [administration]
+      summary: Retrieve the tags of an account or group
+      description: >-
+        Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The tags.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ChatTags'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: setChatTags
+      tags: [administration]
+      summary: Replace the tags of an account or group
+      description: >-
+        The tags choose the pool or preferred agents for every customer of the chat whose own profile has no tag that
+        does. They can be set before the chat is approved. Open sessions keep their pool and agent. Requires the
+        `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/ChatTags'}}}
+      responses:
+        '200':
+          description: The tags.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ChatTags'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
   /api/v1/me/push:
     get:
       operationId: ownPush
@@ -1879,6 +2135,7 @@ paths:
             Only return sessions in this state. Only `bot` finds sessions that are with a bot or were completed without
             a person.
           schema: {type: string, enum: [unassigned, assigned, completed, bot]}
+        - {$ref: '#/components/parameters/CustomerKind'}
         - name: agent
           in: query
           description: Only return sessions whose current or most recent agent has this ID.
@@ -4045,7 +4302,8 @@ paths:
           description: >-
             `csv` returns all matching customers by Telegram ID, with a column `fields.KEY` for each field and a last
             column `unsubscribed`. It ignores `order`, `limit` and `cursor`. It writes an audit entry first, so it
-            needs a quorum and feature level 4.
+            needs a quorum and feature level 4. A project with Business accounts or groups has three more columns:
+            `chatKind`, `chatTitle` and `chatCustomerId`.
           schema: {type: string, enum: [json, csv], default: json}
         - {$ref: '#/components/parameters/Zone'}
         - {$ref: '#/components/parameters/BOM'}
@@ -6880,6 +7138,7 @@ paths:
           in: query
           description: The end of the time range, exclusive, as an RFC 3339 timestamp. Defaults to now.
           schema: {type: string}
+        - {$ref: '#/components/parameters/CustomerKind'}
         - name: format
           in: query
           description: '`csv` returns one row for the project and one row per agent.'
@@ -6916,6 +7175,7 @@ paths:
         are cut to the time range, which can be up to 10,000 intervals long. Requires the `manage` permission. Each
         account can run two reports per node at a time.
       parameters:
+        - {$ref: '#/components/parameters/CustomerKind'}
         - name: from
           in: query
           description: >-
@@ -7281,6 +7541,11 @@ components:
       in: query
       description: The `next` value from the previous page.
       schema: {$ref: '#/components/schemas/ID'}
+    CustomerKind:
+      name: kind
+      in: query
+      description: Only include sessions of this kind of chat. Online time in statistics is not split.
+      schema: {$ref: '#/components/schemas/CustomerKind'}
     Zone:
       name: zone
       in: query
@@ -7731,6 +7996,88 @@ components:
               userAgent: {type: [string, 'null'], description: Up to 256 bytes. Null if created below feature level 3.}
               address: {type: [string, 'null'], description: The IP address at sign-in. Null like `userAgent`.}
         next: {$ref: '#/components/schemas/Next'}
+    CustomerKind:
+      description: Whether the customer writes to the bot, to a Business account or in a client group.
+      type: string
+      enum: [private, business, group]
+    CustomerChat:
+      description: The Business account or group in which the customer writes. Absent for a private chat, and after erasure.
+      type: object
+      required: [id]
+      properties:
+        id: {$ref: '#/components/schemas/ID'}
+        title: {type: string, description: 'The name of the account or group. In events, it requires `includeContent`.'}
+        topic:
+          description: The forum topic. Absent for General and for a group without topics.
+          type: object
+          required: [id]
+          properties:
+            id: {type: string, description: Telegram's ID of the topic.}
+            name: {type: string, description: 'Empty if unknown. In events, it requires `includeContent`.'}
+    CustomerTelegramID:
+      description: The person's Telegram user ID, or a group's current chat ID, which is negative.
+      type: string
+    ChatTags:
+      type: object
+      required: [tags]
+      properties:
+        tags: {type: array, items: {type: string}, description: Names of the project's customer tags.}
+    OwnTelegramAccount:
+      type: object
+      required: [account, projects]
+      properties:
+        account:
+          type: [object, 'null']
+          required: [telegramId, name, linkedAt]
+          properties:
+            telegramId: {$ref: '#/components/schemas/ID'}
+            name: {type: string}
+            username: {type: string}
+            linkedAt: {$ref: '#/components/schemas/Time'}
+        projects:
+          description: The agent's active projects that have the setting `chats` on.
+          type: array
+          items:
+            type: object
+            required: [id, name, botName]
+            properties:
+              id: {$ref: '#/components/schemas/ID'}
+              name: {type: string}
+              botName: {type: string, description: The bot's username.}
+    TelegramLinkRequest:
+      type: object
+      properties:
+        project: {$ref: '#/components/schemas/ID', description: The project whose bot the link opens. Defaults to the first.}
+    TelegramLink:
+      type: object
+      required: [url, expires]
+      properties:
+        url: {type: string}
+        expires: {$ref: '#/components/schemas/Time'}
+    Colleagues:
+      type: object
+      required: [index, items, next]
+      properties:
+        index: {type: string, description: The log index that the response includes.}
+        items: {type: array, items: {$ref: '#/components/schemas/Colleague'}}
+        next: {type: 'null'}
+    Colleague:
+      type: object
+      required: [telegramId, name, source, since, isActive]
+      properties:
+        telegramId: {$ref: '#/components/schemas/ID'}
+        name: {type: string}
+        username: {type: string}
+        agent: {$ref: '#/components/schemas/ID', description: The agent who uses the account.}
+        source: {type: string, enum: [linked, listed], description: Whether the agent linked it or a manager listed it.}
+        since: {$ref: '#/components/schemas/Time'}
+        isActive: {type: boolean, description: 'False if the agent has left the project, so that the person counts as a client.'}
+    ColleagueChange:
+      type: object
+      properties:
+        name: {type: string, maxLength: 512}
+        username: {type: string, maxLength: 512}
+        agent: {$ref: '#/components/schemas/ID', description: The member of the project who uses the account.}
     Push:
       type: object
       required: [available, publicKey, devices]
@@ -8360,11 +8707,18 @@ components:
         owner:
           $ref: '#/components/schemas/MaybeNamed'
           description: The assigned agent. Null unless `state` is `assigned`.
+        chat: {$ref: '#/components/schemas/CustomerChat'}
         customer:
           type: object
-          required: [id, name, username, language, isBlocked, unreachable, isBarred, firstSource, lastSource]
+          required: [id, kind, name, username, language, isBlocked, unreachable, isBarred, firstSource, lastSource]
           properties:
-            id: {type: string, description: "The customer's Telegram user ID, or a negative pseudonym after erasure."}
+            id:
+              type: string
+              description: >-
+                The customer's key in the API. In a private chat it is their Telegram user ID. In a Business chat or a
+                group it is a number that Telegram does not know. After erasure it is a negative pseudonym.
+            kind: {$ref: '#/components/schemas/CustomerKind'}
+            telegramId: {$ref: '#/components/schemas/CustomerTelegramID', description: Absent after erasure.}
             name: {type: string}
             username: {type: string}
             language: {type: string, description: The language reported by Telegram.}
@@ -9334,9 +9688,13 @@ components:
           type: array
           items:
             type: object
-            required: [telegramId, name, username, language, link, lastActiveAt, session, tags, fields, unsubscribedBy]
+            required: [id, kind, telegramId, name, username, language, link, lastActiveAt, session, tags, fields,
+              unsubscribedBy]
             properties:
-              telegramId: {type: string}
+              id: {type: string, description: The customer's key in the API.}
+              kind: {$ref: '#/components/schemas/CustomerKind'}
+              telegramId: {$ref: '#/components/schemas/CustomerTelegramID'}
+              chat: {$ref: '#/components/schemas/CustomerChat'}
               name: {type: string, description: Empty if neither Telegram nor an import has given one.}
               username: {type: string}
               language: {type: string}
@@ -9359,7 +9717,7 @@ components:
       type: object
       required: [telegramId, isUnsubscribed, unsubscribedBy]
       properties:
-        telegramId: {$ref: '#/components/schemas/ID'}
+        telegramId: {$ref: '#/components/schemas/CustomerTelegramID'}
         isUnsubscribed: {type: boolean}
         unsubscribedBy: {$ref: '#/components/schemas/Unsubscriber'}
     SubscriptionChange:
@@ -11155,8 +11513,11 @@ components:
                 customer:
                   type: [string, 'null']
                   description: >-
-                    The customer's Telegram user ID, a negative pseudonym after erasure, or null if the session was
-                    deleted before the event was delivered.
+                    The session's `customer.id`, which in a private chat is the Telegram user ID. A negative pseudonym
+                    after erasure, or null if the session was deleted before the event was delivered.
+                kind: {$ref: '#/components/schemas/CustomerKind'}
+                telegramId: {$ref: '#/components/schemas/CustomerTelegramID'}
+                chat: {$ref: '#/components/schemas/CustomerChat'}
                 name: {type: string, description: The customer's name at delivery. Requires `includeContent`.}
                 username: {type: string, description: The customer's username at delivery. Requires `includeContent`.}
                 withBot:
@@ -11841,7 +12202,7 @@ components:
             archivedProject, restoredProject, deletedProject, archivedLink, restoredLink, deletedLink,
             archivedAgent, restoredAgent, deletedAgent,
             enabledTwoFactor, removedTwoFactor, replacedRecoveryCodes, usedRecoveryCode, changedTwoFactorPolicy,
-            changedPushDevices,
+            changedPushDevices, changedTelegramAccount, changedColleagues, changedChatTags,
             createdBroadcast, changedBroadcast, removedBroadcast, startedBroadcast, pausedBroadcast, resumedBroadcast,
             cancelledBroadcast, sentBroadcastTrial,
             approvedChat, changedChat, declinedChat, removedChat,
@@ -12107,7 +12468,8 @@ components:
         value: {type: string}
         reason:
           type: string
-          enum: [missing_id, invalid_id, group_id, id_in_scientific_notation, duplicate_id, extra_cells, too_long,
+          enum: [missing_id, invalid_id, group_id, unknown_customer,
+            id_in_scientific_notation, duplicate_id, extra_cells, too_long,
             lost_characters, scientific_notation, invalid_username, invalid_language, invalid_boolean, invalid_number,
             ambiguous_number, invalid_date, ambiguous_date, short_year, invalid_link, invalid_name, too_many_tags,
             too_many_choices, profile_full]
@@ -12291,9 +12653,13 @@ components:
       additionalProperties: {type: [string, number, boolean]}
     Profile:
       type: object
-      required: [telegramId, tags, fields, updatedAt, revision]
+      required: [id, kind, telegramId, tags, fields, updatedAt, revision]
       properties:
-        telegramId: {$ref: '#/components/schemas/ID'}
+        id: {$ref: '#/components/schemas/ID', description: The customer's key in the API.}
+        kind: {$ref: '#/components/schemas/CustomerKind'}
+        telegramId: {$ref: '#/components/schemas/CustomerTelegramID'}
+        chat: {$ref: '#/components/schemas/CustomerChat'}
+        chatTags: {type: array, items: {type: string}, description: The tags of the account or group. Absent if none.}
         tags: {type: array, items: {type: string}}
         fields: {$ref: '#/components/schemas/ProfileFields'}
         updatedAt: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
@@ -12983,7 +13349,8 @@ components:
       properties:
         id: {$ref: '#/components/schemas/ID'}
         project: {$ref: '#/components/schemas/ID'}
-        user: {type: string, description: The customer's Telegram user ID.}
+        user: {type: string, description: 'The session''s `customer.id`, which in a private chat is the Telegram user ID.'}
+        kind: {$ref: '#/components/schemas/CustomerKind'}
         state: {type: string, enum: [unassigned, assigned, completed, bot]}
         botOnly: {type: boolean, description: Present and true if it began with the bot and never reached a person.}
         version: {type: integer, minimum: 0}

@@ -65,7 +65,7 @@ const FORMATS = new Map([
     [moment, ['ends', 'expires', 'startAt']],
     [(value) => seconds(value === 'never' ? 'unlimited' : value), ['sessionRetentionSeconds']],
     [limit, ['seats', 'openLimit', 'newPerMinute', 'messagesPerMinute', 'clickRetentionDays']],
-    [agents, ['agent', 'members', 'only', 'prefer', 'customerTagPrefer']],
+    [agents, ['agent', 'colleagueAgents', 'members', 'only', 'prefer', 'customerTagPrefer']],
     [hours, ['hours']],
     [(value) => zoned(value), ['from', 'to']],
     [filter, ['segment']],
