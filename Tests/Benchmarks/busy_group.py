@@ -89,7 +89,7 @@ class Receiver(http.server.ThreadingHTTPServer):
 
 def gauges(node: Node) -> dict[str, float]:
     text = request(f"http://{node.operations}", "GET", "/metrics").body.decode()
-    return {name: max(map(float, re.findall(rf"^{metric}(?:{{.*}})? (\S+)$", text, re.M)))
+    return {name: max(map(float, re.findall(rf"^{metric}(?:{{.*}})? (\S+)$", text, re.MULTILINE)))
             for name, metric in NODE_QUEUES.items()}
 
 

@@ -32,7 +32,8 @@ def answer_in_every_way(desk, session):
                          if each.get("outbox") == outbox and each["delivery"] == "sent"), None)
         return wait_until("the message is sent", find)
 
-    [question] = [each["ordinal"] for each in ana.history(session["id"]) if each.get("text") == "Hi"]
+    [question] = [
+        each["ordinal"] for each in ana.history(session["id"]) if each.get("text") == "Hi"]
     ana.post(f"{path}/typing")
     text = delivered(ana.post(f"{path}/reply", {
         "text": "Hello", "replyTo": question,

@@ -158,7 +158,8 @@ def test_the_demo_runs_and_ctrl_c_leaves_nothing(tmp_path, prepend):
             s for s in api.get("/api/v1/sessions", list="all", limit=20)["items"]
             if s["state"] == "assigned" and s["lastMessage"]
             and s["lastMessage"]["from"] == "agent"])
-        assert {(each["kind"], each["status"]) for each in api.get(f"{project}/chats")["items"]} == {
+        chats = api.get(f"{project}/chats")["items"]
+        assert {(each["kind"], each["status"]) for each in chats} == {
             ("business", "approved"), ("group", "approved")}
         for chat, kind in ("account", "business"), ("group", "group"):
             printed = subprocess.check_output(
