@@ -41,7 +41,9 @@ package final class CallbackAnswers {
 
     /// Sends a text to the private chat of a person who has just opened a start link.
     package func answer(_ user: TelegramID, with text: Text, token: Text) {
-        call(.sendMessage(chat: Recipient(user.rawValue), text: text), token: token) { _ in }
+        call(
+            .sendMessage(chat: Recipient(user.rawValue, connection: nil), text: text), token: token
+        ) { _ in }
     }
 
     private func call(_ method: BotMethod, token: Text, completion: @escaping (Bool) -> Void) {

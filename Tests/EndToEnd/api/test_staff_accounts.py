@@ -5,7 +5,7 @@ from typing import Any
 
 from connected_chats import client_group, enable_chats, new_person
 from desk import Desk
-from driver.bot_api import BotApi
+from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.waiting import wait_until
 from held_levels import outcome
 from markers import on_disk
@@ -34,7 +34,7 @@ def test_a_link_makes_an_account_the_agents_and_leaves_no_trace(
     assert ana.get(f"/api/v1{OWN}", fresh=1)["account"]["telegramId"] == str(person)
     open_link(desk, new_person(desk), url, "expired or was already used")
     assert desk.exported() == []
-    assert BotApi(desk.cluster[1].url, desk.token).call("getUpdates") == []
+    assert BotApi(desk.cluster[1].url + PROGRAM_PATH, desk.token).call("getUpdates") == []
     secret = url.rpartition("-")[2]
     assert not on_disk(desk.cluster, {"text": secret.encode(), "bytes": bytes.fromhex(secret)})
 

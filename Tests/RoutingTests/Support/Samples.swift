@@ -126,7 +126,7 @@ enum Samples {
             [.undelivered(.dismiss(OutboxID(160), by: AgentID(2)))],
             seenConditions, adSpend,
             [.profile(.purge([SessionID(40)])), menuAnswer, menuWithChoices],
-            customerImport, customerActions,
+            customerImport, customerActions, staffAccounts,
             formattedTexts, authoredUpdates,
             [.conversions(.resend(ConversionDestinationID(9), sequence: 3, by: AgentID(2)))],
             [
