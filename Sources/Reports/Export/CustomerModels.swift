@@ -218,7 +218,8 @@ extension API.CustomerData.OneSession {
         links = session.touches.map { .init($0, piece.clicks[$0.key], in: state, zone: zone) }
         if session.hasOutcomes { outcomes = session.outcomes.map { state.view($0, in: session) } }
         if session.chatKind == .business, !session.profile.isEmpty {
-            profile = API.Profile(of: session.chat, session.profile, in: state)
+            let chat = Chat(project: session.project, user: session.user)
+            profile = API.Profile(of: chat, session.profile, in: state)
         }
     }
 

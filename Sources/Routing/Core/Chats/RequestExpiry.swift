@@ -10,8 +10,7 @@ extension RoutingState {
     mutating func scheduleRequestExpiry(of project: ProjectID) {
         guard let slot = roomSlots[project] else { return }
         let retention = rooms[slot].project.settings.sessionRetentionMilliseconds
-        let span =
-            retention > 0 ? min(retention, Self.requestMilliseconds) : Self.requestMilliseconds
+        let span = min(retention ?? .max, Self.requestMilliseconds)
         let due = oldestRequest(of: project)?.requestedAt.adding(milliseconds: span)
         expiries.set(.chatRequest(project), due)
     }
