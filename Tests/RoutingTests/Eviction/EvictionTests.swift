@@ -74,6 +74,7 @@ extension World {
         random.hasTranslation = seed % 5 == 2
         random.archives = seed.isMultiple(of: 3)
         random.hasMenus = seed % 10 == 1
+        if seed % 10 == 3 { random.serveConnectedChats() }
         for _ in 0..<250 { random.step() }
         var (plain, evicting, dice) = (World(), World(), Dice(seed: seed))
         for (time, command) in random.log {

@@ -262,6 +262,7 @@ import Wire
         let tested = AuditLine.Act.ofLifecycle.union([
             .createdSegment, .changedSegment, .removedSegment, .exportedCustomers,
             .importedCustomers,
+            .approvedChat, .changedChat, .declinedChat, .removedChat,
             .exportedConversions, .resentConversion,
             .startedCustomerAction, .cancelledCustomerAction, .changedSubscription,
             .raisedLevel, .rotatedKey, .storedFile, .deletedFile,

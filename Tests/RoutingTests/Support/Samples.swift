@@ -95,7 +95,8 @@ enum Samples {
     }
 
     static var commands: [Command] {
-        office + accounts + configuration + traffic + desk + levels + pools + paperwork + links
+        connectedChats + office + accounts + configuration + traffic + desk + levels + pools
+            + paperwork + links
             + frontDoor + moderation + throughTokens + hooks + conditional + privacy + formatted
             + files + unreachable + whole + seen + [
                 createAgentWithKey, signInFromNetwork, .resetTime,

@@ -64,6 +64,7 @@ import Wire
                 [#"{"enabled":true,"askComment":false,"poorAtMost":1,"delaySeconds":0,"#]
                     .map { $0 + #""question":"How?","commentPrompt":"Why?","thanks":"Bye"}"# }
             case .optionalFeatures: [#"["menu"]"#, #"["customers","botProgram"]"#]
+            case .chats: [#"{"business":true}"#, #"{"business":false,"groups":true}"#]
             case .hours:
                 [#"{"zone":"UTC","week":[{"day":"mon","from":"09:00","to":"17:00"}],"#]
                     .map { $0 + #""outside":"hold"}"# }
@@ -157,7 +158,7 @@ import Wire
         for (_, settings) in try samples(of: field) { #expect(field.isInRange(in: settings)) }
         var above = defaults
         switch field.kind {
-        case .flag, .word, .assignOffline, .hours: return
+        case .flag, .word, .assignOffline, .hours, .chats: return
         case .botProgram:
             above.botProgram.idleSeconds = BotProgramSettings.Limits.idleSeconds.upperBound + 1
         case .ratings: above.ratings.poorAtMost = RatingSettings.Limits.poorAtMost.upperBound + 1
