@@ -11,14 +11,14 @@ const SPECIFIC = ['invalid', 'telegram', 'text_blocked', 'confirm_text', 'accoun
     'translation_failed'];
 
 /** The title, detail and hint of a failure in the page's language. Status 0 is the console's. */
-function describe(status, { code, title, detail, hint, moderation, reasons }) {
+function describe(status, { code, title, detail, hint, moderation, obstacle }) {
     const key = status ? `error.${code}` : `failure.${code}`;
     if (!has(`${key}.title`)) {
         const fallback = status ? t('failure.status', { status: String(status) }) : '';
         return { title: title ?? fallback, detail, hint };
     }
     if (code === 'cannot_reply') {
-        const { text, advice } = obstacleWords({ ...reasons?.[0], text: detail, advice: hint });
+        const { text, advice } = obstacleWords({ code: obstacle, text: detail, advice: hint });
         return { title: t(`${key}.title`), detail: text, hint: advice };
     }
     const isEnglish = language === 'en';
