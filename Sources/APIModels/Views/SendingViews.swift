@@ -28,7 +28,8 @@ extension API {
 extension RoutingState {
     /// Nil in a private chat and for an erased customer.
     func sendingView(of session: Session, at time: LogTime) -> API.Sending? {
-        guard session.chatKind != .bot, let address = address(of: session.chat),
+        let customer = Chat(project: session.project, user: session.user)
+        guard session.chatKind != .bot, let address = address(of: customer),
             let chat = connectedChat(address.chat)
         else { return nil }
         let found = obstacle(to: .write, address, chat, at: time)
@@ -36,7 +37,7 @@ extension RoutingState {
             canReply: found?.allowsAttempt ?? true,
             canDelete: obstacle(to: .delete, address, chat, at: time) == nil,
             obstacle: found.map { .init(code: $0.rawValue, text: $0.text, advice: $0.advice) },
-            waitsUntil: postponement(of: session.chat, after: time)?.text)
+            waitsUntil: postponement(of: customer, after: time)?.text)
         if let connection = chat.connection {
             view.account = .init(name: chat.title.string, username: chat.username.string)
             view.windowClosesAt = address.windowEnd?.text

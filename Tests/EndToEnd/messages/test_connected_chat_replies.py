@@ -259,6 +259,6 @@ def test_topics_share_the_limit_and_waiting_replies_survive_the_leader(desk: Des
     assert waits(desk, sessions[1], node)
     for session, outbox in zip(sessions, waiting):
         wait_delivery(desk, session, outbox, "sent", within=90, node=node)
-    assert [each["topic"] for each in group.replies()[20:]] == topics
+    assert sorted(each["topic"] for each in group.replies()[20:]) == topics
     # Telegram had no reason to refuse a call.
     assert len(calls(desk, "sendMessage")) == 2

@@ -100,6 +100,7 @@ struct RandomWorld {
     private mutating func randomCommand() -> Command {
         if !connectedCustomers.isEmpty, dice.once(in: 3) { return writingInConnectedChat() }
         if !connectedCustomers.isEmpty, dice.once(in: 12) { return changingConnectedChat() }
+        if !connectedCustomers.isEmpty, dice.once(in: 20) { return reportingOnSending() }
         if hasPhones, dice.once(in: 3) { return usingPhone() }
         if hasTranslation, dice.once(in: 3) { return translating() }
         if hasMenus, dice.once(in: 2) { return usingMenu() }

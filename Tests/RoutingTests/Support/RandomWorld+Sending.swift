@@ -1,0 +1,15 @@
+@testable import Routing
+@testable import RoutingModel
+
+extension RandomWorld {
+    /// A report of the sender about a customer in a connected chat.
+    mutating func reportingOnSending() -> Command {
+        let chat = dice.pick(
+            world.state.connectedChats(in: projects[0]).map(\.id) + [ConnectedChatID(1)])
+        guard !dice.once(in: 8) else { return .sending(.removed(from: chat)) }
+        let ids = world.state.customers(of: chat).flatMap {
+            world.state.outbox(of: Chat(project: projects[0], user: $0)).map(\.id)
+        }
+        return .sending(.postpone(ids, until: world.time.adding(milliseconds: 3_000)))
+    }
+}
