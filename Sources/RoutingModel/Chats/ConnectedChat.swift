@@ -71,9 +71,6 @@ public struct ConnectedChat: Hashable, Sendable {
     public package(set) var membership = GroupMembership.member
     /// A group's chat ID before it became a supergroup.
     public package(set) var formerTelegramID: Int64?
-    /// The log index of that upgrade, or 0. Telegram's message numbers in earlier history items
-    /// belong to the former chat.
-    public package(set) var migratedIndex: Int64 = 0
     /// The time of that upgrade.
     public package(set) var migratedAt: LogTime?
     /// The update that last changed the title, the username or `isForum`.
@@ -109,7 +106,7 @@ extension ConnectedChat {
         .init(3, \.status, default: .requested), .init(4, \.options, default: ChatOptions()),
         .init(5, \.connection), .init(6, \.formerConnectionID, default: ""), .init(7, \.addedBy),
         .init(8, \.isForum, default: false), .init(9, \.membership, default: .member),
-        .init(10, \.formerTelegramID), .init(11, \.migratedIndex, default: 0),
+        .init(10, \.formerTelegramID),
         .init(14, \.migratedAt),
         .init(12, \.descriptionUpdate, default: 0), .init(13, \.standingUpdate, default: 0),
     ])

@@ -4,7 +4,6 @@ import pytest
 from command import admin_json
 from connected_chats import business_account, client_group, enable_chats, new_person
 from desk import Desk
-from driver.waiting import wait_until
 
 
 @pytest.fixture(scope="module")
@@ -121,6 +120,6 @@ def test_a_managers_console_learns_of_a_request(desk):
     enable_chats(desk)
     feed = desk.open_console("Ana")
     client_group(desk, approve=False, enable=False)
-    wait_until("the console is told", lambda: any(
-        message["type"] == "project" and message["project"].get("chatRequests") == 1
-        for message in feed.messages))
+    told = feed.wait_for(
+        "the console is told", lambda event: "chatRequests" in event.get("project", {}))
+    assert (told["type"], told["project"]["chatRequests"]) == ("project", 1)

@@ -83,6 +83,7 @@ import Wire
             random.commit(.raiseLevel(to: .newest))
             if batch == 2 { random.allowPhones() }
             random.world.time = random.world.time.adding(milliseconds: Self.ahead)
+            if batch == 3, seed.isMultiple(of: 5) { random.serveConnectedChats() }
             for _ in 0..<120 { random.step() }
             try reset(&random.world)
             var expiries = random.world.state.expiries

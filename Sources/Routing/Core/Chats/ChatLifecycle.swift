@@ -67,7 +67,7 @@ extension RoutingState {
         guard chat.formerTelegramID == nil, twin?.formerTelegramID == nil else {
             return .done(id: chat.id.rawValue)
         }
-        (chat.telegramID, chat.formerTelegramID, chat.migratedIndex) = (new, old, now.index)
+        (chat.telegramID, chat.formerTelegramID) = (new, old)
         chat.migratedAt = now.time
         if let twin { absorb(twin, into: &chat) }
         store(chat)
