@@ -58,7 +58,7 @@ extension API {
 
         /// The checked ID.
         package func customer() throws(Problem) -> TelegramID {
-            guard let user = Int64(typed: telegramId).map(TelegramID.init), user.isOfTelegram,
+            guard let user = Int64(typed: telegramId).map({ TelegramID($0) }), user.isOfTelegram,
                 !user.isOfConnectedChat
             else {
                 throw .invalidField("telegramId", .format, "must be a Telegram user ID.")

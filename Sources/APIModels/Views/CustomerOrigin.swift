@@ -61,7 +61,7 @@ extension RoutingState {
     /// The same for a session, which keeps its kind when its customer is erased.
     package func origin(of session: Session) -> API.CustomerOrigin {
         guard session.chatKind != .bot else { return API.CustomerOrigin(session.user) }
-        var origin = origin(of: session.chat)
+        var origin = origin(of: Chat(project: session.project, user: session.user))
         if origin.chat == nil { origin.telegramId = nil }
         origin.kind = session.chatKind
         return origin

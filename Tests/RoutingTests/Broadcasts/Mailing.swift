@@ -77,7 +77,7 @@ struct Mailing {
     }
 
     @discardableResult mutating func queue(_ users: Int64...) -> Outcome {
-        apply(.queue(id, from: broadcast.progress.next, users.map(TelegramID.init)))
+        apply(.queue(id, from: broadcast.progress.next, users.map { TelegramID($0) }))
     }
 
     /// Begins the call for a customer's next message.

@@ -94,6 +94,24 @@ import Wire
         #expect(m.world.state.unsubscriber(of: chat) == nil)
     }
 
+    @Test(arguments: kinds)
+    func `An outcome is recorded, but no conversion`(kind: ChatKind) {
+        var world = World.newest
+        let ana = world.agent("ana", isAdmin: true)
+        let project = world.project([ana])
+        let types = OutcomeTypes([.init(key: "lead", name: "Lead", kind: .lead)])
+        world.done(.outcomes(.setTypes(project, by: nil, types)))
+        let settings = ConversionSettings(
+            name: "tracker", kind: .postback, events: [ConversionRule(.outcome("lead"), name: "e")])
+        let tracker = ConversionDestinationID(
+            world.done(.conversions(.create(project, by: nil, settings, sealedSecret: [1]))))
+        let client = Client(kind, in: project, &world)
+        for (id, queued) in [(client.write(7, &world).id, 0), (world.write(project, user: 7), 1)] {
+            world.done(.outcomes(.record(id, by: ana, OutcomeEntry("lead"))))
+            #expect(world.state.conversionCount(for: tracker) == queued)
+        }
+    }
+
     @Test func `A chat's tags route every topic, unless the topic's own tags do`() throws {
         var world = World.newest
         let agents = ["ana", "ben", "eva"].map { world.agent($0) }

@@ -21,7 +21,7 @@ extension RoutingState {
     /// The customer whose latest session is this evicted one. Reads the project's whole index.
     public func customer(withLatestEvicted id: SessionID) -> TelegramID? {
         guard let project = sessions.evicted.stub(of: id)?.project else { return nil }
-        return sessions.evicted[.latest(project)].keys(of: id.rawValue).first.map(TelegramID.init)
+        return sessions.evicted[.latest(project)].keys(of: id.rawValue).first.map { TelegramID($0) }
     }
 
     /// The project of an evicted session.

@@ -37,7 +37,7 @@ struct StaffHandlers: Handlers {
             let project = try call.managedProject().id
             let user = try call.customer
             // A stranger's ID must not enter the log.
-            guard try state.colleague(user, of: project) != nil || call.earlierOutcome != nil else {
+            if state.colleague(user, of: project) == nil, try call.earlierOutcome == nil {
                 throw .notFound
             }
             call.perform(.staff(.removeColleague(user, of: project, by: call.caller.agent)))

@@ -47,14 +47,12 @@ struct AccountLinking {
     }
 
     private static let linked = Localized(
-        "Your Telegram account is now linked. In client groups, your messages count as answers "
-            + "from this agent:",
+        "This account is now linked. Your messages in client groups count as this agent's:",
         [.init("zh", "您的 Telegram 账号已关联。您在客户群组中发送的消息将计为以下客服的回复：")])
     private static let invalid = Localized(
         "This link has expired or was already used. Create a new one on your account page.",
         [.init("zh", "此链接已过期或已被使用。请在账户页面重新生成。")])
     private static let taken = Localized(
-        "This Telegram account is linked to another agent. Unlink it there, or ask an "
-            + "administrator to, then open the link again.",
-        [.init("zh", "此 Telegram 账号已关联其他客服。请先解除关联（或请管理员解除），再重新打开链接。")])
+        "This account is linked to another agent. Unlink it there, then open the link again.",
+        [.init("zh", "此 Telegram 账号已关联其他客服。请先解除关联，再重新打开链接。")])
 }

@@ -214,11 +214,13 @@ struct StatisticsTables: ReportAggregate {
 
     /// The parts of a project that have facts.
     func parts(of project: ProjectID, _ kinds: [ChatKind]) throws(StorageError) -> [Part] {
-        try kinds.map { Part(project, $0) }.filter { part throws(StorageError) in
+        var found: [Part] = []
+        for part in kinds.map({ Part(project, $0) }) {
             defer { getFacts.reset() }
             getFacts.bind([part.rawValue, .min, .max])
-            return try getFacts.step()
+            if try getFacts.step() { found.append(part) }
         }
+        return found
     }
 
     /// Adds up the facts in a range, by agent ID or under `wholeProject`.
