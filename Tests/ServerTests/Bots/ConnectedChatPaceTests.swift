@@ -6,7 +6,8 @@ import Testing
 @Suite struct ConnectedChatPaceTests {
     private typealias Limits = ConnectedChatPace.Limits
     private let second: Int64 = 1_000_000_000
-    private let (group, other) = (ConnectedChatID(1), ConnectedChatID(2))
+    private let group = ConnectedChatID(1)
+    private let other = ConnectedChatID(2)
 
     @Test func `no minute has more than 20 messages, and none is a second after another`() {
         var (pace, now, times) = (ConnectedChatPace(), Int64(0), [Int64]())
