@@ -289,7 +289,7 @@ package final class FileSender: Job {
         // Telegram does not group documents with other kinds, so an album changes as a whole.
         let asDocuments = held[file.key]?.isRejectedAsPhoto == true
         var items = zip(files, messages).map { BotUpload.Item($0, of: $1, asDocument: asDocuments) }
-        // Only the first file is signed, because Telegram shows an album's caption only if no other file has one.
+        // Only the first file is signed, because a second caption would hide the album's.
         (items[0].caption, items[0].entities) = (addressed.content.text, addressed.entities)
         let hasPhoto = items.contains { $0.kind == .photo }
         let upload = addressed.upload(items)

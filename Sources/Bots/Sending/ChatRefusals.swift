@@ -8,7 +8,7 @@ import Wire
 /// what it says about the chat. A report that is lost is made again after the next refusal. Loop's
 /// thread only.
 struct ChatRefusals {
-    /// Calls after which a message fails although the group's upgrade or a reconnection is to blame.
+    /// Calls after which an upgrade or a reconnection no longer leads to another one.
     static let mostAttempts: UInt32 = 20
 
     unowned let node: any BotContext

@@ -20,8 +20,8 @@ public struct FormattedText: Hashable, Sendable {
             entities.map { TextEntity($0.kind, $0.offset + shift, $0.length, value: $0.value) })
     }
 
-    /// The text below a name in bold. It stays unsigned if it would then have more than `limit` code
-    /// points, because cutting it would lose the agent's words.
+    /// The text below a name in bold. It stays unsigned if it would then have more than `limit`
+    /// code points, because cutting it would lose the agent's words.
     package func signed(by name: Text, limit: Int) -> FormattedText {
         var signed = preceded(by: text.isEmpty ? name : Text(name.utf8 + [UInt8(ascii: "\n")]))
         guard !name.isEmpty, signed.text.utf8.count(where: { $0 & 0xc0 != 0x80 }) <= limit else {

@@ -28,7 +28,7 @@ public enum ReplyObstacle: String, Error, Hashable, Sendable, CaseIterable {
     /// The message to edit or delete is older than the group's upgrade to a supergroup.
     case groupUpgraded
 
-    /// Whether a message may be tried anyway, because Telegram does not announce the obstacle's end.
+    /// Whether a message may be tried anyway, because Telegram does not announce its end.
     public var allowsAttempt: Bool { self == .paused || self == .cannotWrite }
 
     /// The reason of a refused command, and the beginning of a failed message's reason. These

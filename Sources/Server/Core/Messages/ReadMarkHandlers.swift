@@ -13,7 +13,7 @@ struct ReadMarkHandlers: Handlers {
         routes.api(.post, "/sessions/*/read", scope: .sessions, markRead)
     }
 
-    /// Marks the customer's last message as read, if the account allows it. Failures are not reported.
+    /// Marks the customer's last message as read, if the account allows it.
     private func markRead(_ call: APICall) throws(Problem) {
         let id = try call.visibleSession()
         guard let session = state.session(id), session.owner == call.caller.agent else {
