@@ -44,16 +44,27 @@ struct AddressedMessage {
                 topic: topic, markup: markup)
         case .edit(let target):
             .editMessageText(
-                chat: recipient, message: target.messageID, text: content.text, entities: entities)
+                chat: recipient, message: number(of: target), text: content.text, entities: entities
+            )
         case .editCaption(let target):
             .editMessageCaption(
-                chat: recipient, message: target.messageID, caption: content.text,
+                chat: recipient, message: number(of: target), caption: content.text,
                 entities: entities)
         case .delete(let target):
             destination.connection.map {
-                .deleteBusinessMessage(connection: $0, message: target.messageID)
-            } ?? .deleteMessage(chat: recipient, message: target.messageID)
+                .deleteBusinessMessage(connection: $0, message: number(of: target))
+            } ?? .deleteMessage(chat: recipient, message: number(of: target))
         }
+    }
+
+    /// Telegram's number of a message. A destination is refused for one from before an upgrade.
+    private func number(of target: SentMessage) -> Int64 {
+        MessageNumber.atTelegram(target.messageID, inChat: destination.chatID) ?? 0
+    }
+
+    /// The stored form of the number that Telegram gave a message of this call.
+    func stored(_ number: Int64) -> Int64 {
+        MessageNumber.stored(number, inChat: destination.chatID)
     }
 
     /// The call that uploads these files.

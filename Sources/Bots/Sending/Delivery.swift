@@ -277,7 +277,7 @@ package final class Delivery: Job {
             let isKept = scheduler.broadcasts.review(answer, to: message)
             return switch answer {
             case .failed(let failure) where isKept: retry(after: 0, failure.description)
-            case .ok(let result): done(message, result, sent)
+            case .ok(let result): done(message, to: addressed, result, sent)
             case .retryAfter(let seconds, let reason):
                 held(message, seconds: Int64(seconds), reason)
             case .failed(let failure)
@@ -331,9 +331,10 @@ package final class Delivery: Job {
         return .retry(notBefore: until, reason: reason)
     }
 
-    private func done(_ message: OutboxMessage, _ result: JSONValue, _ sent: [OutboxID])
-        -> DeliveryResult
-    {
+    private func done(
+        _ message: OutboxMessage, to addressed: AddressedMessage, _ result: JSONValue,
+        _ sent: [OutboxID]
+    ) -> DeliveryResult {
         topicless.remove(message.id)
         unformatted.remove(message.id)
         if sent.count > 1 {
@@ -341,16 +342,16 @@ package final class Delivery: Job {
                 zip(sent, result.elements ?? []).compactMap { id, each in
                     guard let media = SentMedia(each) else { return nil }
                     let file = SentFile(fileID: media.fileID, thumbnailID: media.thumbnailID)
-                    return Album.SentPart(id, messageID: media.messageID, file)
+                    return Album.SentPart(id, messageID: addressed.stored(media.messageID), file)
                 })
         }
         let hasPicture = message.picture != nil && (message.isDocument || result["photo"] != nil)
         if message.file != nil || hasPicture, let media = SentMedia(result) {
             return .sentFile(
-                messageID: media.messageID,
+                messageID: addressed.stored(media.messageID),
                 SentFile(fileID: media.fileID, thumbnailID: media.thumbnailID))
         }
-        let id = message.act.target?.messageID ?? result["message_id"]?.int ?? 0
+        let id = message.act.target?.messageID ?? addressed.stored(result["message_id"]?.int ?? 0)
         return .sent(messageID: id)
     }
 

@@ -71,8 +71,6 @@ public struct ConnectedChat: Hashable, Sendable {
     public package(set) var membership = GroupMembership.member
     /// A group's chat ID before it became a supergroup.
     public package(set) var formerTelegramID: Int64?
-    /// The time of that upgrade.
-    public package(set) var migratedAt: LogTime?
     /// The update that last changed the title, the username or `isForum`.
     package var descriptionUpdate: Int64 = 0
     /// The update that last reported the connection or the membership.
@@ -107,7 +105,6 @@ extension ConnectedChat {
         .init(5, \.connection), .init(6, \.formerConnectionID, default: ""), .init(7, \.addedBy),
         .init(8, \.isForum, default: false), .init(9, \.membership, default: .member),
         .init(10, \.formerTelegramID),
-        .init(14, \.migratedAt),
         .init(12, \.descriptionUpdate, default: 0), .init(13, \.standingUpdate, default: 0),
     ])
 

@@ -18,6 +18,11 @@ public enum MessageNumber {
         guard stored > basicGroupOffset else { return stored }
         return basicGroupIDs.contains(chatID) ? stored - basicGroupOffset : nil
     }
+
+    /// Only whether a stored number is a basic group's, for which an edit can be refused.
+    static func forJournal(_ stored: Int64) -> Int64 {
+        stored > basicGroupOffset ? basicGroupOffset + 1 : 0
+    }
 }
 
 extension InboundMessage {

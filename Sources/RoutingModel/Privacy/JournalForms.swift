@@ -216,7 +216,7 @@ extension OutboxMessage.Act {
 extension SentMessage {
     /// Without Telegram's number.
     package var forJournal: SentMessage {
-        SentMessage(ordinal: ordinal, messageID: 0, at: at)
+        SentMessage(ordinal: ordinal, messageID: MessageNumber.forJournal(messageID), at: at)
     }
 }
 

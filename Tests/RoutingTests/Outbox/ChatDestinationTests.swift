@@ -153,14 +153,15 @@ private struct Team {
 
     @Test func `after an upgrade no call names a message of the former group`() throws {
         var team = Team(.group)
-        let old = SentMessage(ordinal: 0, messageID: 5, at: team.world.time)
+        let number = MessageNumber.stored(5, inChat: Team.groupID)
+        let old = SentMessage(ordinal: 0, messageID: number, at: team.world.time)
         let reply = team.reply(quoting: old)
         let edit = Command.revise(team.session, by: team.ana, old, .text("x", []), nil)
         let queued = OutboxID(team.world.done(edit))
         #expect(try team.destination(reply).get().quote == 5)
-        team.world.done(.chat(.migrate(team.project, from: Team.groupID, to: -100_055)))
+        team.world.done(.chat(.migrate(team.project, from: Team.groupID, to: -1_000_000_000_055)))
         let found = try team.destination(reply).get()
-        #expect(found.chatID == -100_055 && found.quote == nil)
+        #expect(found.chatID == -1_000_000_000_055 && found.quote == nil)
         #expect(team.destination(queued) == .failure(.groupUpgraded))
         #expect(team.world.apply(edit) == .refused(.invalid(ReplyObstacle.groupUpgraded.reason)))
         team.world.pass(milliseconds: 1)

@@ -68,7 +68,6 @@ extension RoutingState {
             return .done(id: chat.id.rawValue)
         }
         (chat.telegramID, chat.formerTelegramID) = (new, old)
-        chat.migratedAt = now.time
         if let twin { absorb(twin, into: &chat) }
         store(chat)
         return .done(id: chat.id.rawValue)

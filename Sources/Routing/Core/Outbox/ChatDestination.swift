@@ -51,7 +51,9 @@ extension RoutingState {
         if let target = message.act.target, chat.isOfFormerGroup(target) {
             return .failure(.groupUpgraded)
         }
-        if let quoted = message.replyTo, chat.isOfFormerGroup(quoted) { destination.quote = nil }
+        destination.quote = destination.quote.flatMap {
+            MessageNumber.atTelegram($0, inChat: chat.telegramID)
+        }
         if chat.options.signsReplies { destination.signature = agent(message.agent)?.name }
         return .success(destination)
     }
@@ -134,8 +136,8 @@ extension ChatAddress {
 }
 
 extension ConnectedChat {
-    /// Whether a message's ID may be from before the upgrade, and so name another message now.
+    /// Whether a message is from before the upgrade, so that its ID names another message now.
     fileprivate func isOfFormerGroup(_ message: SentMessage) -> Bool {
-        migratedAt.map { message.at <= $0 } ?? false
+        MessageNumber.atTelegram(message.messageID, inChat: telegramID) == nil
     }
 }
