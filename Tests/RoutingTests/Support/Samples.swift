@@ -103,6 +103,16 @@ enum Samples {
             ] + newer
     }
 
+    private static var personErasure: [Command] {
+        let item = HistoryItem(
+            index: 41, at: LogTime(milliseconds: 1_800_000_000_000),
+            what: .remarked(by: AgentID(2), text: ""))
+        return [
+            .erasure(.eraseChat(TelegramID(5), of: ProjectID(8), within: ErasureID(90))),
+            .erasure(.redactSession(ErasureID(90), SessionID(40), [RedactedItem(item, at: 2)])),
+        ]
+    }
+
     private static var eviction: [Command] {
         let rows = [EvictedSession(SessionID(9), row: [1, 2], tags: [3])]
         let chat = Chat(project: ProjectID(8), user: TelegramID(7))
@@ -134,6 +144,7 @@ enum Samples {
                 .sending(.postpone([OutboxID(160)], until: LogTime(milliseconds: 4))),
                 .sending(.removed(from: ConnectedChatID(9))),
             ],
+            personErasure,
         ]
         return parts.flatMap { $0 }
     }
