@@ -1,7 +1,8 @@
 """Deleted and discarded customer data is in no byte of any node's files, nor in a new backup.
 
-A feature that stores a new kind of customer data adds one row to `STORED`, which
-test_customer_tables.py uses too. A feature that drops an update adds one to `DISCARDED`.
+A feature that stores a new kind of customer data adds one row to `STORED`, or to `IN_CHATS` for
+Business chats and groups. test_customer_tables.py uses both too. A feature that drops an update
+adds one to `DISCARDED`.
 """
 
 import concurrent.futures
@@ -9,10 +10,12 @@ import random
 import time
 
 import pytest
+from connected_chats import business_account, client_group, forum, new_person
 from desk import Desk, new_update_id
 from driver import outcomes, telegram
 from driver.api import request
 from driver.bot_api import PROGRAM_PATH, BotApi
+from driver.chats import BusinessAccount, Group, set_name
 from driver.translation import FakeTranslator
 from driver.waiting import wait_until
 from markers import assert_removed, in_backups, new_marker, on_disk, user_bytes
@@ -89,11 +92,35 @@ class Customer:
         reply = self.wait_sent("the reply is sent", newest)
         return f"/api/v1/sessions/{session}/messages/{reply['ordinal']}"
 
-    def complete(self):
-        session = self.session()
+    def complete(self, session=None):
+        session = session or self.session()
         if session["state"] != "completed":
             self.desk.admin.post(
                 f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+
+
+class Member(Customer):
+    """A person who can also write to two Business accounts, and in a forum with another member."""
+
+    def __init__(self, desk):
+        super().__init__(desk)
+        self.account, self.second_account = business_account(desk), business_account(desk)
+        self.group, self.other = forum(desk), new_person(desk, "Bob")
+        self.topic = self.group.create_topic("Billing")
+
+    def is_named(self, name="Ada", username=""):
+        set_name(self.desk.standin, self.user, name, username)
+
+    def writes(self, text=None, **content):
+        return self.group.write(self.user, text, **content)
+
+    def is_forwarded(self, text, **origin):
+        self.group.write(self.other, text, fields={"forward_origin": {"date": 1, **origin}})
+
+    def complete_chats(self):
+        for session in (self.account.session(self.user), self.second_account.session(self.user),
+                        self.group.session(), self.group.session(self.topic)):
+            self.complete(session)
 
 
 def edited_reply(customer, marker):
@@ -282,6 +309,104 @@ STORED = {
 }
 
 
+def business_name(member, marker):
+    member.is_named(marker)
+    member.second_account.customer_writes(member.user, "Hi")
+
+
+def business_field(member, marker):
+    admin, number = member.desk.admin, member.account.session(member.user)["customer"]["id"]
+    admin.put(f"{member.project}/customer-schema", {"fields": [{"key": "crm", "type": "text"}]})
+    admin.patch(f"{member.project}/customers/{number}/profile", {"fields": {"crm": marker}})
+
+
+def hidden_forward(member, marker):
+    member.is_named(marker)
+    member.writes("Hi")
+    member.is_forwarded(f"By {marker}", type="hidden_user", sender_user_name=marker)
+
+
+def mention(member, marker):
+    member.is_named(username=marker)
+    member.writes("Hi")
+    member.group.write(member.other, f"Ask @{marker}")
+
+
+def forward(member, marker):
+    member.writes(marker)
+    member.is_forwarded(marker, type="user", sender_user=member.person())
+
+
+def group_translation(member, marker):
+    desk, service = member.desk, FakeTranslator(member.desk.standin)
+    desk.admin.put(f"{member.project}/translation", service.settings())
+    member.writes("Guten Tag")
+    session = member.group.session()["id"]
+    last = [item for item in desk.admin.history(session) if item["kind"] == "message"][-1]
+    service.fault(text=marker)
+    desk.admin.post(f"/api/v1/sessions/{session}/translations",
+                    {"languages": ["zh"], "ordinals": [last["ordinal"]]})
+
+
+def invitation(member, marker):
+    member.is_named(marker)
+    Group(member.desk.standin, member.desk.bot, "Unapproved", member.user,
+          deliver=member.group.relay).add_bot()
+
+
+def own_account(member, marker):
+    member.is_named(marker)
+    BusinessAccount(
+        member.desk.standin, member.desk.bot, member.user, member.account.relay).connect()
+
+
+# Each row puts a marker into one kind of a `Member`'s data. The rows run in order.
+IN_CHATS = {
+    "Business message": lambda c, m: c.account.customer_writes(c.user, m),
+    "Business file": lambda c, m: c.account.customer_writes(c.user, kind="document", file_name=m),
+    "owner's answer": lambda c, m: c.account.owner_writes(c.user, m),
+    "name at another account": business_name,
+    "Business profile": business_field,
+    "group message": lambda c, m: c.writes(m),
+    "group edit": lambda c, m: c.group.edit(c.writes("A typo"), m),
+    "group file": lambda c, m: c.writes(kind="document", file_name=m),
+    "another member's quote": lambda c, m: c.group.write(
+        c.other, "I agree", reply_to=c.writes(m), quote=m),
+    "another member's forward": forward,
+    "author's name, and a forward under it": hidden_forward,
+    "author's username, and a mention": mention,
+    "translation in a group": group_translation,
+    "preview of a topic": lambda c, m: c.writes(m, topic=c.topic),
+    "who added the bot": invitation,
+    "request of their own account": own_account,
+}
+
+
+def in_unapproved_group(customer, marker, declined=False):
+    group = client_group(customer.desk, approve=declined)
+    if declined:
+        customer.desk.admin.post(f"{group.path}/decline", {})
+    set_name(customer.desk.standin, customer.user, marker, marker)
+    group.edit(group.write(customer.user, marker), f"{marker}!")
+    assert group.listed()["status"] == ("declined" if declined else "requested")
+
+
+def to_unapproved_account(customer, marker):
+    account = business_account(customer.desk, approve=False)
+    set_name(customer.desk.standin, customer.user, marker, marker)
+    account.delete(customer.user, account.customer_writes(customer.user, marker))
+    account.owner_writes(customer.user, marker)
+    assert account.listed()["status"] == "requested"
+
+
+def from_blocked_member(customer, marker):
+    group, blocked = client_group(customer.desk), new_person(customer.desk, marker)
+    customer.desk.admin.post(f"{customer.project}/customers/{blocked}/block", {"blocked": True})
+    customer.desk.wait_known()
+    group.write(blocked, marker)
+    assert group.session() is None
+
+
 def to_archived(customer, marker, delete=False):
     desk = Desk(customer.desk.cluster, customer.desk.standin, ["Ana"])
     customer = Customer(desk)
@@ -318,6 +443,10 @@ DISCARDED = {
     "unsupported update": lambda c, m: c.update("inline_query", {"from": c.person(), "query": m}),
     "archived project": to_archived,
     "deleted project": lambda c, m: to_archived(c, m, delete=True),
+    "unapproved group": in_unapproved_group,
+    "declined group": lambda c, m: in_unapproved_group(c, m, declined=True),
+    "unapproved Business account": to_unapproved_account,
+    "blocked member of a group": from_blocked_member,
 }
 
 
@@ -336,6 +465,17 @@ def assert_stored(cluster, markers):
     """Proves that the search can see each marker."""
     cluster.settle()
     assert {line.rpartition(" in ")[0] for line in on_disk(cluster, markers)} == set(markers)
+
+
+def evicted(node):
+    text = request(f"http://{node.operations}", "GET", "/metrics").body.decode()
+    [line] = [line for line in text.splitlines() if line.startswith("roundhouse_sessions_evicted")]
+    return int(line.split()[1])
+
+
+def wait_evicted(cluster, count):
+    cluster.advance_until(f"{count} sessions are evicted", lambda: all(
+        evicted(node) == count for node in cluster.nodes), within=30)
 
 
 def erase(customer):
@@ -390,6 +530,76 @@ def test_every_kind_of_customer_data_leaves_every_file(new_cluster, standin, rem
     restart(cluster, 2, 3)
     assert_removed(cluster, markers)
     assert len(in_backups(cluster, kept)) == 3
+
+
+@pytest.mark.parametrize("remove", [erase, expire])
+def test_data_of_business_chats_and_groups_leaves_every_file(new_cluster, standin, remove):
+    changes = {"limits": {**AT_ONCE["limits"], "evictionSeconds": 1},
+               "hooks": {"allowPrivate": True}}
+    cluster = new_cluster(nodes=3, telegram=standin.url, changes=changes)
+    desk = make_desk(cluster, standin)
+    member, kept = Member(desk), {"another member's message": new_marker()}
+    markers = {name: new_marker() for name in IN_CHATS}
+    for name, plant in IN_CHATS.items():
+        plant(member, markers[name])
+    member.group.write(member.other, kept["another member's message"])
+    assert_stored(cluster, markers)
+    if remove is erase:
+        markers["user ID"] = user_bytes(member.user)
+        member.complete(member.group.session(member.topic))
+        member.complete(member.second_account.session(member.user))
+        wait_evicted(cluster, 2)
+    else:
+        member.complete_chats()
+
+    # One node misses the removal, and another crashes in the middle of it.
+    cluster.wait_level()
+    cluster[3].kill()
+    next_leader(cluster)
+    remove(member)
+    cluster[2].kill()
+    restart(cluster, 2, 3)
+    assert_removed(cluster, markers)
+    if remove is erase:
+        assert member.group.session()["state"] != "completed"
+        assert len(desk.admin.get(f"/api/v1/search?text={kept.popitem()[1]}")["items"]) == 1
+        [erasure] = desk.admin.get(f"{member.project}/erasures")["items"]
+        assert erasure["sessions"] == 2
+    else:
+        assert [chat["customers"] for chat in desk.admin.get(f"{member.project}/chats")["items"]
+                ] == [0, 0, 0]
+
+
+def test_an_owner_a_colleague_and_a_whole_group_can_be_erased(new_cluster, standin):
+    cluster = new_cluster(nodes=1, telegram=standin.url, changes=AT_ONCE)
+    desk = make_desk(cluster, standin)
+    member, author = Member(desk), Customer(desk)
+    markers = {name: new_marker() for name in ("owner", "colleague", "author", "topic")}
+    member.account.customer_writes(member.user, "A question")
+    set_name(standin, member.account.owner, markers["owner"])
+    member.account.connect()
+    member.account.owner_writes(member.user, markers["owner"])
+    member.group.write(author.user, markers["author"])
+    desk.admin.put(f"{member.project}/colleagues/{member.other}", {"name": markers["colleague"]})
+    member.group.write(member.other, markers["colleague"])
+    member.writes(markers["topic"], topic=member.topic)
+    assert_stored(cluster, markers)
+
+    [session] = desk.admin.get(author.path)["sessions"]
+    assert (session["kind"], session["isPartial"]) == ("group", True)
+    assert [item["text"] for item in session["items"]] == [markers["author"]]
+    number = member.account.session(member.user)["customer"]["id"]
+    assert desk.admin.get(f"{member.project}/customers/{number}")["user"] == str(member.user)
+    for method in ("GET", "DELETE"):
+        assert desk.admin.attempt(method, Customer(desk).path).status == 404
+
+    topic = member.group.session(member.topic)["customer"]["id"]
+    for user in (member.account.owner, member.other, author.user, topic):
+        assert desk.admin.attempt("DELETE", f"{member.project}/customers/{user}").status == 202
+    assert_removed(cluster, {**markers, "author's ID": user_bytes(author.user)})
+    assert desk.admin.get(member.account.path)["status"] == "declined"
+    assert "A question" in str(desk.admin.get(member.path))
+    assert desk.admin.attempt("GET", author.path).status == 404
 
 
 def test_discarded_updates_are_never_stored(new_cluster, standin):

@@ -1,7 +1,7 @@
 """Every table with customer data is covered by export, erasure and retention.
 
 The tables come from `RowTable.definition` and the features. One customer leaves every kind of data
-in `STORED`, and the test reads the rows that this adds to each table.
+in `STORED` and `IN_CHATS`, and the test reads the rows that this adds to each table.
 """
 
 import contextlib
@@ -15,16 +15,20 @@ from driver.api import request
 from driver.waiting import wait_until
 from hook_receiver import Receiver
 from markers import back_up, new_marker, search, user_bytes
-from test_customer_data import AT_ONCE, STORED, Customer, erase, expire, make_desk
+from test_customer_data import AT_ONCE, IN_CHATS, STORED, Member, erase, expire, make_desk
 
 SOURCES = pathlib.Path(__file__).resolve().parents[3] / "Sources"
 # The kinds of data that the export leaves out, as docs/openapi.yaml states.
 NOT_EXPORTED = {"private note", "file ID"}
 # How the export shows the tables whose rows have no text to put a marker in.
 WITHOUT_TEXT = {"unsubscribed": lambda export: export["isUnsubscribed"],
-                "customer": lambda export: export["isBarred"]}
-# A block or an unsubscribe lasts until it is lifted, as docs/operating/privacy.md states.
-KEPT_BY_RETENTION = {"unsubscribed", "customer"}
+                "customer": lambda export: export["isBarred"],
+                "chatCustomer": lambda export: any(
+                    session["kind"] == "business" for session in export["sessions"])}
+# After the erasure, this one still has the rows of the group.
+SHARED = {"chatCustomer"}
+# These last until a manager removes them, as docs/operating/privacy.md states.
+KEPT_BY_RETENTION = {"unsubscribed", "customer", "colleague"}
 # These have rows only after an eviction; test_eviction.py, test_damaged_sessions.py and
 # EvictedRecipientTests.swift cover them.
 EVICTED = {"evictedSession", "evictedTags", "evictedByCustomer", "evictedResults", "parkedUpdate"}
@@ -55,10 +59,10 @@ class Scenario:
     def __init__(self, cluster, standin, receiver):
         [self.node] = cluster.nodes
         self.desk = desk = make_desk(cluster, standin)
-        self.customer = customer = Customer(desk)
+        self.customer = customer = Member(desk)
         self.faults = f"/standin/bots/{desk.bot}/faults"
-        self.markers = {
-            name: new_marker() for name in (*STORED, "tag", "unsent reply", "program's update")}
+        self.markers = {name: new_marker() for name in (
+            *STORED, *IN_CHATS, "tag", "unsent reply", "program's update", "colleague")}
         desk.admin.put(f"{customer.project}/desk", {"tags": [self.markers["tag"]]})
         # Events stay queued for as long as their receiver fails.
         receiver.answers = [500] * 1000
@@ -68,6 +72,12 @@ class Scenario:
         desk.open_console("Ana")
         self.before = {}
         self.before = self.rows()
+
+        for name, plant in IN_CHATS.items():
+            plant(customer, self.markers[name])
+        customer.complete_chats()
+        desk.admin.put(f"{customer.project}/colleagues/{customer.user}",
+                       {"name": self.markers["colleague"]})
 
         customer.opens_chat()
         customer.sends(text="Hello")
@@ -157,7 +167,7 @@ def test_the_export_has_the_content_of_every_table_and_erasure_removes_it(scenar
 
     erase(scenario.customer)
     scenario.assert_nothing_remains(
-        lambda table, rows: rows if table in WITHOUT_TEXT else scenario.kinds_in(rows))
+        lambda table, rows: rows if table in set(WITHOUT_TEXT) - SHARED else scenario.kinds_in(rows))
 
 
 def test_retention_deletes_the_rows_of_every_table(scenario, standin):

@@ -9,22 +9,11 @@ from driver.waiting import wait_until
 from driver.websocket import LiveFeed
 from markers import assert_removed, back_up, new_marker, user_bytes
 from node_control import restart
-from test_customer_data import AT_ONCE, Customer, erase, expire, make_desk
+from test_customer_data import AT_ONCE, Customer, erase, evicted, expire, make_desk, wait_evicted
 
 EAGER = {"limits": {**AT_ONCE["limits"], "evictionSeconds": 1, "commandSeconds": 3}}
 # The tables of evicted sessions, their tags and their indexes.
 TABLES = range(146, 153)
-
-
-def evicted(node):
-    text = request(f"http://{node.operations}", "GET", "/metrics").body.decode()
-    [line] = [line for line in text.splitlines() if line.startswith("roundhouse_sessions_evicted")]
-    return int(line.split()[1])
-
-
-def wait_evicted(cluster, count):
-    cluster.advance_until(f"{count} sessions are evicted", lambda: all(
-        evicted(node) == count for node in cluster.nodes), within=30)
 
 
 def converse(customer, text, tag="vip"):

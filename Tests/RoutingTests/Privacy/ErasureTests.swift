@@ -7,6 +7,7 @@ import Wire
 extension World {
     /// Does what the leader's node does for erasures under way, from the rows.
     mutating func forgetErased() {
+        while let command = state.nextBusinessChatErasure { done(command) }
         while let erasure = state.erasureUnderWay {
             for id in state.sessions.sortedKeys where id.rawValue < erasure.id.rawValue {
                 let session = state.session(id)!
@@ -19,7 +20,31 @@ extension World {
                 let known = keys.compactMap(click)
                 if !known.isEmpty { done(.erasure(.forgetClicks(known.map(\.withoutVisitor)))) }
             }
+            redactSharedHistories(erasure)
             done(.erasure(.finishErasure(erasure.id)))
+        }
+    }
+
+    /// The leader's three passes over other customers' histories.
+    mutating func redactSharedHistories(_ erasure: Erasure) {
+        let shared = state.sessions.sortedKeys.filter {
+            let session = state.session($0)!
+            return session.project == erasure.project && session.chatKind != .bot
+        }
+        var redaction = HistoryRedaction(of: erasure.user!, before: erasure.id.rawValue)
+        for item in shared.flatMap(history) { redaction.learnNames(from: item) }
+        for includesOwn in [false, true] {
+            redaction.includesOwnMessages = includesOwn
+            for id in shared {
+                let items = history(id)
+                let found = items.enumerated().compactMap { place, item -> RedactedItem? in
+                    let source = item.sourceOrdinal(at: Int64(place)).map { items[Int($0)] }
+                    return redaction.redacted(item, source: source).map {
+                        RedactedItem($0, at: Int64(place))
+                    }
+                }
+                if !found.isEmpty { done(.erasure(.redactSession(erasure.id, id, found))) }
+            }
         }
     }
 
