@@ -2596,7 +2596,10 @@ paths:
       - name: user
         in: path
         required: true
-        description: The customer's Telegram user ID.
+        description: >-
+          A person's Telegram user ID or a session's `customer.id`. A person's ID, or that of one of their Business chats,
+          covers their private chat, their Business chats and what they wrote in groups. A group's or topic's covers all
+          of its authors.
         schema: {$ref: '#/components/schemas/ID'}
     get:
       operationId: exportCustomer
@@ -2641,6 +2644,8 @@ paths:
         recorded later. Event types, timestamps, agents and routing decisions are kept. Each node then removes the
         customer from its search index and routing journal. Searches and simulations keep working meanwhile. See
         docs/operating/privacy.md.
+
+        The job also erases a person's Business chats, and removes them from groups' sessions, which stay open.
 
         Returns 404 if nothing is stored about the customer, for example after an erasure. From feature level 5, a
         mention in another person's update in the bot program's backlog counts as stored. Returns 422 `invalid` while 100 erasures are
@@ -3411,7 +3416,10 @@ paths:
       - name: user
         in: path
         required: true
-        description: The customer's Telegram user ID.
+        description: >-
+          A person's Telegram user ID or a session's `customer.id`. A person's ID, or that of one of their Business chats,
+          covers their private chat, their Business chats and what they wrote in groups. A group's or topic's covers all
+          of its authors.
         schema: {$ref: '#/components/schemas/ID'}
     post:
       operationId: blockCustomer
@@ -3420,7 +3428,8 @@ paths:
       description: >-
         Blocking completes the customer's open session. Messages from a blocked customer are stored but do not open a
         session. A manager can block any customer, including one who has not written yet. The assigned agent can block
-        the customer of their session. An API token needs the `manage` scope.
+        the customer of their session. An API token needs the `manage` scope. A blocked person's messages in groups are
+        discarded. Blocking a group, or a forum's General topic, also blocks its topics.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -12722,6 +12731,27 @@ components:
             The cursor of the next page, or null on the last page. If the last session on this page was truncated, the
             next page repeats that session with its remaining items.
         profile: {$ref: '#/components/schemas/Profile', description: Absent if the customer has none.}
+        chats:
+          type: array
+          description: >-
+            The Business account that the person owns, and the requests of groups to which they added the bot. Absent if
+            there are none.
+          items:
+            type: object
+            required: [id, kind, status, name, username]
+            properties:
+              id: {$ref: '#/components/schemas/ID'}
+              kind: {type: string, enum: [business, group]}
+              status: {type: string, enum: [requested, approved, declined]}
+              name: {type: string, description: The person's name as it is stored with the chat.}
+              username: {type: string}
+        colleague:
+          type: object
+          description: Absent unless the project lists the person as a colleague.
+          required: [name, username]
+          properties:
+            name: {type: string}
+            username: {type: string}
         removedValues:
           type: array
           items: {type: string}
@@ -12736,9 +12766,16 @@ components:
           type: array
           items:
             type: object
-            required: [id, state, openedAt, completedAt, name, username, language, tags, links, items]
+            required: [id, kind, state, openedAt, completedAt, name, username, language, tags, links, items]
             properties:
               id: {$ref: '#/components/schemas/ID'}
+              kind: {type: string, enum: [private, business, group]}
+              isPartial:
+                type: boolean
+                description: >-
+                  True if the session is a group's or another customer's, and `items` has only this person's messages;
+                  otherwise absent.
+              profile: {$ref: '#/components/schemas/Profile', description: 'The profile in a Business chat, if any.'}
               state: {type: string, enum: [unassigned, assigned, completed, bot]}
               openedAt: {$ref: '#/components/schemas/Time'}
               completedAt: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
