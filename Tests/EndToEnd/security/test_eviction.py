@@ -4,7 +4,6 @@ import contextlib
 import sqlite3
 
 import pytest
-from driver.api import request
 from driver.waiting import wait_until
 from driver.websocket import LiveFeed
 from markers import assert_removed, back_up, new_marker, user_bytes

@@ -98,7 +98,7 @@ import Wire
         var shop = Shop()
         let direct = shop.world.write(shop.project, user: Self.ada.id)
         let business = shop.business(Self.ada, "one")
-        let group = try #require(shop.group(Self.ada, "two"))
+        let group = shop.group(Self.ada, "two")!
         let number = shop.register(Self.ada)
         shop.bar(number)
         #expect(shop.world.state.isBarred(person, of: shop.project))
@@ -129,7 +129,7 @@ import Wire
 
         shop.expire(sessions)
         #expect(shop.world.state.customers(of: shop.chats[.group]!) == [general, topic])
-        let later = try #require(shop.group(Self.bob, "hi", topic: 6))
+        let later = shop.group(Self.bob, "hi", topic: 6)!
         #expect(!shop.isOpen(later))
         shop.bar(general, false)
         #expect(shop.world.state.isBarred(topic, of: shop.project))
@@ -139,7 +139,7 @@ import Wire
 
     @Test func `An erasure removes an author from a group and leaves the others`() throws {
         var shop = Shop()
-        let session = try #require(shop.group(Self.ada, "secret"))
+        let session = shop.group(Self.ada, "secret")!
         shop.group(Self.bob, "I agree") { ($0.quote, $0.repliedAuthor) = ("secret", Self.ada.id) }
         for type: Text in ["user", "hidden_user"] {
             shop.group(Self.bob, "secret") {
@@ -163,9 +163,9 @@ import Wire
         try shop.world.checkRestart()
     }
 
-    @Test func `What a person writes after the request is a new customer's`() throws {
+    @Test func `What a person writes after the request is a new customer's`() {
         var shop = Shop()
-        let group = try #require(shop.group(Self.ada, "old"))
+        let group = shop.group(Self.ada, "old")!
         shop.erase(person)
         shop.group(Self.ada, "new")
         let business = shop.business(Self.ada, "new")
@@ -173,20 +173,20 @@ import Wire
         #expect(shop.texts(group) == ["", "new"] && shop.texts(business) == ["new"])
     }
 
-    @Test func `An item that still names the person is refused`() throws {
+    @Test func `An item that still names the person is refused`() {
         var shop = Shop()
-        let session = try #require(shop.group(Self.ada, "secret"))
+        let session = shop.group(Self.ada, "secret")!
         let item = RedactedItem(shop.world.history(session)[0], at: 0)
         let erasure = shop.erase(person)
         let outcome = shop.world.apply(.erasure(.redactSession(erasure, session, [item])))
         #expect(outcome == .refused(.invalid("items")))
     }
 
-    @Test func `A translation that is under way is not stored after the redaction`() throws {
+    @Test func `A translation that is under way is not stored after the redaction`() {
         var shop = Shop()
         shop.world.done(
             .translation(.configure(shop.project, by: shop.chief, .sample(), sealedKey: [7])))
-        let session = try #require(shop.group(Self.ada, "geheim"))
+        let session = shop.group(Self.ada, "geheim")!
         let request = TranslationRequest(
             session, language: "en", [.init(0, characters: 6)], seen: 0, token: 1)
         shop.world.done(.translation(.claim(request, by: shop.chief)))
@@ -235,9 +235,9 @@ import Wire
         try shop.world.checkRestart()
     }
 
-    @Test func `An export has a person's messages without what they quote from others`() throws {
+    @Test func `An export has a person's messages without what they quote from others`() {
         var shop = Shop()
-        let session = try #require(shop.group(Self.bob, "mine"))
+        let session = shop.group(Self.bob, "mine")!
         shop.group(Self.ada, "yes") { ($0.quote, $0.repliedAuthor) = ("mine", Self.bob.id) }
         let parts = shop.world.history(session).compactMap { $0.part(of: person, source: nil) }
         #expect(parts.map(\.author) == [Self.ada] && parts[0].extras?.context?.quote == "")
@@ -253,7 +253,10 @@ import Wire
         shop.world.pass(milliseconds: (retention ?? 30 * 86_400_000) - 1)
         #expect(shop.world.state.connectedChat(id) != nil)
         shop.world.pass(milliseconds: 1)
-        #expect(shop.world.state.connectedChats(in: shop.project).map(\.status) == [.approved, .approved])
+        #expect(
+            shop.world.state.connectedChats(in: shop.project).map(\.status) == [
+                .approved, .approved,
+            ])
     }
 
     @Test(arguments: [UInt64](1...4))
