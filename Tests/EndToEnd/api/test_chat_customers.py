@@ -102,7 +102,7 @@ def test_a_telegram_id_finds_its_chats(shop: Shop) -> None:
 
 def test_reports_are_split_by_kind(shop: Shop) -> None:
     def opened(**query: object) -> int:
-        return int(shop.admin.get(f"{shop.path}/numbers", fresh=1, **query)["project"]["opened"])
+        return int(shop.admin.get(f"{shop.path}/numbers", fresh=1, **query)["all"]["opened"])
 
     assert [opened(), opened(kind="private"), opened(kind="group")] == [3, 1, 1]
     series = shop.admin.send("GET", f"{shop.path}/numbers/series?kind=business&format=csv")
