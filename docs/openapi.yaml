@@ -7726,13 +7726,13 @@ components:
             - behind
             - bot_conflict
             - cancelled
+            - cannot_reply
             - chat_in_use
             - code_required
             - confirm_text
             - cross_site
             - current_password_required
             - customer_wrote
-            - cannot_reply
             - deleted
             - disk_full
             - disks_full

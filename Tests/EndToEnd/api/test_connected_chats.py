@@ -1,5 +1,7 @@
 """Requests and approvals of Business accounts and client groups, and their checkup."""
 
+import json
+
 import pytest
 from command import admin_json
 from connected_chats import business_account, client_group, enable_chats, new_person
@@ -96,7 +98,7 @@ def test_the_checkup_finds_privacy_mode_until_the_bot_is_an_administrator(desk):
     assert check()["evidence"][0]["code"] == "businessModeOff"
 
 
-def test_the_command_line_decides_and_exports_the_setting(desk, node):
+def test_the_command_line_decides_and_carries_the_setting(desk, node, tmp_path):
     group = client_group(desk, approve=False)
 
     def chat(verb, *words):
@@ -109,9 +111,12 @@ def test_the_command_line_decides_and_exports_the_setting(desk, node):
     assert [each["id"] for each in chat("list")] == [group.id]
     chat("remove", group.id)
     assert group.listed() is None
-    [exported] = [each for each in admin_json(node, "export")["projects"]
-                  if each["botUsername"] == desk.bot]
-    assert exported["chats"] == {"business": False, "groups": True}
+
+    (tmp_path / "export.json").write_text(json.dumps(admin_json(node, "export")))
+    enable_chats(desk, business=True, groups=False)
+    admin_json(node, "import", tmp_path / "export.json")
+    settings = desk.admin.get(f"/api/v1/projects/{desk.id}?fresh=1")
+    assert settings["chats"] == {"business": False, "groups": True}
 
 
 def test_a_managers_console_learns_of_a_request(desk):
