@@ -2,9 +2,15 @@
 
 import json
 
+import pytest
 from connected_chats import business_account, client_group, new_person
 from driver.waiting import wait_until
 from hook_receiver import Receiver
+
+
+@pytest.fixture(scope="module")
+def cluster(module_cluster, standin):
+    return module_cluster(nodes=1, telegram=standin.url, changes={"hooks": {"allowPrivate": True}})
 
 
 def history(desk, session):
@@ -17,7 +23,7 @@ def item_with(desk, session, text):
 
 
 def found(desk, words):
-    page = desk.admin.get(f"/api/v1/search?project={desk.id}&q={words}")
+    page = desk.admin.get("/api/v1/search", project=desk.id, text=words)
     return [each["item"]["text"] for each in page["items"] if each["match"] == "text"]
 
 
