@@ -58,7 +58,7 @@ enum Membership: Equatable {
         if inSupergroup { granted.append("can_manage_topics") }
         let withheld: [Text] = [
             "can_be_edited", "can_promote_members", "can_post_stories", "can_edit_stories",
-            "can_delete_stories", "can_manage_tags", "is_anonymous",
+            "can_delete_stories", "can_manage_tags", "can_send_welcome_messages", "is_anonymous",
         ]
         return granted.map { .init($0, true) } + withheld.map { .init($0, false) }
     }
