@@ -52,7 +52,7 @@ def reply(desk: Desk, session: Json, text: str, state: str = "sent", **more: Any
 
 def change(desk: Desk, session: Json, item: Json, text: str | None = None) -> None:
     """Ana edits a message, or deletes it without a text."""
-    response = desk.browser("Ana").call(
+    response = desk.browser("Ana").attempt(
         "PUT" if text else "DELETE", path(session, item["ordinal"]), text and {"text": text})
     assert response.status == 202, response.body
     wait_delivery(desk, session, response.json()["outbox"], "sent")
@@ -78,7 +78,7 @@ def refusal(response: Any) -> str:
 
 
 def refused_reply(desk: Desk, session: Json) -> str:
-    return refusal(desk.browser("Ana").call("POST", url(session, "/reply"), {"text": "No"}))
+    return refusal(desk.browser("Ana").attempt("POST", url(session, "/reply"), {"text": "No"}))
 
 
 def calls(desk: Desk, method: str) -> list[Json]:
@@ -107,7 +107,7 @@ def test_everything_goes_out_as_the_business_account(desk: Desk) -> None:
     assert len(account.replies(person)) == 3
 
     last = account.customer_writes(person, "Thanks")
-    assert desk.browser("Wei").call("POST", url(session, "/read")).status == 403
+    assert desk.browser("Wei").attempt("POST", url(session, "/read")).status == 403
     for action in ("/read", "/read", "/typing"):
         desk.browser("Ana").post(url(session, action))
     wait_until("read", lambda: account.screen(person)["read_up_to"] == last)
@@ -223,7 +223,7 @@ def test_a_reply_follows_an_unannounced_upgrade_once(desk: Desk, kind: str) -> N
     assert [(each["text"], each.get("reply_to")) for each in group.replies()] == [("After", None)]
     assert current(desk, session)["customer"]["telegramId"] == str(group.chat_id)
     assert refusal(
-        desk.browser("Ana").call("DELETE", path(session, old["ordinal"]))) == "groupUpgraded"
+        desk.browser("Ana").attempt("DELETE", path(session, old["ordinal"]))) == "groupUpgraded"
 
 
 def test_slow_mode_in_two_groups_delays_no_other_chat(desk: Desk) -> None:
