@@ -76,7 +76,7 @@ extension ReplyObstacle {
 extension Problem {
     /// The refusal of a reply, edit, deletion or resend.
     package init(_ obstacle: ReplyObstacle) {
-        self.init(
+        self = Problem(
             409, "cannot_reply", "Cannot write to this chat", detail: obstacle.text,
             hint: obstacle.advice)
         self.obstacle = obstacle.rawValue
