@@ -2,7 +2,6 @@
 
 from accessibility import check_both_themes, violations
 from connected_chats import business_account, client_group, enable_chats, new_person
-from driver.api import Api
 from office import Office
 from playwright.sync_api import Locator, Page, expect
 from steps import enable_program
@@ -28,8 +27,10 @@ def press(where: Locator, name: str) -> None:
 
 def test_a_manager_turns_both_kinds_on_and_approves_requests(office: Office) -> None:
     office.project = office.add_project("Bike shop")
-    page = tab(office, "features", height=1040,
-               prepare=lambda page: page.add_init_script(ALLOW_NOTIFICATIONS))
+    office.add_agent("Wei Chen", permissions=("reply", "manage"))
+    page = office.desk_of(
+        "Wei Chen", at=f"#/admin/projects/{office.project}/features", height=960,
+        prepare=lambda page: page.add_init_script(ALLOW_NOTIFICATIONS))
     tabs = page.get_by_role("navigation", name="Project settings")
     page.get_by_role("checkbox", name="Accounts and groups").check()
     tabs.get_by_role("link", name="Accounts and groups").click()
@@ -58,17 +59,25 @@ def test_a_manager_turns_both_kinds_on_and_approves_requests(office: Office) -> 
     press(dialog, "Approve")
     approved = row(page, "Approved", "Northwind Traders")
     expect(approved).to_contain_text("Replies show the agent's name")
+    office.admin.put(f"/api/v1/projects/{office.project}/customer-schema",
+                     {"fields": [], "tags": [{"name": "Key account"}, {"name": "Trial"}]})
     press(approved, "Options")
+    dialog.get_by_label("Key account").check()
     dialog.get_by_label("Anonymous administrators are").select_option(label="Colleagues")
     press(dialog, "Save")
     expect(approved).to_contain_text("Anonymous administrators are colleagues")
     assert group.listed()["signsReplies"]
+    assert office.admin.get(f"{group.path}/tags")["tags"] == ["Key account"]
     account.disconnect()
     expect(row(page, "Approved", "Maria Lopez")).to_contain_text("Disconnected by its owner")
 
+    group.write(new_person(office), "Hello")
+    page.goto(f"{office.url}/#/mine/{group.session()['id']}")
+    expect(page.locator(".profile")).to_contain_text("Tags of the account or group: Key account")
     page.goto(f"{office.url}/#/admin/audit")
     for text in ("Approved the account or group", "Changed the options of the account or group",
-                 "Anonymous administrators: clients → colleagues", "Client groups:"):
+                 "Anonymous administrators: clients → colleagues",
+                 "Accounts and groups: off → Business accounts, Client groups"):
         expect(page.locator(".auditlog")).to_contain_text(text)
 
 
@@ -168,5 +177,4 @@ def test_an_agent_links_and_unlinks_their_telegram_account(office: Office) -> No
     press(linking, "Unlink")
     press(page.get_by_role("dialog"), "Unlink")
     expect(linking.get_by_role("button", name="Link my Telegram account")).to_be_visible()
-    ana: Api = office.api_of("Ana")
-    assert ana.get("/api/v1/me/telegram-account")["account"] is None
+    assert office.api_of("Ana").get("/api/v1/me/telegram-account")["account"] is None

@@ -58,8 +58,7 @@ const FORMATS = new Map([
         'twoFactorRequired', 'includeContent', 'botProgram', 'duringHandover', 'ratings',
         'askComment', 'fileAs', 'trial', 'type', 'sendContactDetails']],
     [word, ['customerAction', 'subscription', 'sessionSubscription']],
-    [word, ['businessChats', 'groupChats', 'chatStatus', 'automaticMessages', 'signsReplies',
-        'anonymousAdministrators']],
+    [word, ['chatStatus', 'automaticMessages', 'signsReplies', 'anonymousAdministrators']],
     [(value) => textOr(`audit.answeredBy.${value}`, value), ['answeredBy']],
     [seconds, ['assignOffline']],
     [moment, ['ends', 'expires', 'startAt']],
@@ -80,7 +79,7 @@ const FORMATS = new Map([
         'outcomeCorrected']), ['events']],
     [(id) => state.me.projects.find((each) => each.id === id)?.name ?? id, ['project']],
     [(value) => LIST.format(value.split(', ').map(word)),
-        ['rule', 'wallet', 'walletAction', 'features']],
+        ['rule', 'wallet', 'walletAction', 'features', 'chats']],
     [(value) => LIST.format(value.split(' ')
         .map((each) => (PERMISSIONS.includes(each) ? word(each) : each))), ['member']],
 ].flatMap(([format, fields]) => fields.map((name) => [name, format])));
@@ -117,7 +116,8 @@ export const changeList = ({ changes, more }, names) => h('ul.changes',
 function describeChange({ field, before, after, secret }, names) {
     const [name, ...item] = field.split(' ');
     const format = FORMATS.get(name) ?? (name.endsWith('Seconds') ? seconds : undefined);
-    const show = (value) => value && (format?.(value, names) ?? value);
+    const show = (value) => (name === 'chats' && value === '' ? t('audit.noChats')
+        : value && (format?.(value, names) ?? value));
     const values = {
         field: h('span.auditfield', label(name, item.join(' '), names)),
         before: show(before), after: show(after),

@@ -1,15 +1,15 @@
 // The dialogs that approve a Business account or a group, and that change its options.
 
-import { call, post } from '../../lib/api.js';
+import { call, get, post, put } from '../../lib/api.js';
 import { h } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
-import { tell } from '../../lib/notice.js';
+import { alertOf, tell } from '../../lib/notice.js';
 import { choice, toggle } from '../projects/controls.js';
 import { settingsDialog } from '../projects/form.js';
 import { options } from '../projects/projectform.js';
 import { checked } from '../projects/validation.js';
 
-await loadTexts('chats');
+await Promise.all([loadTexts('chats'), loadTexts('projects')]);
 
 /** An erased owner's account has no title. */
 export const chatName = ({ title, id }) => title || t('chats.unnamed', { id });
@@ -29,40 +29,64 @@ function answerer(chat, mustChoose) {
     return control;
 }
 
-function optionRows(fields, project, chat, mustChoose) {
+/** Checkboxes for the project's customer tags, or null if it has none. */
+async function tagChoice(project, path) {
+    const [schema, stored] = await Promise.all(
+        [get(`/projects/${project.id}/customer-schema`), get(`${path}/tags`)]);
+    const boxes = schema.data.tags.map(({ name }) =>
+        h('input', { type: 'checkbox', value: name, checked: stored.data.tags.includes(name) }));
+    return boxes.length > 0 ? {
+        node: h('fieldset', h('legend', t('chats.tags')), h('p.hint', t('chats.tagsHint')),
+            h('div.ps-boxes.chats-tags', boxes.map((box) => h('label.check', box, box.value)))),
+        value: () => boxes.filter((box) => box.checked).map((box) => box.value),
+    } : null;
+}
+
+/** Shows a chat's options. `save(path, changes)` stores all of them except the tags. */
+async function chatDialog(project, chat, { title, intro, verb, mustChoose = false, save }) {
+    const path = `/projects/${project.id}/chats/${chat.id}`;
+    const tagBoxes = await tagChoice(project, path);
+    if (document.querySelector('dialog[open]')) return;
     const isGroup = chat.kind === 'group';
-    return [
+    settingsDialog(title, (fields) => [
+        intro && h('p', intro),
         project.botProgram.enabled && [h('p.confirm', t('chats.program')),
             fields.row('answeredBy', answerer(chat, mustChoose))],
         fields.row('automaticMessages', toggle(chat.automaticMessages)),
         isGroup && fields.row('signsReplies', toggle(chat.signsReplies)),
         isGroup && fields.row('anonymousAdministrators', choice(
             options('anonymousAdministrators', ['client', 'staff']), chat.anonymousAdministrators)),
-    ];
+        tagBoxes && fields.track('tags', tagBoxes),
+    ], {
+        verb,
+        late: (problem) => alertOf(problem, null, chatName(chat)),
+        submit: async (fields) => {
+            const { tags, ...changes } = fields.changes();
+            // The tags go first, so that they route the first message after an approval.
+            if (tags) await put(`${path}/tags`, { tags });
+            await save(path, changes);
+        },
+    });
 }
 
 export function approveDialog(project, chat, refresh) {
     const name = chatName(chat);
-    settingsDialog(t('chats.approve.title', { name }), (fields) => [
-        h('p', t(`chats.approve.${chat.kind}`, { identity: identity(chat) })),
-        optionRows(fields, project, chat, true),
-    ], {
-        verb: t('chats.approve'),
-        submit: async (fields) => {
-            await post(`/projects/${project.id}/chats/${chat.id}/approve`, fields.changes());
+    return chatDialog(project, chat, {
+        title: t('chats.approve.title', { name }), verb: t('chats.approve'), mustChoose: true,
+        intro: t(`chats.approve.${chat.kind}`, { identity: identity(chat) }),
+        save: async (path, changes) => {
+            await post(`${path}/approve`, changes);
             tell(t('chats.approvedChat', { name }));
             refresh();
         },
     });
 }
 
-export function optionsDialog(project, chat, refresh) {
-    const title = t('chats.options.title', { name: chatName(chat) });
-    settingsDialog(title, (fields) => optionRows(fields, project, chat, false), {
-        verb: t('common.save'),
-        submit: async (fields) => {
-            await call('PATCH', `/projects/${project.id}/chats/${chat.id}`, fields.changes());
-            refresh();
-        },
-    });
-}
+export const optionsDialog = (project, chat, refresh) => chatDialog(project, chat, {
+    title: t('chats.options.title', { name: chatName(chat) }), verb: t('common.save'),
+    save: async (path, changes) => {
+        if (Object.keys(changes).length) await call('PATCH', path, changes);
+        tell(t('projects.saved'));
+        refresh();
+    },
+});

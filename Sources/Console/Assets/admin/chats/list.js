@@ -60,7 +60,7 @@ function approvedFacts(project, chat) {
 function chatRow(project, chat, refresh) {
     const path = `/projects/${project.id}/chats/${chat.id}`;
     const name = chatName(chat);
-    const { button, opener } = cardButtons(chat.id, refresh);
+    const { button } = cardButtons(chat.id, refresh);
     const isApproved = chat.status === 'approved';
     const [state, tone] = standing(project, chat);
     const facts = isApproved ? approvedFacts(project, chat) : requestFacts(chat);
@@ -80,8 +80,8 @@ function chatRow(project, chat, refresh) {
             h('p.hint', facts.filter(Boolean).join(' · '))),
         h('div.ps-inline',
             isApproved
-                ? opener('options', t('chats.options'), () => optionsDialog(project, chat, refresh))
-                : opener('approve', t('chats.approve'),
+                ? button('options', t('chats.options'), () => optionsDialog(project, chat, refresh))
+                : button('approve', t('chats.approve'),
                     () => approveDialog(project, chat, refresh)),
             chat.status === 'declined' ? button('forget', t('chats.forget'), () => remove(path))
                 : button('decline', t(isApproved ? 'chats.revoke' : 'chats.decline'), decline)));

@@ -80,6 +80,7 @@ export function profileCard({ id, project: projectID, customer }) {
     const failure = h('p.profile-failure', { hidden: true }, t('profile.notLoaded'), ' ',
         retryButton(load));
     const tags = tagEditor(save);
+    const chatTags = h('p.hint');
     const list = h('div.profile-fields');
     const more = h('button.profile-more', {
         type: 'button',
@@ -89,7 +90,7 @@ export function profileCard({ id, project: projectID, customer }) {
         },
     });
     const node = h('section.card.profile', h('header', h('h2', t('profile.title')), status),
-        failure, tags.node, list, more);
+        failure, tags.node, chatTags, list, more);
 
     function absorb(answer) {
         if (!(known?.index > answer.index)) known = answer;
@@ -165,6 +166,8 @@ export function profileCard({ id, project: projectID, customer }) {
         failure.hidden = !hasFailed;
         setText(status, statusText());
         tags.draw(schema.tags.map(({ name }) => name), known?.data.tags ?? [], isOff);
+        chatTags.hidden = !known?.data.chatTags;
+        setText(chatTags, t('profile.chatTags', { tags: known?.data.chatTags?.join(', ') }));
         drawFields(schema.fields, isOff);
     }
 
