@@ -63,7 +63,7 @@ final class Compaction: Job, @unchecked Sendable {  // other threads only carry 
     /// The last entry that may not stay for followers, because of an erasure or a sweep.
     private var expired: LogIndex {
         let due = Compaction.erasureDue(
-            in: node.state.erasureList, at: node.logTime, after: erasureMilliseconds)
+            in: node.state.finishedErasures, at: node.logTime, after: erasureMilliseconds)
         return max(swept, LogIndex(UInt64(clamping: due?.finishedIndex ?? 0)))
     }
 

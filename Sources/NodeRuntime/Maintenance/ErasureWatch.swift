@@ -39,7 +39,7 @@ final class ErasureWatch: Job, @unchecked Sendable {  // other threads only carr
             node.stores.indexer.forget(FinishedErasure.all(in: node.state))
         }
         let next = ErasureWatch.next(
-            in: node.state.erasureList, base: Int64(clamping: node.logBase.rawValue),
+            in: node.state.finishedErasures, base: Int64(clamping: node.logBase.rawValue),
             told: node.state.erasedThrough(at: own))
         guard !isBusy, let next,
             Int64(clamping: node.stores.state.writtenIndex.rawValue) >= next

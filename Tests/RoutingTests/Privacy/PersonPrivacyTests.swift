@@ -215,6 +215,7 @@ import Wire
         shop.world.forgetErased()
         let state = shop.world.state
         #expect([first, second, other].map(state.isErased) == [true, true, false])
+        #expect(state.finishedErasures.map(\.parent) == [id, nil])
         #expect(state.erasedSessionCount(of: state.erasure(id)!) == 2)
         #expect(!shop.world.says("secret") && !shop.world.says(Text(person.encodedAlone())))
     }

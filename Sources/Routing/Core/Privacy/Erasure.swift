@@ -120,6 +120,10 @@ struct Erasures: Equatable, Sendable {
 extension RoutingState {
     /// All erasures that are remembered, from the oldest on.
     public var erasureList: [Erasure] { erasures.list }
+    /// The finished erasures, in the order in which they finished: a person's after its parts.
+    public var finishedErasures: [Erasure] {
+        erasures.list.filter { $0.finishedAt != nil }.sorted { $0.finishedIndex < $1.finishedIndex }
+    }
     /// An erasure.
     public func erasure(_ id: ErasureID) -> Erasure? {
         erasures.place(of: id).map { erasures.list[$0] }
@@ -267,7 +271,8 @@ extension RoutingState {
         erasures.finished = now.index
         draft.applied.write(.erasureMark, Erasures.markKey, as: now.index.encodedAlone())
         writeErasure(place)
-        let done = erasures.list.filter { $0.finishedAt != nil }
+        let done =
+            level >= .fifth ? finishedErasures : erasures.list.filter { $0.finishedAt != nil }
         if done.count > Erasure.Limits.finished, let oldest = done.first {
             erasures.list.removeAll { $0.id == oldest.id }
             draft.applied.write(.erasure, oldest.id.rawValue, as: nil)

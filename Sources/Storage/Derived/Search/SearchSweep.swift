@@ -141,7 +141,7 @@ public struct FinishedErasure: Hashable, Sendable {
 
     /// The erasures that a state remembers, oldest first.
     public static func all(in state: RoutingState) -> [FinishedErasure] {
-        state.erasureList.filter { $0.finishedAt != nil }.map { erasure in
+        state.finishedErasures.map { erasure in
             let sessions = state.sessions(of: erasure)
             return FinishedErasure(
                 index: erasure.finishedIndex,
