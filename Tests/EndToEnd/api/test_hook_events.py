@@ -98,7 +98,8 @@ def test_a_conversation_is_followed_with_and_without_its_text(desk, standin, sub
     assert "secret note" not in json.dumps(data)
     for each in plain:
         assert not {"text", "name", "username"} & {*each["session"], *each.get("message", {})}
-    assert all(set(each["session"]) == {"id", "version", "customer"} for each in received(old, 2))
+    assert all(set(each["session"]) == {"id", "version", "customer", "kind", "telegramId"}
+               for each in received(old, 2))
     assert old.events() == ["session.assigned", "session.completed"]
 
 
