@@ -213,7 +213,7 @@ def test_an_upgrade_continues_the_conversation(desk, order):
 
 def test_a_channels_direct_messages_make_no_request(desk):
     enable_chats(desk)
-    chat = {"id": -1002000000001, "type": "supergroup", "title": "DM", "is_direct_messages": True}
+    chat = {"id": -1009999999999, "type": "supergroup", "title": "DM", "is_direct_messages": True}
     message = {"message_id": 1, "from": {"id": new_person(desk)}, "chat": chat, "text": "Hi"}
     assert post(desk, "message", message).response().status == 200
     assert not desk.admin.get(f"/api/v1/projects/{desk.id}/chats", q=chat["id"], fresh=1)["items"]
