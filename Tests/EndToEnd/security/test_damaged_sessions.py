@@ -4,6 +4,7 @@ import contextlib
 import sqlite3
 
 import pytest
+from connected_chats import client_group
 from desk import new_update_id, new_user
 from driver import telegram
 from driver.api import request
@@ -257,6 +258,31 @@ def test_a_single_node_parks_one_customers_updates_until_the_row_is_put_back(alo
     wait_until("they arrive in order", lambda: texts(desk.admin, alone.session) == [
         "Line 1", "Line 2", "Line 3"], 30)
     wait_until("nothing is parked", lambda: not node.status()["storageNotes"])
+
+
+def test_a_groups_updates_are_parked_and_delivered_in_order(new_cluster, standin):
+    cluster = new_cluster(nodes=1, telegram=standin.url, changes=SHORT_LOG)
+    [node], desk, client = cluster.nodes, tagged_desk(cluster, standin), new_user()
+    group = client_group(desk, anonymousAdministrators="staff")
+    group.write(client, "Line 1")
+    session = group.session()["id"]
+    desk.browser("Ana").post(f"/api/v1/sessions/{session}/complete",
+                             {"version": group.session()["version"]})
+    wait_evicted(cluster, 1)
+    compact(desk, node)
+    row = stored(cluster, node, SESSIONS, session)
+    wait_scrubbed(cluster, node)
+    put(node, SESSIONS, session, (row[0] ^ 1, row[1]))
+    group.write(client, "Line 2")
+    group.write_anonymously("Line 3")
+    assert metric(node, "updates_parked") == 2
+    desk.close()
+    node.stop()
+    put(node, SESSIONS, session, row)
+    node.start()
+    node.wait_ready()
+    wait_until("nothing is parked", lambda: metric(node, "updates_parked") == 0, 30)
+    assert texts(desk.admin, group.session()["id"])[-2:] == ["Line 2", "Line 3"]
 
 
 def test_a_single_node_rebuilds_a_lost_session_when_told_to(alone):
