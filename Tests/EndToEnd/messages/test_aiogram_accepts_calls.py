@@ -3,7 +3,7 @@
 import pytest
 from aiogram_models import parse_call
 from connected_chats import business_account, forum, new_person
-from driver.waiting import wait_until
+from hurrying import hurry_until
 from test_albums_and_voice import MP4, OPUS, album, upload
 from test_edits import ALL
 from test_files import PNG
@@ -13,24 +13,27 @@ SENDING = {
     "sendvideo", "sendvoice", "sendmediagroup", "sendchataction"}
 
 
+@pytest.fixture(scope="module")
+def own_cluster(module_cluster):
+    return module_cluster(own_telegram=True)
+
+
 @pytest.fixture
-def desk(new_desk):
-    desk = new_desk("Ana", permissions=ALL)
+def desk(new_desk, own_cluster):
+    desk = new_desk("Ana", on=own_cluster, permissions=ALL)
     desk.standin.configure(desk.bot, records_requests=True, rate_limited=False)
     desk.open_console("Ana")
     return desk
 
 
 def answer_in_every_way(desk, session):
-    """Returns once Telegram has a deletion, which is queued last."""
+    """Types, replies with a text and each kind of file, edits and deletes."""
     ana, path = desk.browser("Ana"), f"/api/v1/sessions/{session['id']}"
 
     def delivered(outbox):
-        def find():
-            desk.keep_consoles_open()
-            return next((each["ordinal"] for each in ana.history(session["id"])
-                         if each.get("outbox") == outbox and each["delivery"] == "sent"), None)
-        return wait_until("the message is sent", find)
+        return hurry_until(desk, "the message is sent", lambda: next(
+            (each["ordinal"] for each in ana.history(session["id"])
+             if each.get("outbox") == outbox and each["delivery"] == "sent"), None))
 
     [question] = [
         each["ordinal"] for each in ana.history(session["id"]) if each.get("text") == "Hi"]
@@ -54,7 +57,7 @@ def parsed_calls(desk, expected):
         return desk.standin.get(f"/standin/bots/{desk.bot}/requests")
 
     desk.admin.get(f"/api/v1/projects/{desk.id}/checkup")
-    wait_until(f"calls of {sorted(expected)}", lambda: expected <= {
+    hurry_until(desk, f"calls of {sorted(expected)}", lambda: expected <= {
         each["method"] for each in requests()})
     return [(each["method"], parse_call(each)) for each in requests()]
 
