@@ -1,6 +1,6 @@
 """The Accounts and groups tab, and what those chats add to the other management pages."""
 
-from accessibility import check_both_themes, violations
+from accessibility import check_both_themes
 from connected_chats import business_account, client_group, enable_chats, new_person
 from office import Office
 from playwright.sync_api import Locator, Page, expect
@@ -77,7 +77,7 @@ def test_a_manager_turns_both_kinds_on_and_approves_requests(office: Office) -> 
     page.goto(f"{office.url}/#/admin/audit")
     for text in ("Approved the account or group", "Changed the options of the account or group",
                  "Anonymous administrators: clients → colleagues",
-                 "Accounts and groups: off → Business accounts, Client groups"):
+                 "Accounts and groups: Business accounts, Client groups"):
         expect(page.locator(".auditlog")).to_contain_text(text)
 
 
@@ -168,7 +168,7 @@ def test_an_agent_links_and_unlinks_their_telegram_account(office: Office) -> No
     press(linking, "Link my Telegram account")
     url = linking.get_by_role("link", name="Open in Telegram").evaluate("(link) => link.href")
     assert url.startswith(f"https://t.me/{office.bots[office.project]}?start=")
-    assert violations(page) == []
+    check_both_themes(page, "telegram-account-phone")
     assert not page.evaluate(OVERFLOW)
     office.customer_writes("Ana Silva", f"/start {url.partition('start=')[2]}")
     expect(linking).to_contain_text("Linked to Ana Silva")

@@ -2,7 +2,7 @@
 
 import json
 
-from accessibility import check_both_themes, violations
+from accessibility import check_both_themes
 from connected_chats import client_group, forum, new_person
 from office import Office
 from playwright.sync_api import Page, expect
@@ -74,7 +74,7 @@ def test_a_manager_marks_blocks_exports_and_erases_one_member(office: Office) ->
     expect(page.locator("#notices")).to_contain_text("Ada Byron is blocked")
     choose(page, "Ada Byron")
     expect(dialog).to_contain_text(f"@adaTelegram ID{ada}StatusClient · Blocked by the team")
-    assert violations(page) == []
+    check_both_themes(page, "group-author")
     with page.expect_download() as download:
         dialog.get_by_role("button", name="Export data").click()
     exported = json.dumps(json.loads(download.value.path().read_text())["sessions"])

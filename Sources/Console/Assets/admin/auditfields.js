@@ -116,8 +116,7 @@ export const changeList = ({ changes, more }, names) => h('ul.changes',
 function describeChange({ field, before, after, secret }, names) {
     const [name, ...item] = field.split(' ');
     const format = FORMATS.get(name) ?? (name.endsWith('Seconds') ? seconds : undefined);
-    const show = (value) => (name === 'chats' && value === '' ? t('audit.noChats')
-        : value && (format?.(value, names) ?? value));
+    const show = (value) => value && (format?.(value, names) ?? value);
     const values = {
         field: h('span.auditfield', label(name, item.join(' '), names)),
         before: show(before), after: show(after),
