@@ -7,6 +7,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from chatting import PNG
+from connected_chats import business_account, client_group, new_person
 from driver import menus, outcomes
 from driver.api import Api, ApiError, request
 from driver.bot_api import PROGRAM_PATH, BotApi, BotApiError
@@ -55,6 +56,7 @@ class Workload:
         self.admin.put(f"/api/v1/projects/{self.plain}/translation",
                        FakeTranslator(office.standin).settings())
         menus.publish(self.admin, self.guided, MENU)
+        self.account, self.group = business_account(office), client_group(office)
         self.project_of: dict[int, str] = {}
         self.chats = [self._new_chat(project) for project in self.projects * CUSTOMERS_PER_PROJECT]
         self.done: Counter[str] = Counter()
@@ -263,6 +265,22 @@ class Workload:
 
     def agent_completes(self, _project: str, user: int) -> None:
         self._act(user, "complete")
+
+    def customer_writes_to_the_account(self, _project: str, _user: int) -> None:
+        person = new_person(self.office, self.dice.choice(NAMES))
+        first = self.account.customer_writes(person, self.dice.choice(TEXTS))
+        self.account.greets(person, "Away")
+        answer = self.account.owner_writes(person, kind="photo", caption="This one?")
+        self.account.delete(person, self.dice.choice([first, answer]))
+
+    def customer_writes_in_the_group(self, _project: str, _user: int) -> None:
+        person = new_person(self.office, self.dice.choice(NAMES))
+        first = self.group.write(person, self.dice.choice(TEXTS))
+        self.group.write_anonymously("Agreed", reply_to=first)
+        self.group.channel_posts("News")
+        self.group.edit(first, "Corrected")
+        if self.dice.randint(0, 1):
+            self.admin.send("DELETE", f"/api/v1/projects/{self.plain}/customers/{person}")
 
     def manager_reopens(self, _project: str, user: int) -> None:
         self._act(user, "reopen")

@@ -60,6 +60,9 @@ def test_a_manager_marks_blocks_exports_and_erases_one_member(office: Office) ->
     office.add_agent("Wei", permissions=("reply", "manage"))
     page = office.desk_of("Wei")
     ada, tom = new_person(office, "Ada Byron", "ada"), new_person(office, "Tom Okafor")
+    group.write(ada, "An earlier question about 4111.")
+    earlier = group.session()
+    office.admin.post(f"/api/v1/sessions/{earlier['id']}/complete", {"version": earlier["version"]})
     group.write(ada, "My card number is 4111.")
     group.write(tom, "Let me look.")
     read_session(page, "Northwind")
@@ -81,10 +84,13 @@ def test_a_manager_marks_blocks_exports_and_erases_one_member(office: Office) ->
     assert "4111" in exported
     assert "Let me look." not in exported
 
+    other = office.desk_of_admin(at=f"#/all/{group.session()['id']}")
+    expect(other.locator(".log")).to_contain_text("An earlier question")
     choose(page, "Ada Byron", "Erase person", "Erase")
-    expect(page.locator(".message").first).to_contain_text("Erased member")
-    expect(page.locator(".log")).not_to_contain_text("4111")
-    expect(page.locator(".log")).to_contain_text("Let me look.")
+    for log in (page.locator(".log"), other.locator(".log")):
+        expect(log).to_contain_text("Erased member")
+        expect(log).not_to_contain_text("4111")
+        expect(log).to_contain_text("Let me look.")
 
     page.goto(f"{office.url}/#/admin/projects/{office.project}/chats")
     colleague = page.get_by_role("group", name="Tom Okafor")

@@ -13,7 +13,8 @@ const POLL = 3_000;
 
 /**
  * The buttons for a `customer` { id, name, isBarred } of a `project`. Without `isManager`, only
- * Block is offered. `version` is that of the session shown; `changed` is called after a change.
+ * Block is offered. `version` is that of the session shown; `changed` is called after a change,
+ * and before it `erased`, if given, when an erasure has begun.
  * The customer's `kind` is `group` for a group or topic, and `author` for a member of one. With
  * `hasChats`, the dialogs say that a person's Business chats and group messages are included.
  * A block awaits `beforeBlock(dialog)`, if given, and is cancelled if that resolves to false.
@@ -108,6 +109,7 @@ function erase(target) {
             submit: async () => {
                 await call('DELETE', pathOf(target), undefined, { key });
                 tell(t('privacy.erasureStarted'));
+                target.erased?.();
                 target.changed();
             },
         });

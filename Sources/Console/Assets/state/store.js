@@ -439,6 +439,8 @@ export function absorbItem(id, item, index) {
     if (known && known.index > index) return;
     one.items.set(String(item.ordinal), { item, index });
     if (item.outbox && !known) settlePending(one, item);
+    // Earlier sessions get no live updates, so they must be loaded again without the erased author.
+    if (known && known.item.author?.id !== item.author?.id && one.earlier) one.earlier = [];
     if (item.decision) one.decision = newer(one.decision, item.decision);
     changed();
 }
