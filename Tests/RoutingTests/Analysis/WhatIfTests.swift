@@ -13,10 +13,19 @@ import Wire
 
     @Test(arguments: worlds)
     func `Unchanged rules give the decisions that were made, in both passes`(seed: UInt64) throws {
+        try expectSameDecisions(seed: seed, hasChats: false)
+    }
+
+    @Test(arguments: [4, 8, 10, 12, 16, 20, 24] as [UInt64])
+    func `They also do with Business chats and groups`(seed: UInt64) throws {
+        try expectSameDecisions(seed: seed, hasChats: true)
+    }
+
+    private func expectSameDecisions(seed: UInt64, hasChats: Bool) throws {
         var random = RandomWorld(seed: 40_000 + seed, hasBots: seed > 12)
         random.hasTranslation = seed % 6 == 2
         if seed % 4 == 2 { random.allowPhones() }
-        if seed % 4 == 0 || seed == 10 { random.serveConnectedChats() }
+        if hasChats { random.serveConnectedChats() }
         for _ in 0..<Self.steps.warmUp { random.step() }
         var tape = try Tape(after: random.world)
         let first = random.world.index
@@ -45,7 +54,13 @@ import Wire
             guard entry.time >= start else { continue }
             rehearsed += Tape.decisions(in: whatIf.rehearsal!.applied.rows, by: entry.index)
         }
-        let report = whatIf.finish()
+        // The journal omits a private chat's holder, so an action on one is rightly unknown.
+        let report = whatIf.finish { id in
+            let session = random.world.state.session(id)
+            let isOmitted = hasChats && session?.isHolder == true && session?.chatKind == .bot
+            if !isOmitted { Issue.record("unknown after \(first): \(String(describing: session))") }
+            return !isOmitted
+        }
         #expect(Tape.difference(rehearsed, made) == nil, "rehearsal, seed \(seed)")
         #expect(report.changed == 0 && report.notRepeated == 0 && report.unknown == 0)
         #expect(report.asItWas == report.asAsked)

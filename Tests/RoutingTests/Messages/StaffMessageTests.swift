@@ -268,6 +268,13 @@ import Wire
         var random = RandomWorld(seed: 52_000 + 2 * seed, hasBots: seed > 6)
         if seed == 1 { random.allowPhones() }
         random.serveConnectedChats()
+        // A customer who has not written within an hour is dropped.
+        for (number, (chat, kind)) in zip(Int64(1)..., random.connectedCustomers) {
+            let message = InboundMessage(in: kind, from: chat.user, by: nil, number: 1, "hello")
+            let update = InboundUpdate(
+                project: chat.project, updateID: 1_900 + number, content: .message(message))
+            random.commit(.program(.update(update, asks: nil, nil)))
+        }
         for _ in 0..<200 { random.step { world, _ in world.state.checkInvariants() } }
         #expect(try random.world.rebuilt() == random.world.state)
         let kinds = random.world.state.sessions.sortedKeys.map {

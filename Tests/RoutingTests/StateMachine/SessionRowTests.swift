@@ -38,6 +38,9 @@ import Wire
             of: "Hello", kind: "text", at: time(7_000), from: .agent, level: .second)
         session.exclusions = [Session.Exclusion(agent: AgentID(14), until: time(8_000))]
         session.last?.isForwarded = true
+        session.chatKind = .group
+        session.last?.name(Author(id: 41, name: "Ada"))
+        session.last?.messageID = 42
         session.topic = 17
         session.reportedClickAt = time(16_000)
         (session.lastKey, session.toldClosedAt, session.targetTimer) = (
