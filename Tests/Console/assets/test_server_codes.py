@@ -32,6 +32,7 @@ def codes(file, pattern, within=None):
 FINDINGS = codes("Text/CheckupCodes.swift", FINDING)
 RELEASES = codes("Views/ReleaseViews.swift", r'(?:of\(agent, |the\(\s*|code: )"(\w+)"')
 UNREACHABLE = codes("Text/DeliveryWords.swift", WORD, "extension Unreachable")
+OBSTACLES = codes("../RoutingModel/Outbox/ReplyObstacle.swift", r"\n    case (\w+)\n")
 GROUPS = {
     "why.reason.": codes("Text/Words.swift", r'\(\.\w+, "(\w+)", "'),
     "why.cause.": codes("Text/Words.swift", WORD, "extension Decision.Cause"),
@@ -48,6 +49,7 @@ GROUPS = {
     "deliveries.reason.":
         codes("Conversions/ConversionFacts.swift", WORD, "var word: String")
         | codes("../Routing/Core/Links/ReportableClick.swift", WORD, "var word: String"),
+    "words.obstacle.": {f"{code}.{part}" for code in OBSTACLES for part in ("text", "advice")},
     "words.reach.":
         {f"{code}.{part}" for code in UNREACHABLE for part in ("fact", "event", "advice")},
 }
