@@ -8970,7 +8970,7 @@ components:
         - `botRemoved`: The bot is no longer in the group.
         - `cannotWrite`: The group does not allow the bot to write, or to send this kind of file.
         - `topicClosed`, `topicDeleted`: The forum topic is closed or was deleted.
-        - `groupUpgraded`: The message to edit or delete was written before the group became a supergroup.
+        - `groupUpgraded`: The message to edit or delete was delivered before the group became a supergroup.
       type: string
       enum: [switchedOff, notApproved, disconnected, noReplyRight, noDeleteRight, windowClosed, paused, botRemoved,
         cannotWrite, topicClosed, topicDeleted, groupUpgraded]
