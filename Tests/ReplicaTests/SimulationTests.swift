@@ -211,6 +211,28 @@ import Testing
         }
     }
 
+    @Test func `A client's message to an account or in a group reaches a person`() throws {
+        let runs = try (0..<4).map {
+            try Run.run(seed: $0, faults: .connectedChats(seed: $0)).chats
+        }
+        #expect(Set(runs.flatMap(\.keys)) == Set(ChatEvent.allCases))
+        for event in [ChatEvent.businessRequest, .groupRequest] {
+            #expect(runs.map { $0[event] ?? 0 }.reduce(0, +) > 50)
+        }
+    }
+
+    @Test(
+        arguments: [
+            (.dropsMessages, "is in no session"), (.trustsGreetings, "nobody has answered"),
+            (.ignoresTopics, "another conversation"),
+        ] as [(Faults.IngressBug, String)])
+    func `A request that is lost on purpose is found`(bug: Faults.IngressBug, finding: String) {
+        var faults = Faults()
+        (faults.chats, faults.ingressBug) = (600, bug)
+        let failure = #expect(throws: Run.Failure.self) { try Run.run(seed: 1, faults: faults) }
+        #expect(failure?.description.contains(finding) == true)
+    }
+
     @Test func `Nodes that were away while logs were cut are brought back by snapshots`() throws {
         var faults = Faults()
         faults.stormMilliseconds = 2_000

@@ -45,6 +45,7 @@ struct Options {
                            program: a bot program shares the chats with the agents;
                            menus: customers go through a menu; broadcasts: they get broadcasts;
                            translation: messages are translated;
+                           chats: clients write to Business accounts and in groups;
                            push: agents get push notifications; phones: they take sessions there
           --brief          denser faults in shorter storms
           --trace          with --seed or --scenario: tell everything

@@ -149,6 +149,16 @@ extension Faults {
         return faults
     }
 
+    /// Any mix of faults while the project serves Business accounts and groups, sends broadcasts,
+    /// and may have a menu or a bot program. All storms of a run have the same one.
+    public static func connectedChats(seed: UInt64) -> Faults {
+        var chance = Generator(seed: (seed & 0xFF_FFFF_FFFF) ^ 0xC4A75)
+        var faults = swarm(seed: seed)
+        (faults.menus, faults.program) = chance.pick([(0, 0), (300, 0), (0, 300)])
+        (faults.chats, faults.broadcasts, faults.seldom) = (chance.pick([300, 600]), 100, 100)
+        return faults
+    }
+
     /// Any mix of faults while the project reports conversions.
     public static func conversion(seed: UInt64) -> Faults {
         var faults = swarm(seed: seed)

@@ -90,6 +90,10 @@ public struct Faults: Sendable, Hashable, Codable {
     public var push = 0
     /// Chance that a command concerns a translation.
     public var translation = 0
+    /// Chance that a command concerns a Business account or a group.
+    public var chats = 0
+    /// A deliberate bug in the handling of their updates, which the checker must find. Never drawn.
+    public var ingressBug: IngressBug?
     /// Mean time between two cuts of some node's log, to what its rows hold durably; 0 is never.
     public var compactEvery: Int64 = 0
     /// Entries that a cut leaves for followers that are a little behind.
@@ -126,6 +130,16 @@ public struct Faults: Sendable, Hashable, Codable {
 
     /// Whether disks or links are too slow for the shortest election timeout.
     var isSlow: Bool { slowDisk > 0 || delay.lowerBound > 0 }
+
+    /// Ways to lose a client's request between Telegram and the log.
+    public enum IngressBug: String, Sendable, Hashable, Codable, CaseIterable {
+        /// Some messages are acknowledged as unsupported.
+        case dropsMessages
+        /// An account's automatic greeting is taken for its owner's answer.
+        case trustsGreetings
+        /// A forum's messages all go to its General topic.
+        case ignoresTopics
+    }
 
     /// Forms of a cut.
     public enum CutShape: String, Sendable, Hashable, Codable, CaseIterable {

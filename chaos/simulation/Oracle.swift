@@ -60,7 +60,7 @@ struct Oracle {
     var program: ProgramWatch?
     /// Nil unless the project may get a menu.
     var menu: MenuWatch?
-    /// Nil unless the project may get a bot program or a menu.
+    /// Nil unless the project may get a bot program, a menu, Business accounts or groups.
     var requests: RequestWatch?
     /// Nil unless the project may send broadcasts.
     var broadcasts: BroadcastWatch?

@@ -136,7 +136,8 @@ struct ProgramWatch {
             open[id] = nil
             guard let value = row.value else { continue }
             let session = try Session(id: id, value: value)
-            if session.state != .completed {
+            // A program gets the updates of accounts and groups whoever has their sessions.
+            if session.state != .completed, session.chatKind == .bot {
                 open[id] = (session.user.rawValue, session.state == .bot)
             }
         }
@@ -172,7 +173,7 @@ struct ProgramWatch {
                 !state.routing.isBarred(TelegramID(update.lane), of: inbound.project)
             else { return }
         }
-        if case .edit(let message) = inbound.content {
+        if case .edit(let message) = inbound.content, !message.user.isOfConnectedChat {
             // The state keeps no list of messages, so it may withhold the edits of others too.
             guard !personal.contains(message.messageID), offered.last?.update == update else {
                 return

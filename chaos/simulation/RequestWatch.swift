@@ -18,7 +18,8 @@ public struct RequestCounts: Sendable {
 /// Checks after every committed command, from feature level 5 on, that no request is lost: a
 /// customer's message reaches a person or the program unless it is a command, a keyword, the label
 /// of Back or Skip, or an answer; and a customer who asked for a person stays in a list until an
-/// agent ends the conversation or the program takes it back.
+/// agent ends the conversation or the program takes it back. In an approved Business chat or group,
+/// every client's message must reach a person, and only an agent or staff can answer it.
 ///
 /// The clients' records decide what is an answer and what an agent has read. The history rows only
 /// show what the cluster did. The workload sets no flood limit and archives no project.
@@ -28,12 +29,12 @@ struct RequestWatch {
         /// The customer's messages, with their positions in the history.
         var messages: [(id: Int64, ordinal: Int64)] = []
         var hasAskedForPerson = false
-        /// Whether an agent has replied since the last of these.
+        /// Whether an agent or staff has replied since the last of these.
         var hasReply = false
     }
 
     /// A history item that the current entry added.
-    private typealias Item = (session: SessionID, ordinal: Int64, what: HistoryItem.What)
+    typealias Item = (session: SessionID, ordinal: Int64, what: HistoryItem.What)
 
     private static let commentMilliseconds: Int64 = 600_000
 
@@ -57,8 +58,12 @@ struct RequestWatch {
     private var personButtons: Set<Text> = []
     /// The conversations with the bot that began below level 5.
     private var exempt: Set<SessionID> = []
+    /// Nil unless the project may serve Business accounts and groups.
+    private(set) var chats: ChatWatch?
 
-    init(_ telegram: TelegramChats) { self.telegram = telegram }
+    init(_ telegram: TelegramChats, _ chats: ChatWatch?) {
+        (self.telegram, self.chats) = (telegram, chats)
+    }
 
     /// An agent gives a command after reading this many items of the session's history.
     mutating func agent(hasRead count: Int64, before command: Command) {
@@ -82,7 +87,9 @@ struct RequestWatch {
             throw Violation("entry \(entry.index) or one of its rows is unreadable: \(error)")
         }
         do throws(Violation) {
-            try judge(command, outcome, items, applied)
+            let meaning = try chats?.follow(
+                command, outcome, at: entry.index, items, applied.rows, state.routing)
+            try judge(command, outcome, meaning, items, applied)
         } catch {
             throw Violation("at \(entry.index) \(error)")
         }
@@ -91,12 +98,12 @@ struct RequestWatch {
     private var isGuaranteed: Bool { state.routing.level >= .fifth }
 
     private mutating func judge(
-        _ command: Command, _ outcome: Outcome, _ items: [Item], _ applied: Applied
+        _ command: Command, _ outcome: Outcome, _ meaning: ChatWatch.Meaning?, _ items: [Item],
+        _ applied: Applied
     ) throws(Violation) {
         var update: InboundUpdate?
         if case .done = outcome {
-            if case .update(let inbound) = command { update = inbound }
-            if case .update(let inbound, _, _)? = command.of(ProgramCommand.self) {
+            if let inbound = command.inboundUpdate, chats?.covers(inbound) != true {
                 update = inbound
             }
             if case .resend(let id, _) = command, let session = state.routing.outbox(id)?.session {
@@ -110,6 +117,8 @@ struct RequestWatch {
             let isQueued = applied.rows.contains { $0.table == .programUpdate && $0.value != nil }
             if !isQueued { request = message.messageID }
         }
+        if case .request(let messageID)? = meaning { request = messageID }
+        if case .answer(let session)? = meaning { debts[session]?.hasReply = true }
         for item in items { try follow(item, request: request, read: readings[command]) }
         if let update { try check(update, outcome, items) }
         for case .sessionChanged(let id) in applied.events { try checkPlace(of: id) }
@@ -273,6 +282,8 @@ struct RequestWatch {
             let debt = debts.removeValue(forKey: id)
             guard let unseen = debt?.messages.first(where: { $0.ordinal > since }) else { return }
             throw Violation("the program took back session \(id) without message \(unseen.id)")
+        } else if case .unreachable = item.what, chats?.covers(id) == true {
+            // What a group wrote before it removed the bot must still reach a person.
         } else if let ending = Ending(item.what) {
             try end(id, ending, read: read)
         }
@@ -347,6 +358,9 @@ struct RequestWatch {
         guard let debt = debts[id] else { return }
         guard let session, isListed(session, in: routing), !routing.viewers(of: id).isEmpty else {
             throw Violation("session \(id) is in nobody's list, and needs a person: \(debt)")
+        }
+        if chats?.covers(id) == true, session.isAnswered, !debt.hasReply {
+            throw Violation("session \(id) counts as answered, and nobody has answered: \(debt)")
         }
     }
 

@@ -36,6 +36,8 @@ public struct Run {
         public var menu = MenuCounts()
         /// What became of the customers' messages in a project with a bot.
         public var requests = RequestCounts()
+        /// What happened in Business accounts and groups, and how often.
+        public var chats: [ChatEvent: Int] = [:]
         /// What the broadcasts did.
         public var broadcasts = BroadcastCounts()
         /// What happened on phones.
@@ -104,6 +106,11 @@ public struct Run {
             }
             if let watch = run.cluster.oracle.requests { run.cluster.note { "\(watch.counts)" } }
             if let watch = run.cluster.oracle.menu { run.cluster.note { watch.counts.summary } }
+            if let counts = run.cluster.oracle.requests?.chats?.counts {
+                run.cluster.note {
+                    "chats: \(ChatEvent.allCases.map { "\($0) \(counts[$0] ?? 0)" })"
+                }
+            }
             return run.report
         } catch {
             run.cluster.note { "violation: \(error)" }
@@ -127,6 +134,7 @@ public struct Run {
         report.program = cluster.oracle.program?.counts ?? ProgramCounts()
         report.menu = cluster.oracle.menu?.counts ?? MenuCounts()
         report.requests = cluster.oracle.requests?.counts ?? RequestCounts()
+        report.chats = cluster.oracle.requests?.chats?.counts ?? [:]
         report.broadcasts = cluster.oracle.broadcasts?.counts ?? BroadcastCounts()
         report.phones = cluster.oracle.phones?.counts ?? PhoneCounts()
         report.conversions = cluster.oracle.conversions?.kinds ?? []

@@ -21,7 +21,8 @@ public struct Scenario: Sendable, Codable, Hashable {
     /// Kinds of scenarios to draw from a seed.
     public enum Kind: String, Sendable, CaseIterable {
         /// Any mix of faults; of ten seeds, one each is of the kinds `slow`, `program`, `menus`,
-        /// `broadcasts`, `conversions`, `phones`, `push` and `translation`.
+        /// `broadcasts`, `conversions`, `phones`, `push` and `translation`. One seed in twenty is
+        /// of the kind `chats`.
         case swarm
         /// Leaders that die as soon as they lead.
         case offices
@@ -49,9 +50,13 @@ public struct Scenario: Sendable, Codable, Hashable {
         case push
         /// Any mix of faults in a project that translates messages.
         case translation
+        /// Any mix of faults in a project that serves Business accounts and groups.
+        case chats
 
         fileprivate func mixed(for seed: UInt64) -> Kind {
             guard self == .swarm else { return self }
+            // Seeds that found something use every last digit, but none has this remainder.
+            if seed % 20 == 1 { return .chats }
             let kinds: [UInt64: Kind] = [
                 7: .slow, 4: .program, 9: .menus, 2: .broadcasts, 6: .conversions, 8: .phones,
                 5: .push, 3: .translation,
@@ -83,6 +88,7 @@ public struct Scenario: Sendable, Codable, Hashable {
                 case .push: Faults.webPush(seed: seed &+ round)
                 case .phones: Faults.phone(seed: seed &+ round)
                 case .translation: Faults.translating(seed: seed &+ round)
+                case .chats: Faults.connectedChats(seed: seed &+ round)
                 case .slow: Faults.slowHardware(seed: seed &+ round)
                 }
             if brief { faults = faults.brief }

@@ -109,6 +109,7 @@ public final class SimulatedCluster {
     private let seed: UInt64
     var oracle = Oracle()
     let telegram = TelegramChats()
+    let clientChats = ClientChats()
     private var queue = HappeningQueue()
     var cuts: [Cut] = []
     var clogs: [Clog] = []
@@ -152,7 +153,10 @@ public final class SimulatedCluster {
         highestID = ids[ids.count - 1]
         if scenario.rounds.contains(where: { $0.program > 0 }) { oracle.program = ProgramWatch() }
         if scenario.rounds.contains(where: { $0.menus > 0 }) { oracle.menu = MenuWatch() }
-        if oracle.program != nil || oracle.menu != nil { oracle.requests = RequestWatch(telegram) }
+        let chats = scenario.rounds.contains { $0.chats > 0 } ? ChatWatch(clientChats) : nil
+        if oracle.program != nil || oracle.menu != nil || chats != nil {
+            oracle.requests = RequestWatch(telegram, chats)
+        }
         if scenario.rounds.contains(where: { $0.broadcasts > 0 }) {
             oracle.broadcasts = BroadcastWatch()
         }

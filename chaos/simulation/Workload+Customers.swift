@@ -18,6 +18,7 @@ extension Workload {
 
     /// A customer reads their chat and does one thing.
     func react(in chat: Chat) throws {
+        if chat.user.isOfConnectedChat { return try writeAsClient(to: chat) }
         let shown = cluster.telegram[chat.user]
         let keyboards = shown.filter { !$0.buttons.isEmpty }
         // Telegram keeps a forced reply selected, whatever the bot has sent since.
@@ -70,6 +71,7 @@ extension Workload {
     func write(_ text: Text, kind: Text = "text", in chat: Chat, replyingTo target: Int64? = nil)
         throws
     {
+        if chat.user.isOfConnectedChat { return try writeAsClient(to: chat) }
         var message = InboundMessage(
             user: chat.user, name: "customer", messageID: nextMessageID, kind: kind, text: text,
             start: text == "/start" ? .plain : nil)

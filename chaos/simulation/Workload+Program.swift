@@ -40,14 +40,17 @@ extension Workload {
         _ completion: @escaping (Answer) -> Void = { _ in }
     ) throws {
         var update = update
-        if cluster.oracle.menu != nil { update.reading = view?.state.menuReading(of: update) }
+        let isPrivate = update.chat?.user.isOfConnectedChat != true
+        if cluster.oracle.menu != nil, isPrivate {
+            update.reading = view?.state.menuReading(of: update)
+        }
         guard cluster.oracle.program != nil else { return try submit(.update(update), completion) }
         if let settings = view?.state.project(update.project)?.settings, settings.botProgram.enabled
         {
             if case .callback = update.content, view?.state.level ?? .first >= .fifth {
                 update.presser = .customer(name: "Presser", username: "", language: "de")
             }
-            let asks = settings.handoverCause(of: update)
+            let asks = isPrivate ? settings.handoverCause(of: update) : nil
             return try submit(.program(.update(update, asks: asks, copy(of: update))), completion)
         }
         try submit(.update(update)) { [self] answer in
@@ -66,6 +69,9 @@ extension Workload {
                 fields: Array("\(update.updateID)".utf8))
         }
         return switch update.content {
+        case .message(let message) where message.user.isOfConnectedChat,
+            .edit(let message) where message.user.isOfConnectedChat:
+            copy("message", .other, cluster.clientChats.posts[update.updateID]?.writer.person)
         case .message(let message) where message.isProgramInput:
             copy("message", .press, message.user)
         case .message(let message):

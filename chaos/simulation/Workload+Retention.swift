@@ -1,8 +1,8 @@
 import Routing
 import Wire
 
-/// Session retention. Only the forgettable customer's sessions are deleted, because the final check
-/// counts the messages of all others.
+/// Session retention. Only the sessions of the forgettable customer, Business accounts and groups
+/// are deleted, because the final check counts the messages of all others.
 extension Workload {
     /// One step: set the period, open or complete a session, or do what the leader's job does, from
     /// any node's possibly stale view.
@@ -29,7 +29,9 @@ extension Workload {
             return try submit(.profile(.detach(id)))
         }
         let expired = state.expiredSessions(in: project, at: time).sessions.filter { id in
-            state.session(id).map { $0.user == Self.forgettable || $0.isErased } ?? false
+            state.session(id).map {
+                $0.user == Self.forgettable || $0.isErased || $0.chatKind != .bot
+            } ?? false
         }
         if !expired.isEmpty, state.keepsTotals(of: project),
             cluster.chance.happens(permille: 800)

@@ -203,15 +203,19 @@ extension Workload {
         }
         guard !theirs.isEmpty else { return }
         let session = cluster.chance.pick(theirs)
-        var items: [HistoryItem] = []
-        while let item = try disk.history(of: session.id, at: Int64(items.count)) {
-            items.append(item.withoutWords)
-        }
+        let items = try disk.history(of: session.id).map(\.withoutWords)
         try submit(.erasure(.eraseSession(erasure.id, session.id, from: 0, items)))
     }
 }
 
 extension SimulatedDisk {
+    /// A session's history, as far as rows are written.
+    func history(of session: SessionID) throws -> [HistoryItem] {
+        var items: [HistoryItem] = []
+        while let item = try history(of: session, at: Int64(items.count)) { items.append(item) }
+        return items
+    }
+
     /// A row of a session's history, as far as rows are written.
     func history(of session: SessionID, at ordinal: Int64) throws -> HistoryItem? {
         let key = RowKey(

@@ -73,6 +73,8 @@ final class Workload {
         if cluster.oracle.requests != nil, cluster.chance.happens(permille: 30) {
             return try raceCustomer()
         }
+        let chats = cluster.faults.chats
+        if chats > 0, cluster.chance.happens(permille: chats) { return try actInChats(project) }
         let program = cluster.faults.program
         if program > 0, cluster.chance.happens(permille: program) {
             return try actForProgram(project)
@@ -251,14 +253,20 @@ final class Workload {
 
     /// A customer edits a message, which makes an answered session unanswered.
     func edit(in chat: Chat) throws {
+        // The clients of accounts and groups edit their own messages.
+        guard !chat.user.isOfConnectedChat else { return }
         let message = InboundMessage(user: chat.user, name: "", messageID: 1, text: "corrected")
         try receive(newUpdate(chat.project, .edit(message)))
     }
 
     /// Gives an update the next ID.
     func newUpdate(_ project: ProjectID, _ content: InboundUpdate.Content) -> InboundUpdate {
+        InboundUpdate(project: project, updateID: newUpdateID(), content: content)
+    }
+
+    func newUpdateID() -> Int64 {
         nextUpdate += 1
-        return InboundUpdate(project: project, updateID: nextUpdate - 1, content: content)
+        return nextUpdate - 1
     }
 
     private func repeatMessage() throws {
@@ -385,7 +393,9 @@ final class Workload {
     }
 
     /// Whether what is said in a session stays.
-    private func isKept(_ session: Session) -> Bool { session.user != Self.forgettable }
+    private func isKept(_ session: Session) -> Bool {
+        session.user != Self.forgettable && session.chatKind == .bot
+    }
 
     /// The level at which a node encodes a message. It may not have applied a raise yet.
     var senderLevel: FeatureLevel {
@@ -511,7 +521,7 @@ final class Workload {
         let isSteady = message.broadcast != nil || cluster.faults.menus > 0
         let isReported = cluster.chance.happens(permille: isSteady ? 970 : 800)
         let mishap = isReported ? mishap(ofBroadcast: message) ?? mishap(of: message) : nil
-        let result = mishap ?? result(of: message)
+        let result = try mishap ?? self.mishap(inChat: message) ?? result(of: message)
         let asks = message.keyboard != nil || Self.questions[message.text] != nil
         let reacts = cluster.faults.menus > 0 && cluster.chance.happens(permille: asks ? 850 : 150)
         // A customer's answer can overtake Telegram's response.
