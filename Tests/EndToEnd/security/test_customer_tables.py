@@ -166,8 +166,9 @@ def test_the_export_has_the_content_of_every_table_and_erasure_removes_it(scenar
     assert [kind for kind in NOT_EXPORTED if scenario.markers[kind] in text] == []
 
     erase(scenario.customer)
+    personal = set(WITHOUT_TEXT) - SHARED
     scenario.assert_nothing_remains(
-        lambda table, rows: rows if table in set(WITHOUT_TEXT) - SHARED else scenario.kinds_in(rows))
+        lambda table, rows: rows if table in personal else scenario.kinds_in(rows))
 
 
 def test_retention_deletes_the_rows_of_every_table(scenario, standin):

@@ -69,7 +69,9 @@ extension CheckupEvidence {
 }
 
 extension RoutingState {
-    func chatFindings(in slot: Int, _ bot: CheckupEvidence.BotSwitches?) -> [Checkup.ChatFinding] {
+    func chatFindings(in slot: Int, _ bot: CheckupEvidence.BotSwitches?, besideProgram: Bool)
+        -> [Checkup.ChatFinding]
+    {
         let project = rooms[slot].project
         let served = connectedChats(in: project.id).filter(isServed)
         var findings: [Checkup.ChatFinding] = []
@@ -85,7 +87,7 @@ extension RoutingState {
         let requests = chatRequestCount(in: project)
         if requests > 0 { findings.append(.requests(requests)) }
         let shared = served.count { $0.options.answeredBy == .both }
-        if shared > 0, hasProgram(project.id) { findings.append(.programAlsoAnswers(shared)) }
+        if shared > 0, besideProgram { findings.append(.programAlsoAnswers(shared)) }
         findings += served.compactMap { $0.finding(hasPrivacyMode: bot?.hasPrivacyMode == true) }
         return findings + [.served(served.count(where: \.isConnected))]
     }

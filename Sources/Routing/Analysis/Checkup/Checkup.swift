@@ -192,7 +192,10 @@ extension RoutingState {
             case .signIns: signIns(in: slot, at: time).map { .agent($0) }
             case .deliveries: deliveries(in: slot, evidence, at: time)
             case .botProgram: programFindings(in: slot, at: time).map { .program($0) }
-            case .chats: chatFindings(in: slot, evidence.switches).map { .chat($0) }
+            case .chats:
+                chatFindings(
+                    in: slot, evidence.switches, besideProgram: hasProgram(rooms[slot].project.id)
+                ).map { .chat($0) }
             }
         return Checkup.Result(check, findings)
     }
