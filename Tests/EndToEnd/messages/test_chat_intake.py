@@ -170,6 +170,15 @@ def test_each_writer_of_a_group_is_told_apart(desk):
     assert group.listed()["membership"] == "removed"
 
 
+def test_another_bot_is_neither_client_nor_team(desk):
+    group = client_group(desk)
+    asked = group.write(new_person(desk), "Help")
+    assert post(desk, "message", {
+        **group.updates[0]["message"], "message_id": asked + 1, "text": "Welcome",
+        "from": {"id": 7, "is_bot": True, "first_name": "Bot"}}).response().status == 200
+    assert items(desk, group.session())[-1]["staff"] == {"role": "bot", "isAnswer": False}
+
+
 def test_moderation_reads_a_clients_message(new_desk):
     desk = new_desk("Ana")
     desk.admin.put(f"/api/v1/projects/{desk.id}/moderation", {"rules": [

@@ -137,6 +137,33 @@ import Wire
         try shop.world.checkRestart()
     }
 
+    @Test func `A block asks for every evicted session in which it is recorded`() {
+        var shop = Shop()
+        let ofPerson = [
+            shop.world.write(shop.project, user: Self.ada.id), shop.business(Self.ada, "a"),
+        ]
+        let topic = shop.group(Self.bob, "b", topic: 4)!
+        for id in ofPerson + [topic] { shop.complete(id) }
+        let (number, general) = (shop.register(Self.ada), shop.register())
+        let before = shop.world.state.session(topic)
+        shop.bar(general)
+        #expect(shop.world.state.session(topic) == before)
+
+        let evictable = shop.world.evictable
+        shop.world.done(.eviction(.evict(evictable)))
+        for user in [person, number] {
+            let block = Command.bar(user, of: shop.project, by: shop.chief, true)
+            #expect(shop.world.state.evictedSessions(neededBy: block) == ofPerson)
+        }
+    }
+
+    @Test func `A customer number that is not given yet cannot be blocked`() {
+        var shop = Shop()
+        let next = TelegramID(customerAt: shop.world.index + 2)
+        let block = Command.bar(next, of: shop.project, by: shop.chief, true)
+        #expect(shop.world.apply(block) == .refused(.notFound))
+    }
+
     @Test func `An erasure removes an author from a group and leaves the others`() throws {
         var shop = Shop()
         let session = shop.group(Self.ada, "secret")!

@@ -302,6 +302,36 @@ import Wire
         }
     }
 
+    @Test func `A newer message shows that a closed topic is open again`() {
+        var team = Team()
+        let id = team.group()
+        let customer = team.serve(id)
+        team.world.done(.chat(.note(customer, .topic(.closed), updateID: 500)))
+        for (update, expected) in [(499, ChatAddress.TopicState.closed), (501, .open)] {
+            let message = InboundUpdate(
+                project: team.project, updateID: Int64(update),
+                content: team.message(from: customer))
+            team.world.done(.update(message))
+            #expect(team.state.address(of: customer)?.topicState == expected)
+        }
+    }
+
+    @Test func `Only a recent state rules out that a project uses chats`() {
+        var team = Team()
+        func mayUse(after lag: Int64) -> Bool {
+            let time = team.state.now.time.adding(milliseconds: lag)
+            return team.state.mayUseConnectedChats(team.project, at: time)
+        }
+        #expect(mayUse(after: 0))
+        team.world.change(team.project) { $0.chats = ChatSettings() }
+        #expect(!mayUse(after: 1_000))
+        #expect(mayUse(after: 1_001))
+        team.world.change(team.project) { $0.chats.groups = true }
+        team.group()
+        team.world.change(team.project) { $0.chats = ChatSettings() }
+        #expect(mayUse(after: 0))
+    }
+
     @Test func `A customer goes with their last session, or after an hour without one`() throws {
         var team = Team()
         let (group, account) = (team.group(), team.account())

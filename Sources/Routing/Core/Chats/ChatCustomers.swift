@@ -33,12 +33,13 @@ extension RoutingState {
     }
 
     /// A customer's message ends a pause, and opens a Business chat's 24-hour window.
-    mutating func noteIncoming(_ message: InboundMessage, in project: ProjectID) {
-        let customer = Chat(project: project, user: message.user)
+    mutating func noteIncoming(_ message: InboundMessage, of update: InboundUpdate) {
+        let customer = Chat(project: update.project, user: message.user)
         guard var address = address(of: customer) else { return }
         address.isPaused = false
-        // A deletion is only inferred from a refused reply, and this message disproves it.
-        if address.topicState == .deleted { address.topicState = .open }
+        // A deletion is only inferred, and a reopening can be missed while the chat is not served.
+        // If an administrator wrote in a closed topic, the next refused reply closes it again.
+        if !update.updateID.isUpdate(before: address.topicUpdate) { address.topicState = .open }
         if address.person != nil {
             let writtenAt = min(message.extras.context?.writtenAt ?? now.time, now.time)
             address.lastIncomingAt = max(address.lastIncomingAt ?? writtenAt, writtenAt)

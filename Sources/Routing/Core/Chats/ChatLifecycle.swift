@@ -31,8 +31,9 @@ extension RoutingState {
             return .done(id: chat.id.rawValue)
         }
         guard let request = request(from: sighting, in: project) else { return .done(id: 0) }
-        let waiting = connectedChatIDs(nil, .requested, in: project)
-        if waiting.count >= ConnectedChat.Limits.requests { remove(connectedChat: waiting[0]) }
+        if connectedChatCount(nil, .requested, in: project) >= ConnectedChat.Limits.requests {
+            expireOldestRequest(of: project)
+        }
         store(request)
         return .done(id: request.id.rawValue)
     }
@@ -118,10 +119,7 @@ extension RoutingState {
             return .done(id: id.rawValue)
         }
         if wasRequested, chat.status != .requested {
-            let decided =
-                connectedChatCount(in: chat.project)
-                - connectedChatCount(nil, .requested, in: chat.project)
-            guard decided < ConnectedChat.Limits.decided else {
+            guard decidedChatCount(in: chat.project) < ConnectedChat.Limits.decided else {
                 return .refused(.invalid(ChatCommand.tooMany))
             }
             chat.addedBy = nil

@@ -157,6 +157,11 @@ extension RoutingState {
         }
     }
 
+    /// The number of a project's approved and declined chats.
+    public func decidedChatCount(in project: ProjectID) -> Int {
+        connectedChatCount(in: project) - connectedChatCount(nil, .requested, in: project)
+    }
+
     /// The number of requests of the kinds that a project has turned on.
     public func chatRequestCount(in project: Project) -> Int {
         ChatKind.allCases.filter(project.settings.chats.allows).reduce(0) {
@@ -167,6 +172,15 @@ extension RoutingState {
     /// Whether a project has turned on a kind of chat, or has a chat from earlier.
     public func usesConnectedChats(_ project: Project) -> Bool {
         project.settings.chats.isOn || connectedChatCount(in: project.id) > 0
+    }
+
+    /// How old the last applied entry may be for a node to trust that a project uses no chats.
+    private static let trustedLagMilliseconds: Int64 = 1_000
+
+    /// Whether a project uses connected chats, or this state is too old to rule that out.
+    public func mayUseConnectedChats(_ id: ProjectID, at time: LogTime) -> Bool {
+        abs(time.milliseconds - now.time.milliseconds) > Self.trustedLagMilliseconds
+            || project(id).map(usesConnectedChats) ?? true
     }
 
     /// Whether a chat is approved, and its kind is turned on.

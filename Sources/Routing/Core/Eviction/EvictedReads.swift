@@ -44,8 +44,9 @@ extension RoutingState {
             return ids + evictedFeatureSessions(neededBy: update, besides: ids)
         case .clicks(let clicks): return clicks.compactMap { evictedStart(of: $0.key) }
         case .bar(let user, let project, _, _, _):
-            return sessions.evicted.latest(of: Chat(project: project, user: user)).map { [$0] }
-                ?? []
+            return customersTold(ofBlock: Chat(project: project, user: user)).compactMap {
+                sessions.evicted.latest(of: Chat(project: project, user: $0))
+            }
         case .through(_, let command), .ifUnchanged(_, let command):
             return evictedSessions(neededBy: command)
         case .addNote(let id, _, _), .addRemark(let id, _, _), .setTags(let id, _, _, _),

@@ -13,7 +13,7 @@ extension RoutingState {
         if !rooms[slot].barred.isEmpty, isFromBarredAuthor(update) { return .done(id: 0) }
         switch update.content {
         case .message(let message):
-            if message.user.isOfConnectedChat { noteIncoming(message, in: update.project) }
+            if message.user.isOfConnectedChat { noteIncoming(message, of: update) }
             let stop = update.stop == nil ? nil : didRequestStop(update)
             if let verdict = update.verdict, verdict.action == .block {
                 return note(nil, verdict, message.user, in: slot)

@@ -27,6 +27,8 @@ extension RoutingState {
             return .refused(conflict)
         }
         guard self.isBarred(user, of: project) != isBarred else { return .done(id: 0) }
+        guard !isBarred || !isUnknownCustomerNumber(chat) else { return .refused(.notFound) }
+        let told = customersTold(ofBlock: chat)
         let holders =
             isBarred
             ? [person(behind: chat)] : blockHolders(of: chat).filter(rooms[slot].barred.contains)
@@ -36,12 +38,21 @@ extension RoutingState {
         for user in covered where self.isBarred(user, of: project) == isBarred {
             let chat = Chat(project: project, user: user)
             if isBarred { didBar(chat) } else { releaseCustomer(chat) }
-            guard var session = latest[chat].flatMap({ sessions[$0] }) else { continue }
+            guard var session = latest[chat].flatMap({ sessions[$0] }),
+                session.state != .completed || told.contains(user)
+            else { continue }
             if isBarred, session.state != .completed { closeOpen(&session, in: slot) }
             record(.barred(by: agent, isBarred), in: &session)
             store(session)
         }
         return .done(id: session?.id.rawValue ?? 0)
+    }
+
+    /// The customers whose latest session records a block even if it is completed, and so must not
+    /// be evicted. A forum's other topics are left out, because there can be thousands.
+    func customersTold(ofBlock chat: Chat) -> [TelegramID] {
+        let person = person(behind: chat)
+        return [person] + customers(ofPerson: person, in: chat.project)
     }
 
     /// Adds or removes one entry of a project's blocks.

@@ -38,7 +38,7 @@ struct CustomerListHandlers: Handlers {
         let query = CustomerQuery(selected, of: project, in: state, at: logTime)
         if let form = try call.csv {
             let unsubscribed = state.unsubscribedCustomers(of: project)
-            let hasChats = state.connectedChats(in: project).contains { $0.status != .requested }
+            let hasChats = state.decidedChatCount(in: project) > 0
             let table = CustomerCSV(
                 schema, unsubscribed: unsubscribed, hasChats: hasChats, zone: zone)
             let export = CustomerExport(

@@ -55,14 +55,6 @@ struct ConnectedChatHandlers: Handlers {
         }
     }
 
-    private func managedChat(_ call: APICall) throws(Problem) -> ConnectedChat {
-        let project = try call.managedProject().id
-        guard let chat = state.connectedChat(try call.id(1, as: ConnectedChatID.self)),
-            chat.project == project
-        else { throw .notFound }
-        return chat
-    }
-
     private func options(of chat: ConnectedChat, _ call: APICall) throws(Problem) -> ChatOptions {
         try call.body(API.ChatOptionsBody.self).options(replacing: chat.options)
     }
@@ -77,6 +69,17 @@ struct ConnectedChatHandlers: Handlers {
     private func respond(_ id: ConnectedChatID, _ call: APICall) {
         guard let chat = state.connectedChat(id) else { return call.respond(Problem.notFound) }
         call.respond(API.ConnectedChatView(chat, in: state))
+    }
+}
+
+extension Handlers {
+    /// The account or group in the path, if the caller manages its project.
+    func managedChat(_ call: APICall) throws(Problem) -> ConnectedChat {
+        let project = try call.managedProject().id
+        guard let chat = state.connectedChat(try call.id(1, as: ConnectedChatID.self)),
+            chat.project == project
+        else { throw .notFound }
+        return chat
     }
 }
 

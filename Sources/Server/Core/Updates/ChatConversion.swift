@@ -107,6 +107,6 @@ struct ChatConversion {
         if let known = state.staffMember(TelegramID(member.id), in: chat.project) {
             return Staff(known.agent == nil ? .colleague : .agent, agent: known.agent)
         }
-        return member.isBot ? Staff(.automatic) : nil
+        return member.isBot ? Staff(.bot) : nil
     }
 }

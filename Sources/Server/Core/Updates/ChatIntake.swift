@@ -124,9 +124,7 @@ final class ChatIntake {
             case .unavailable:
                 // Without an approved account, the update cannot be a customer's.
                 if node.state.connectedChat(connectionID: connection, in: lane.project) == nil,
-                    node.state.connectedChats(in: lane.project).contains(where: {
-                        $0.kind == .business && $0.status == .approved
-                    })
+                    node.state.connectedChatCount(.business, .approved, in: lane.project) > 0
                 {
                     entry.resolution = .retry("the Business connection cannot be looked up now")
                 }

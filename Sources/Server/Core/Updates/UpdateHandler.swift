@@ -102,6 +102,7 @@ final class UpdateHandler {
             }
         }
         if case .other(let kind) = update.content, node.level >= .fifth,
+            state.mayUseConnectedChats(project, at: node.clusterTime),
             let content = ChatUpdate(kind: kind, body: body)
         {
             return receive(content, of: update, body: body, in: project, from: source)
@@ -165,11 +166,7 @@ final class UpdateHandler {
         _ content: ChatUpdate, of update: Update, body: [UInt8], in project: ProjectID,
         from source: UpdateSource
     ) {
-        var pending = PendingChatUpdate(content, id: update.id, of: project)
-        // The leader polls one update at a time, and need not confirm a setting that is off.
-        if case .polling = source {
-            pending.isStateCurrent = state.project(project)?.settings.chats.isOn != true
-        }
+        let pending = PendingChatUpdate(content, id: update.id, of: project)
         chatIntake.resolve(pending) { [self] resolution in
             var inbound = InboundUpdate(
                 project: project, updateID: update.id,

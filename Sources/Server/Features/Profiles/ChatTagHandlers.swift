@@ -11,21 +11,13 @@ struct ChatTagHandlers: Handlers {
     func addRoutes(to routes: Routes) {
         let path = "/projects/*/chats/*/tags"
         routes.api(.get, path, scope: .read) { call throws(Problem) in
-            respond(try chat(call), call)
+            respond(try managedChat(call), call)
         }
         routes.api(.put, path, scope: .manage, setTags)
     }
 
-    private func chat(_ call: APICall) throws(Problem) -> ConnectedChat {
-        let project = try call.managedProject().id
-        guard let chat = state.connectedChat(try call.id(1, as: ConnectedChatID.self)),
-            chat.project == project
-        else { throw .notFound }
-        return chat
-    }
-
     private func setTags(_ call: APICall) throws(Problem) {
-        let chat = try chat(call)
+        let chat = try managedChat(call)
         let names = try call.body(Tags.self).tags
         guard names.count <= ProfileLimits.tags else {
             throw .invalidField("tags", .count, "must list at most \(ProfileLimits.tags) tags.")
