@@ -343,7 +343,7 @@ paths:
     post:
       operationId: issueTelegramLink
       tags: [signing in]
-      summary: Create a link for linking a Telegram account
+      summary: Create a one-time link that identifies the agent's Telegram account
       description: >-
         The Telegram account that opens the link and presses Start becomes the agent's, in every project in which the
         agent has a permission. Its messages in client groups then count as the agent's answers. The link works once,
@@ -2676,7 +2676,7 @@ paths:
       - name: user
         in: path
         required: true
-        description: The customer's Telegram user ID.
+        description: The session's `customer.id`, which in a private chat is the Telegram user ID.
         schema: {$ref: '#/components/schemas/ID'}
     get:
       operationId: customerSummary
@@ -2707,7 +2707,7 @@ paths:
       - name: user
         in: path
         required: true
-        description: The customer's Telegram user ID.
+        description: The session's `customer.id`, which in a private chat is the Telegram user ID.
         schema: {$ref: '#/components/schemas/ID'}
     get:
       operationId: getProfile
@@ -3220,7 +3220,7 @@ paths:
       - name: user
         in: path
         required: true
-        description: The customer's Telegram user ID.
+        description: The session's `customer.id`, which in a private chat is the Telegram user ID.
         schema: {$ref: '#/components/schemas/ID'}
     get:
       operationId: listOutcomes
@@ -4299,7 +4299,7 @@ paths:
           in: query
           description: >-
             `activity` puts the most recently active customer first, so a customer who writes can be missed while
-            paging. `id` ascends by Telegram ID and misses nobody.
+            paging. `id` ascends by the customer's `id` and misses nobody.
           schema: {type: string, enum: [activity, id], default: activity}
         - name: limit
           in: query
@@ -4309,7 +4309,7 @@ paths:
         - name: format
           in: query
           description: >-
-            `csv` returns all matching customers by Telegram ID, with a column `fields.KEY` for each field and a last
+            `csv` returns all matching customers in order of `id`, with a column `fields.KEY` for each field and a last
             column `unsubscribed`. It ignores `order`, `limit` and `cursor`. It writes an audit entry first, so it
             needs a quorum and feature level 4. A project with Business accounts or groups has three more columns:
             `chatKind`, `chatTitle` and `chatCustomerId`.
@@ -4363,7 +4363,7 @@ paths:
       tags: [administration]
       summary: Tag, untag or unsubscribe the customers of a filter
       description: >-
-        The cluster goes through the customers in the order of their Telegram IDs, and tests each against the filter
+        The cluster goes through the customers in the order of their IDs, and tests each against the filter
         when their turn comes. It continues after a failover. Repeating an action changes only the customers who still
         need it. An action writes one audit entry and sends no webhook events. While another action runs in the project,
         the request fails with 409 `action_running`. An unknown field in the body is an error. Requires the `manage`
@@ -8994,7 +8994,7 @@ components:
             text: {type: string, description: A human-readable explanation.}
             advice: {type: string, description: A human-readable suggestion.}
         account:
-          description: The Business account as which replies are sent.
+          description: The Business account from which replies are sent.
           type: object
           required: [name, username]
           properties:
@@ -10614,16 +10614,16 @@ components:
     ChatOptions:
       type: object
       properties:
-        automaticMessages: {type: boolean, description: Whether the project's automatic messages are sent there. Off at first.}
-        signsReplies: {type: boolean, description: Whether replies in a group begin with the agent's name. Off at first.}
+        automaticMessages: {type: boolean, description: Whether the project's automatic messages are sent there. Off by default.}
+        signsReplies: {type: boolean, description: Whether replies in a group begin with the agent's name. Off by default.}
         anonymousAdministrators:
           type: string
           enum: [client, staff]
-          description: Whether a group's anonymous administrators open sessions (`client`, at first) or answer them.
+          description: Whether a group's anonymous administrators open sessions (`client`, the default) or answer them.
         answeredBy:
           type: string
           enum: [agents, both]
-          description: With `agents`, as at first, a bot program's messages to this chat are refused.
+          description: With `agents`, the default, a bot program's messages to this chat are refused.
     ConnectedChat:
       type: object
       description: A Business account that has connected the project's bot, or a group that the bot was added to.
@@ -10650,7 +10650,7 @@ components:
         connected: {type: boolean, description: Whether the connection is enabled or the bot is in the group.}
         customers: {type: integer, description: The number of people or topics whose conversations are stored.}
         forum: {type: boolean, description: Whether the group has topics. Only for groups.}
-        membership: {type: string, enum: [member, administrator, restricted, removed], description: The bot's standing. Only for groups.}
+        membership: {type: string, enum: [member, administrator, restricted, removed], description: The bot's status in the group. Only for groups.}
         rights:
           type: object
           description: What the owner lets the bot do. Only for Business accounts.
@@ -11759,7 +11759,7 @@ components:
           description: Absent for a test, after erasure or retention, and for conversions that ended below feature level 5.
           required: [id, name, username]
           properties:
-            id: {type: string, description: The Telegram ID.}
+            id: {type: string, description: The session's `customer.id`.}
             name: {type: string}
             username: {type: string}
         sessionId: {$ref: '#/components/schemas/ID', description: The conversion's session. Present with `customer`.}
@@ -12696,7 +12696,7 @@ components:
       properties:
         index: {$ref: '#/components/schemas/Index'}
         project: {$ref: '#/components/schemas/Named'}
-        user: {$ref: '#/components/schemas/ID', description: The customer's Telegram user ID.}
+        user: {$ref: '#/components/schemas/ID', description: The Telegram user ID or `customer.id` that was exported.}
         isBarred: {type: boolean, description: Whether the team has blocked the customer.}
         isUnsubscribed: {type: boolean, description: True if the customer has unsubscribed from broadcasts; otherwise absent.}
         unsubscribedBy:
