@@ -36,7 +36,7 @@ public struct ChatMessage: Hashable, Sendable {
     public var isFromOffline: Bool
     /// Whether a connected bot sent it on the sender's behalf.
     public var isFromBusinessBot: Bool
-    /// Who wrote the message that this one replies to; 0 if unknown.
+    /// Who first wrote the message that this one replies to; 0 if unknown.
     public var repliedSender: Int64
     /// Who first wrote a forwarded message; 0 if unknown.
     public var forwardedSender: Int64
@@ -82,7 +82,8 @@ public struct ChatMessage: Hashable, Sendable {
         let repliedSender = replied.has("forum_topic_created") ? nil : Self.sender(of: replied)
         self.repliedSender =
             Self.senderID(of: object["external_reply"]["origin"])
-            ?? ChatParty(object["reply_to_story"]["chat"])?.id ?? repliedSender?.id ?? 0
+            ?? ChatParty(object["reply_to_story"]["chat"])?.id
+            ?? Self.senderID(of: replied["forward_origin"]) ?? repliedSender?.id ?? 0
         forwardedSender = Self.senderID(of: object["forward_origin"]) ?? 0
         if let event = Self.event(in: object, of: chat) {
             content = event

@@ -102,6 +102,13 @@ import Wire
         #expect(written(inTopic)?.replyTo == nil && inTopic.repliedSender == 0)
     }
 
+    @Test func `A reply to a forward names the first sender`() throws {
+        let reply = try message(
+            #""text":"x","reply_to_message":{"message_id":4,\#(Self.ada),"#
+                + #""forward_origin":{"type":"user","sender_user":{"id":6}}}"#)
+        #expect(reply.repliedSender == 6)
+    }
+
     @Test func `A long list does not hide the fields after it`() throws {
         let entity = #"{"type":"bold","offset":0,"length":1}"#
         let entities = Array(repeating: entity, count: 4_000).joined(separator: ",")

@@ -21,7 +21,8 @@ public struct MessageContext: Hashable, Sendable {
     public var author: Author?
     /// The Telegram ID of the author of the message that this one replies to; 0 if it is not noted.
     public var repliedAuthor: Int64 = 0
-    /// The Telegram ID of the first sender of a forwarded message; 0 if it is not noted.
+    /// The Telegram ID of the first sender of a forwarded message, or else of a shared contact; 0
+    /// if it is not noted.
     public var forwardedAuthor: Int64 = 0
 
     /// An empty context.

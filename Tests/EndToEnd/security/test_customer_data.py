@@ -115,7 +115,7 @@ class Member(Customer):
         return self.group.write(self.user, text, **content)
 
     def is_forwarded(self, text, **origin):
-        self.group.write(self.other, text, fields={"forward_origin": {"date": 1, **origin}})
+        return self.group.write(self.other, text, fields={"forward_origin": {"date": 1, **origin}})
 
     def complete_chats(self):
         for session in (self.account.session(self.user), self.second_account.session(self.user),
@@ -334,7 +334,8 @@ def mention(member, marker):
 
 def forward(member, marker):
     member.writes(marker)
-    member.is_forwarded(marker, type="user", sender_user=member.person())
+    forwarded = member.is_forwarded(marker, type="user", sender_user=member.person())
+    member.group.write(member.other, "See this part", reply_to=forwarded, quote=marker)
 
 
 def group_translation(member, marker):
@@ -372,7 +373,9 @@ IN_CHATS = {
     "group file": lambda c, m: c.writes(kind="document", file_name=m),
     "another member's quote": lambda c, m: c.group.write(
         c.other, "I agree", reply_to=c.writes(m), quote=m),
-    "another member's forward": forward,
+    "another member's forward, and a quote of it": forward,
+    "contact that another member shares": lambda c, m: c.group.write(
+        c.other, kind="contact", value={"phone_number": m, "first_name": m, "user_id": c.user}),
     "author's name, and a forward under it": hidden_forward,
     "author's username, and a mention": mention,
     "translation in a group": group_translation,

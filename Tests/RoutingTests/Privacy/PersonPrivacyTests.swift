@@ -200,6 +200,22 @@ import Wire
         #expect(shop.texts(group) == ["", "new"] && shop.texts(business) == ["new"])
     }
 
+    @Test func `A Business message is refused until the erasure has reached its chat`() {
+        var shop = Shop()
+        shop.business(Self.ada, "old")
+        let user = shop.register(Self.ada)
+        shop.erase(person)
+        let message = InboundMessage(in: .business, from: user, by: nil, number: 1, "new")
+        #expect(shop.world.update(shop.project, .message(message)) == .refused(.wrongState))
+        shop.business(Self.bob, "Hello")
+
+        let command = shop.world.state.nextBusinessChatErasure!
+        shop.world.done(command)
+        let session = shop.business(Self.ada, "new")
+        shop.world.forgetErased()
+        #expect(shop.texts(session) == ["new"] && shop.isOpen(session))
+    }
+
     @Test func `An item that still names the person is refused`() {
         var shop = Shop()
         let session = shop.group(Self.ada, "secret")!

@@ -26,10 +26,12 @@ extension RoutingState {
     }
 
     /// Why nothing can be recorded for a customer number; nil for a Telegram user ID. The node that
-    /// chose the number had an outdated state, and decides again when Telegram repeats the update.
+    /// chose the number had an outdated state, or an erasure is about to remove it. The node
+    /// decides again when Telegram repeats the update.
     func refusal(ofCustomer customer: Chat) -> Refusal? {
         guard customer.user.isOfConnectedChat else { return nil }
-        return connectedChat(of: customer).map(isServed) == true ? nil : .wrongState
+        guard connectedChat(of: customer).map(isServed) == true else { return .wrongState }
+        return awaitsErasure(customer) ? .wrongState : nil
     }
 
     /// A customer's message ends a pause, and opens a Business chat's 24-hour window.

@@ -108,13 +108,16 @@ public struct HistoryRedaction: Sendable {
         }
         if isForward(context) {
             (text, fileID, extras) = ("", "", MessageExtras())
-            (context.forwardedFrom, context.forwardedAuthor) = (Self.erasedOrigin, 0)
+            // A shared contact has no origin.
+            if context.forwardedFrom != nil { context.forwardedFrom = Self.erasedOrigin }
+            context.forwardedAuthor = 0
         }
         if context.repliedAuthor == person || isHiddenPerson(context.repliedOrigin) {
             context.forgetQuote()
         }
         text = names.masked(text)
         context.quote = names.masked(context.quote)
+        context.repliedSummary = names.masked(context.repliedSummary)
         for place in extras.entities.indices {
             extras.entities[place].value = names.masked(extras.entities[place].value)
         }

@@ -53,6 +53,16 @@ extension RoutingState {
         return customers(ofPerson: person, in: erasure.project).filter { $0 < end }
     }
 
+    /// Whether a Business chat's person is being erased, and the leader has yet to start on the
+    /// chat. A message that it stored now would be erased unread.
+    func awaitsErasure(_ customer: Chat) -> Bool {
+        guard let person = address(of: customer)?.person else { return false }
+        return erasures.list.contains {
+            $0.user == person && $0.project == customer.project
+                && businessChats(leftBy: $0).contains(customer.user)
+        }
+    }
+
     /// Applies `ErasureCommand.eraseChat`. The outcome has the new erasure's ID, or 0 if the chat
     /// has been dealt with.
     mutating func eraseChat(_ chat: Chat, within id: ErasureID) -> Outcome {

@@ -41,7 +41,9 @@ struct ChatConversion {
                 }
             }
             context.repliedAuthor = message.repliedSender
-            context.forwardedAuthor = message.forwardedSender
+            context.forwardedAuthor =
+                message.forwardedSender != 0
+                ? message.forwardedSender : written.contact?.userID ?? 0
             return content(inbound, context, in: message.chat, by: staff, isEdit: isEdit)
         case .reaction(let group, let member, let reaction):
             let inbound = InboundMessage(
