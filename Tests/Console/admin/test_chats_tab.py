@@ -1,7 +1,10 @@
 """The Accounts and groups tab, and what those chats add to the other management pages."""
 
+import re
+
 from accessibility import check_both_themes
 from connected_chats import business_account, client_group, enable_chats, new_person
+from driver.waiting import wait_until
 from office import Office
 from playwright.sync_api import Locator, Page, expect
 from steps import enable_program
@@ -178,3 +181,28 @@ def test_an_agent_links_and_unlinks_their_telegram_account(office: Office) -> No
     press(page.get_by_role("dialog"), "Unlink")
     expect(linking.get_by_role("button", name="Link my Telegram account")).to_be_visible()
     assert office.api_of("Ana").get("/api/v1/me/telegram-account")["account"] is None
+
+
+def test_the_search_and_the_customer_list_show_the_kind_of_chat(office: Office) -> None:
+    ada = office.customer_writes("Ada Byron", "Order from the bot")
+    business_account(office, "Maria Lopez").customer_writes(ada, "Order from Maria")
+    client_group(office, "Northwind").write(ada, "Order from the group")
+    customers = f"/api/v1/projects/{office.project}/customers"
+    wait_until("all are listed", lambda: office.admin.get(customers)["total"] == 3)
+    wait_until("the index", lambda: office.admin.get("/api/v1/search", text="group")["items"])
+
+    page = office.desk_of_admin(at="#/all")
+    page.get_by_role("searchbox").fill("order")
+    results = page.locator(".result")
+    expect(results).to_have_count(3)
+    page.get_by_role("button", name="Filters").click()
+    for kind, place in (("Business account", "Maria"), ("Group", "the group"),
+                        ("Chat with the bot", "the bot")):
+        page.get_by_label("Kind of chat").select_option(label=kind)
+        expect(results).to_have_text([re.compile(f"Order from {place}")])
+
+    page.goto(f"{office.url}/#/admin/customers")
+    people = page.locator(".customers-person")
+    expect(people.filter(has_text="Northwind").locator(".hint").last).to_have_text("Group")
+    expect(people.filter(has_text="Ada Byron")).to_have_count(2)
+    expect(people.filter(has_text="Via Maria Lopez").get_by_role("link")).to_have_text("Ada Byron")

@@ -1,12 +1,13 @@
 """Conversations of a Telegram Business account."""
 
 from accessibility import check_both_themes
-from connected_chats import business_account, new_person
+from connected_chats import business_account, forum, new_person
+from driver.api import request
 from driver.waiting import wait_until
 from office import Office
 from playwright.sync_api import Locator, Page, expect
 from shared_console import Inbox
-from steps import enable_program, read_session, send
+from steps import enable_program, read_session, send, tell_desk
 from test_every_page import OVERFLOW
 
 
@@ -94,3 +95,30 @@ def test_the_window_runs_out_on_a_phone_in_chinese(office: Office) -> None:
     expect(page.locator(".composer .send")).to_be_disabled()
     assert not page.evaluate(OVERFLOW)
     check_both_themes(page, "business-window-phone")
+
+
+def test_a_canned_file_goes_to_a_business_chat_and_to_a_topic(inbox: Inbox) -> None:
+    headers = {"Cookie": inbox.admin.cookie, "Origin": inbox.url, "Content-Type": "application/pdf"}
+    file = request(inbox.url, "POST", f"/api/v1/projects/{inbox.project}/files?name=list.pdf",
+                   headers, b"Prices").json()
+    tell_desk(inbox, cannedReplies=[{"name": "prices", "text": "Our prices", "files": [file]}])
+    page, ada = inbox.ana, new_person(inbox, "Ada Byron")
+    account, group = business_account(inbox), forum(inbox, "Northwind")
+    topic = group.create_topic("Billing")
+    account.customer_writes(ada, "How much?")
+
+    def send_prices(name: str) -> None:
+        read_session(page, name)
+        reply = page.get_by_role("textbox", name="Reply", exact=True)
+        reply.press_sequentially("/pri")
+        expect(page.locator(".canned").get_by_role("option")).to_contain_text("list.pdf")
+        reply.press("Tab")
+        expect(page.get_by_role("list", name="Attached")).to_contain_text("list.pdf")
+        reply.press("Enter")
+
+    send_prices("Ada Byron")
+    assert account.wait_reply(ada, "Our prices")["file_name"] == "list.pdf"
+    group.write(ada, "And for us?", topic=topic)
+    send_prices("Northwind / Billing")
+    sent = group.wait_reply("Our prices")
+    assert (sent["file_name"], sent["topic"]) == ("list.pdf", topic)

@@ -8,10 +8,11 @@ from desk import new_update_id
 from driver import telegram
 from driver.api import request
 from driver.seeding import SECRET
+from driver.waiting import wait_until
 from hurrying import hurry_until
 from intake import NEEDED, Intake
 from markers import new_marker, on_disk
-from node_control import lose_leader
+from node_control import follower, lose_leader, next_leader
 from pending_request import PendingRequest
 
 BUSINESS = {"business_connection", "business_message", "edited_business_message",
@@ -264,6 +265,51 @@ def test_polled_messages_survive_the_leaders_death(new_cluster):
     for person in people:
         assert [text for _, text in lines(desk, account.session(person))] == ["First", "Second"]
     assert [text for _, text in lines(desk, group.session())] == ["First"] * 3 + ["Second"] * 3
+
+
+def test_webhook_messages_survive_the_leaders_death(new_cluster):
+    cluster = new_cluster(nodes=3, own_telegram=True)
+    bot = Intake(cluster, cluster.standin)
+    desk, leader, entrance = bot.desk, cluster.wait_leader(), follower(cluster)
+    bot.url = entrance.url + desk.path
+    bot.register()
+    account, group = business_account(desk, webhook=True), client_group(desk, webhook=True)
+    account.node = group.node = entrance.number
+    known, new = new_person(desk), new_person(desk)
+
+    def write(*texts):
+        for text in texts:
+            account.customer_writes(known, text)
+            account.customer_writes(new, text)
+            group.write(new, text)
+
+    def drain():
+        hurry_until(desk, "Telegram's queue is empty",
+                    lambda: not bot.info()["pending_update_count"], within=120)
+
+    account.customer_writes(known, "Before")
+    drain()
+    cluster.settle()
+    # While the followers' disks stall, the leader cannot commit the group's registration.
+    followers = [node for node in cluster.nodes if node is not leader]
+    for node in followers:
+        node.shim.slow_syncs(3)
+    group.write(new, "Registering")
+    wait_until("an entry is not committed",
+               lambda: int((status := leader.status())["last"]) > int(status["applied"]))
+    write("First", "Second")
+    leader.kill()
+    for node in followers:
+        node.shim.slow_syncs(0)
+    next_leader(cluster)
+    write("Third")
+    drain()
+    written = ["First", "Second", "Third"]
+    for session, texts in ((account.session(known), ["Before", *written]),
+                           (account.session(new), written),
+                           (group.session(), ["Registering", *written])):
+        assert [text for _, text in lines(desk, session)] == texts
+    assert [chat.listed()["customers"] for chat in (account, group)] == [2, 1]
 
 
 def test_followers_apply_a_repeated_update_once(new_desk, three_nodes):
