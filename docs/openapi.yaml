@@ -7553,7 +7553,9 @@ components:
     CustomerKind:
       name: kind
       in: query
-      description: Only include sessions of this kind of chat. Online time in statistics is not split.
+      description: >-
+        Only include sessions of this kind of chat. In statistics, online time, `openNow` and `unassignedNow` are not
+        split.
       schema: {$ref: '#/components/schemas/CustomerKind'}
     Zone:
       name: zone

@@ -3,7 +3,7 @@
 import json
 
 from accessibility import check_both_themes
-from connected_chats import client_group, forum, new_person
+from connected_chats import business_account, client_group, forum, new_person
 from office import Office
 from playwright.sync_api import Page, expect
 from shared_console import Inbox
@@ -98,3 +98,26 @@ def test_a_manager_marks_blocks_exports_and_erases_one_member(office: Office) ->
     dialog.get_by_role("button", name="Remove").click()
     expect(colleague).to_have_count(0)
     assert office.admin.get(f"/api/v1/projects/{office.project}/colleagues")["items"] == []
+
+
+def test_search_results_name_the_author_and_the_kind_of_chat(inbox: Inbox) -> None:
+    page, ada = inbox.ana, new_person(inbox, "Ada Byron")
+    client_group(inbox, "Northwind").write(ada, "The invoice is wrong.")
+    business_account(inbox, "Maria Lopez").customer_writes(ada, "Hello")
+    expect(page.locator(".session")).to_have_count(2)
+    page.get_by_role("searchbox").fill("Byron")
+    results = page.locator(".result")
+    expect(results.locator(".about-result")).to_contain_text(["Via Maria Lopez", "Group"])
+    expect(results.last.locator(".excerpt")).to_have_text("Ada Byron: The invoice is wrong.")
+
+
+def test_approving_names_who_added_the_bot_and_revoking_says_so(office: Office) -> None:
+    group = client_group(office, "Northwind", approve=False)
+    page = office.desk_of_admin(at=f"#/admin/projects/{office.project}/chats")
+    row, dialog = page.get_by_role("group", name="Northwind"), page.get_by_role("dialog")
+    row.get_by_role("button", name="Approve").click()
+    expect(dialog).to_contain_text(f"ID {group.creator}")
+    dialog.get_by_role("button", name="Approve").click()
+    row.get_by_role("button", name="Revoke").click()
+    dialog.get_by_role("button", name="Revoke").click()
+    expect(page.locator("#notices")).to_contain_text("Northwind is no longer approved")

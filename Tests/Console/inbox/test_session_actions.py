@@ -203,3 +203,17 @@ def test_a_manager_steps_in_completes_and_takes_over(office):
     expect(mia.locator(".log")).to_contain_text("Taken over by you from Ana")
     expect(reply_box(mia)).to_be_focused()
     assert owner(office, tom) == "Mia"
+
+
+def test_a_session_that_becomes_available_while_it_is_open_shows_its_history(office):
+    office.add_agent("Ana")
+    wei = office.add_agent("Wei")
+    office.desk_of("Ana")
+    user = office.customer_writes(MARTA, "Where is my parcel?")
+    session = wait_until("Ana has it", lambda: (each := office.session_of(user))["owner"] and each)
+    page = office.desk_of("Wei", at=f"#/mine/{session['id']}")
+    expect(page.get_by_text("This session is not available")).to_be_visible()
+    office.api_of("Ana").post(f"/api/v1/sessions/{session['id']}/transfer",
+                              {"version": session["version"], "to": wei})
+    expect(page.locator(".message.theirs")).to_contain_text("Where is my parcel?")
+    expect(page.locator(".log")).not_to_contain_text("Not found")

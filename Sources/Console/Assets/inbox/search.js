@@ -8,10 +8,14 @@ import { t } from '../lib/i18n.js';
 import { inlineLines } from '../lib/lines.js';
 import { trouble } from '../lib/notice.js';
 import { guarded } from '../lib/placeholder.js';
+import { chatPlace } from '../lib/words.js';
+import { authorName } from './conversation/authors.js';
 import { enclosureName } from './conversation/places.js';
 import { standingOf } from './row.js';
 import { openFilters } from './searchfilters.js';
-import { isErased, listed, nameCustomer, project, session, state } from '../state/store.js';
+import {
+    isConnectedChat, isErased, listed, nameCustomer, project, session, state,
+} from '../state/store.js';
 
 await loadStyles('/assets/inbox/search.css');
 
@@ -179,7 +183,9 @@ function result({ found: { match, item }, each, words, isOpen }) {
     // An agent's edit is shown in the message that it changed.
     const ordinal = message?.kind === 'revised' ? message.of : message?.ordinal;
     const place = message ? `?item=${ordinal}` : '';
+    const author = message?.author && [h('bdi', highlighted(authorName(message), words)), ': '];
     const details = [
+        isConnectedChat(each) && chatPlace(each.customer.kind, each.chat),
         standingOf(each), state.me.projects.length > 1 && labelled(project(each.project)),
         each.source?.name, ...each.tags ?? [],
     ].filter(Boolean).join(' · ');
@@ -190,7 +196,7 @@ function result({ found: { match, item }, each, words, isOpen }) {
         h('span.lines',
             h('span.top', h('strong', { dir: 'auto' }, marked(name)),
                 since(message?.at ?? each.lastMessage?.at ?? each.openedAt)),
-            h('span.excerpt', { dir: 'auto' }, inlineLines(highlighted(text, words))),
+            h('span.excerpt', { dir: 'auto' }, author, inlineLines(highlighted(text, words))),
             h('span.about-result', marked(details))));
 }
 

@@ -249,8 +249,11 @@ function customerAction(before, after) {
 }
 
 function sessionChanged(session, index) {
+    const wasGone = state.talks.get(session.id)?.isGone;
     const told = absorbSession(session, index);
     if (!told) return;
+    // Nothing of its history arrived while the agent could not see it.
+    if (wasGone && session.id === state.route.id) loadTalk(session.id);
     const { before } = told;
     if (isAlerted(session) && !before?.isAlerted) onArrival('alerted', session);
     const action = customerAction(before, session);

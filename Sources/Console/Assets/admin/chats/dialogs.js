@@ -19,6 +19,10 @@ export const identity = ({ username, telegramId }) => [
     username && `@${username}`, t('chats.telegramID', { id: telegramId }),
 ].filter(Boolean).join(' · ');
 
+/** Who added the bot to a group, if Telegram has said so. */
+export const inviter = ({ addedBy }) => addedBy
+    && t('chats.addedBy', { name: addedBy.name, identity: identity(addedBy) });
+
 /** With `mustChoose`, no answer is preselected. */
 function answerer(chat, mustChoose) {
     const control = choice([
@@ -43,13 +47,13 @@ async function tagChoice(project, path) {
 }
 
 /** Shows a chat's options. `save(path, changes)` stores all of them except the tags. */
-async function chatDialog(project, chat, { title, intro, verb, mustChoose = false, save }) {
+async function chatDialog(project, chat, { title, intro = [], verb, mustChoose = false, save }) {
     const path = `/projects/${project.id}/chats/${chat.id}`;
     const tagBoxes = await tagChoice(project, path);
     if (document.querySelector('dialog[open]')) return;
     const isGroup = chat.kind === 'group';
     settingsDialog(title, (fields) => [
-        intro && h('p', intro),
+        intro.filter(Boolean).map((text) => h('p', text)),
         project.botProgram.enabled && [h('p.confirm', t('chats.program')),
             fields.row('answeredBy', answerer(chat, mustChoose))],
         fields.row('automaticMessages', toggle(chat.automaticMessages)),
@@ -73,7 +77,7 @@ export function approveDialog(project, chat, refresh) {
     const name = chatName(chat);
     return chatDialog(project, chat, {
         title: t('chats.approve.title', { name }), verb: t('chats.approve'), mustChoose: true,
-        intro: t(`chats.approve.${chat.kind}`, { identity: identity(chat) }),
+        intro: [t(`chats.approve.${chat.kind}`, { identity: identity(chat) }), inviter(chat)],
         save: async (path, changes) => {
             await post(`${path}/approve`, changes);
             tell(t('chats.approvedChat', { name }));

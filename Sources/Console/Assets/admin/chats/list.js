@@ -11,7 +11,7 @@ import { chatKindIcon, chatKindName } from '../../lib/words.js';
 import { pill } from '../page.js';
 import { section } from '../projects/form.js';
 import { cardButtons, liveList } from '../projects/livelist.js';
-import { approveDialog, chatName, identity, optionsDialog } from './dialogs.js';
+import { approveDialog, chatName, identity, inviter, optionsDialog } from './dialogs.js';
 
 await loadTexts('chats');
 
@@ -34,11 +34,7 @@ function standing(project, chat) {
 }
 
 function requestFacts(chat) {
-    const { addedBy } = chat;
-    return [
-        t('chats.requestedAt', { time: full(chat.requestedAt) }),
-        addedBy && t('chats.addedBy', { name: addedBy.name, identity: identity(addedBy) }),
-    ];
+    return [t('chats.requestedAt', { time: full(chat.requestedAt) }), inviter(chat)];
 }
 
 function approvedFacts(project, chat) {
@@ -69,7 +65,7 @@ function chatRow(project, chat, refresh) {
         if (isApproved && !await ask(t('chats.revoke.title', { name }), t('chats.revoke.text'),
             t('chats.revoke'))) return;
         await post(`${path}/decline`);
-        tell(t('chats.declinedChat', { name }));
+        tell(t(isApproved ? 'chats.revokedChat' : 'chats.declinedChat', { name }));
     }
 
     return h('div', { role: 'group', 'aria-label': name },
