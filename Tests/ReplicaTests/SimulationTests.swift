@@ -212,8 +212,11 @@ import Testing
     }
 
     @Test func `A client's message to an account or in a group reaches a person`() throws {
-        let runs = try (0..<4).map {
-            try Run.run(seed: $0, faults: .connectedChats(seed: $0)).chats
+        let runs = try [(300, 0), (0, 300)].map { menus, program in
+            var faults = Faults()
+            (faults.chats, faults.menus, faults.program) = (700, menus, program)
+            (faults.broadcasts, faults.crashEvery, faults.crashLeader) = (100, 3_000, 1_000)
+            return try Run.run(seed: 1, faults: faults).chats
         }
         #expect(Set(runs.flatMap(\.keys)) == Set(ChatEvent.allCases))
         for event in [ChatEvent.businessRequest, .groupRequest] {

@@ -127,12 +127,15 @@ struct ChatWatch {
         }
         if let owner = command.erasedChat?.user, result == index.rawValue {
             for (chat, requester) in requesters where requester == owner.rawValue {
+                // The account stays for its customers' sake, and no longer has an owner.
                 decisions[chat]?.isApproved = false
+                requesters[chat] = 0
             }
         }
         for chat in changed.map({ ConnectedChatID($0.major) })
         where (state.connectedChat(chat)?.status == .approved) != isApproved(chat) {
-            throw Violation("the status of chat \(chat) is not what its manager decided")
+            let status = state.connectedChat(chat)?.status.word ?? "gone"
+            throw Violation("chat \(chat) is \(status) after \(command), against the decision")
         }
     }
 

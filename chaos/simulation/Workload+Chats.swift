@@ -21,6 +21,12 @@ extension Workload {
         {
             return try switchChats(business: true, groups: true, project, state)
         }
+        // Storms are short, so a request rarely waits.
+        if let request = state.connectedChatIDs(nil, .requested, in: project).first,
+            cluster.chance.happens(permille: 200)
+        {
+            return try submit(.chat(.decide(request, by: agents[0], .approve(someOptions))))
+        }
         let recent = cluster.clientChats.recent
         switch cluster.chance.number(0...199) {
         case 0..<56: try writeAsClient(at: somePlace, project)
@@ -69,11 +75,12 @@ extension Workload {
     }
 
     private func writeAsStaff(_ project: ProjectID) throws {
-        let place = somePlace
+        let last = cluster.clientChats.recent.last?.place
+        let place = cluster.chance.pick([last, last, nil]) ?? somePlace
         let writers: [ClientChats.Writer] =
             place.person == nil
             ? Self.team.map { .teamMember($0) } + [.anonymousAdministrator, .channel, .otherBot]
-            : [.owner, .greeting]
+            : [.owner, .owner, .greeting]
         try post("we are on it", by: cluster.chance.pick(writers), at: place, project)
     }
 
@@ -156,6 +163,15 @@ extension Workload {
         try submit(.setDeskBook(project, by: agents[0], book))
     }
 
+    private var someOptions: ChatOptions {
+        var options = ChatOptions()
+        options.automaticMessages = cluster.chance.happens(permille: 400)
+        options.signsReplies = cluster.chance.happens(permille: 500)
+        options.anonymousAdministrators = cluster.chance.pick([.client, .staff])
+        options.answeredBy = cluster.chance.pick([.agents, .both])
+        return options
+    }
+
     private func decide(_ project: ProjectID, _ state: RoutingState) throws {
         let chats = state.connectedChats(in: project)
         // The workload's short retention would end every request before its approval.
@@ -167,12 +183,7 @@ extension Workload {
             try submit(.updateProject(project, by: agents[0], settings))
         }
         guard !chats.isEmpty else { return }
-        let chat = cluster.chance.pick(chats)
-        var options = ChatOptions()
-        options.automaticMessages = cluster.chance.happens(permille: 400)
-        options.signsReplies = cluster.chance.happens(permille: 500)
-        options.anonymousAdministrators = cluster.chance.pick([.client, .staff])
-        options.answeredBy = cluster.chance.pick([.agents, .both])
+        let (chat, options) = (cluster.chance.pick(chats), someOptions)
         let decision: ChatDecision
         switch cluster.chance.number(0...9) {
         case 0: decision = .decline
