@@ -9,7 +9,8 @@ from .waiting import wait_until
 ACCOUNT_NAME, GROUP_TITLE = "Maria Lopez", "Northwind Traders"
 GROUP_ID = -1_001_900_000_001
 # The account's owner, its first customer, two members of the group, and the demo's user.
-OWNER, CUSTOMER, CLIENT, COWORKER, VISITOR = range(6_000_000_001, 6_000_000_006)
+# The fake server derives a language from each ID. These get English, in which they write.
+OWNER, CUSTOMER, CLIENT, COWORKER, VISITOR = range(6_000_000_006, 6_000_000_011)
 NAMES = {OWNER: ACCOUNT_NAME, CUSTOMER: "Tomas Berg", CLIENT: "Nancy Davolio",
          COWORKER: "Andrew Fuller", VISITOR: "Demo Visitor"}
 
