@@ -165,14 +165,17 @@ struct ChatWatch {
     // MARK: Updates
 
     /// Telegram does not repeat a duplicate, and repeats a refused update in vain if nothing is
-    /// wrong with its chat.
+    /// wrong with its chat. A Business message waits while its person's erasure is under way.
     private mutating func checkRefusal(
         _ outcome: Outcome, of update: InboundUpdate, _ state: RoutingState
     ) throws(Violation) {
         if outcome == .refused(.evicted) { return counts[.evictedSession, default: 0] += 1 }
+        let person = update.chat.flatMap(state.address)?.person
+        let isBeingErased = person != nil && state.erasureList.contains { $0.user == person }
         let isInOrder =
             outcome == .duplicate
-            ? taken.contains(update.updateID) : update.chat.map { !isServed($0, state) } ?? false
+            ? taken.contains(update.updateID)
+            : update.chat.map { isBeingErased || !isServed($0, state) } ?? false
         guard isInOrder else {
             throw Violation("update \(update.updateID) is in no session: \(outcome)")
         }
