@@ -160,7 +160,7 @@ struct CodedFinding {
         case .cannotReply: Self("cannotReply")
         case .missingRights(_, let rights):
             Self("missingRights", .init(expected: rights.checkupWords.map(\.name)))
-        case .programAlsoAnswers(let chats): Self("programAlsoAnswers", .init(count: chats))
+        case .answeredByBoth(let chats): Self("programAlsoAnswers", .init(count: chats))
         }
     }
 

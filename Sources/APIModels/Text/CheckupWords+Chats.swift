@@ -27,7 +27,7 @@ extension CheckupWords {
             case .missingRights(_, let rights):
                 "\(name) has not allowed the bot to "
                     + rights.checkupWords.map(\.action).joined(separator: " or ") + "."
-            case .programAlsoAnswers(let chats):
+            case .answeredByBoth(let chats):
                 "In \(count(chats, "chat")), both the bot program and the agents may answer."
             }
     }
@@ -52,7 +52,7 @@ extension CheckupWords {
         case .cannotReply, .missingRights:
             "Ask the owner to give the bot these permissions in Telegram, under Settings, Telegram "
                 + "Business, Chatbots."
-        case .programAlsoAnswers:
+        case .answeredByBoth:
             "If only agents should answer there, change that on the Accounts and groups tab."
         }
     }

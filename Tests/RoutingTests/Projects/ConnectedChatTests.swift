@@ -399,7 +399,7 @@ import Wire
         team.world.change(team.project) { $0.botProgram.enabled = true }
         #expect(
             team.findings() == [
-                .programAlsoAnswers(2), .removed(group), .disconnected(account), .served(0),
+                .answeredByBoth(2), .removed(group), .disconnected(account), .served(0),
             ])
         team.world.change(team.project) { $0.chats = ChatSettings() }
         #expect(team.findings() == nil)

@@ -26,13 +26,13 @@ extension Checkup {
         /// The bot lacks these rights, without which it can still reply.
         case missingRights(ConnectedChatID, BusinessRights)
         /// In this many chats, both the bot program and the agents may answer.
-        case programAlsoAnswers(Int)
+        case answeredByBoth(Int)
 
         var verdict: Verdict {
             switch self {
             case .served: .ok
             case .requests, .privacyModeOn, .disconnected, .removed, .missingRights,
-                .programAlsoAnswers:
+                .answeredByBoth:
                 .warning
             case .businessModeOff, .groupsNotAllowed, .privacyMode, .restricted, .cannotReply:
                 .problem
@@ -46,7 +46,7 @@ extension Checkup {
                 .cannotReply(let id), .missingRights(let id, _):
                 id
             case .served, .requests, .businessModeOff, .groupsNotAllowed, .privacyModeOn,
-                .programAlsoAnswers:
+                .answeredByBoth:
                 nil
             }
         }
@@ -69,7 +69,7 @@ extension CheckupEvidence {
 }
 
 extension RoutingState {
-    func chatFindings(in slot: Int, _ bot: CheckupEvidence.BotSwitches?, besideProgram: Bool)
+    func chatFindings(in slot: Int, _ bot: CheckupEvidence.BotSwitches?, hasOtherAnswerer: Bool)
         -> [Checkup.ChatFinding]
     {
         let project = rooms[slot].project
@@ -87,7 +87,7 @@ extension RoutingState {
         let requests = chatRequestCount(in: project)
         if requests > 0 { findings.append(.requests(requests)) }
         let shared = served.count { $0.options.answeredBy == .both }
-        if shared > 0, besideProgram { findings.append(.programAlsoAnswers(shared)) }
+        if shared > 0, hasOtherAnswerer { findings.append(.answeredByBoth(shared)) }
         findings += served.compactMap { $0.finding(hasPrivacyMode: bot?.hasPrivacyMode == true) }
         return findings + [.served(served.count(where: \.isConnected))]
     }

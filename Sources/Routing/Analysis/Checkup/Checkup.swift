@@ -194,7 +194,8 @@ extension RoutingState {
             case .botProgram: programFindings(in: slot, at: time).map { .program($0) }
             case .chats:
                 chatFindings(
-                    in: slot, evidence.switches, besideProgram: hasProgram(rooms[slot].project.id)
+                    in: slot, evidence.switches,
+                    hasOtherAnswerer: hasProgram(rooms[slot].project.id)
                 ).map { .chat($0) }
             }
         return Checkup.Result(check, findings)
