@@ -338,6 +338,12 @@ def forward(member, marker):
     member.group.write(member.other, "See this part", reply_to=forwarded, quote=marker)
 
 
+def shared_contact(member, marker):
+    card = {"phone_number": marker, "first_name": marker, "user_id": member.user}
+    for sender in (member.user, member.other):
+        member.group.write(sender, kind="contact", value=card)
+
+
 def group_translation(member, marker):
     desk, service = member.desk, FakeTranslator(member.desk.standin)
     desk.admin.put(f"{member.project}/translation", service.settings())
@@ -374,8 +380,7 @@ IN_CHATS = {
     "another member's quote": lambda c, m: c.group.write(
         c.other, "I agree", reply_to=c.writes(m), quote=m),
     "another member's forward, and a quote of it": forward,
-    "contact that another member shares": lambda c, m: c.group.write(
-        c.other, kind="contact", value={"phone_number": m, "first_name": m, "user_id": c.user}),
+    "contact, also from another member": shared_contact,
     "author's name, and a forward under it": hidden_forward,
     "author's username, and a mention": mention,
     "translation in a group": group_translation,
