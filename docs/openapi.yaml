@@ -3429,7 +3429,8 @@ paths:
         Blocking completes the customer's open session. Messages from a blocked customer are stored but do not open a
         session. A manager can block any customer, including one who has not written yet. The assigned agent can block
         the customer of their session. An API token needs the `manage` scope. A blocked person's messages in groups are
-        discarded. Blocking a group, or a forum's General topic, also blocks its topics.
+        discarded. Blocking a group, or a forum's General topic, also blocks its topics, so
+        in a forum with other topics only a manager can do that.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}

@@ -15,7 +15,7 @@ import Wire
     private struct Shop {
         var world = World.newest
         let chief: AgentID
-        let project: ProjectID
+        var project: ProjectID
         var chats: [ChatKind: ConnectedChatID] = [:]
 
         init() {
@@ -135,6 +135,24 @@ import Wire
         #expect(shop.world.state.isBarred(topic, of: shop.project))
         #expect(shop.world.state.address(of: Chat(project: shop.project, user: general)) == nil)
         try shop.world.checkRestart()
+    }
+
+    @Test func `An agent can block their topic, but not the whole forum`() {
+        var shop = Shop()
+        let agent = shop.world.agent("agent")
+        shop.project = shop.world.project([agent]) { $0.chats = ChatSettings(groups: true) }
+        let forum = ConnectedChatID(shop.world.done(.chat(.observe(shop.project, .served(.group)))))
+        shop.world.done(.chat(.decide(forum, by: shop.chief, .approve(ChatOptions()))))
+        shop.chats[.group] = forum
+        shop.world.show(agent)
+        let sessions = [0, 4].map { shop.group(Self.bob, "hi", topic: $0)! }
+        #expect(sessions.map { shop.world.state.session($0)?.owner } == [agent, agent])
+
+        let (general, topic) = (shop.register(), shop.register(topic: 4))
+        let refused = shop.world.apply(.bar(general, of: shop.project, by: agent, true))
+        #expect(refused == .refused(.forbidden))
+        shop.world.done(.bar(topic, of: shop.project, by: agent, true))
+        #expect(sessions.map(shop.isOpen) == [true, false])
     }
 
     @Test func `A block asks for every evicted session in which it is recorded`() {

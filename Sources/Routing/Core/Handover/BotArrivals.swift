@@ -94,7 +94,8 @@ extension RoutingState {
         _ what: HistoryItem.What, preview: (text: Text, kind: Text)?, in chat: Chat
     ) -> SessionID? {
         guard let slot = roomSlots[chat.project], rooms[slot].project.lifecycle == .active,
-            chat.user.rawValue > 0, !chat.user.isOfConnectedChat || latest[chat] != nil
+            chat.user.rawValue > 0,
+            level < .fifth || !chat.user.isOfConnectedChat || latest[chat] != nil
         else { return nil }
         var session = latest[chat].flatMap { sessions[$0] } ?? newHolder(chat, after: nil, in: slot)
         if let preview, session.previewsBot {

@@ -18,7 +18,8 @@ extension RoutingState {
         guard let slot = roomSlots[project] else { return .refused(.notFound) }
         let chat = Chat(project: project, user: user)
         let session = latest[chat].flatMap { sessions[$0] }
-        guard isManager(agent, of: project) || session?.owner == agent else {
+        guard isManager(agent, of: project) || (session?.owner == agent && !coversTopics(chat))
+        else {
             return .refused(.forbidden)
         }
         if let version, let session, session.state != .completed,
@@ -94,6 +95,13 @@ extension RoutingState {
         guard let address = address(of: chat) else { return [chat.user] }
         let wider = address.person ?? (address.topic == 0 ? nil : customer(at: address.chat))
         return [chat.user] + (wider.map { [$0] } ?? [])
+    }
+
+    /// Whether a customer is the General topic of a forum that has other topics. Its block ends
+    /// other agents' sessions with other people.
+    private func coversTopics(_ chat: Chat) -> Bool {
+        guard let address = address(of: chat) else { return false }
+        return address.person == nil && address.topic == 0 && customerCount(of: address.chat) > 1
     }
 
     /// The customers that a block of a number covers.
