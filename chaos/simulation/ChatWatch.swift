@@ -257,7 +257,9 @@ struct ChatWatch {
         guard session.chatKind == site.kind,
             let address = state.address(of: Chat(project: session.project, user: session.user)),
             address.person == place.person, address.topic == place.topic,
-            let chat = state.connectedChat(address.chat), site.ids.contains(chat.telegramID)
+            let chat = state.connectedChat(address.chat),
+            // A late update can reach an account whose owner has been erased.
+            site.ids.contains(chat.telegramID) || requesters[chat.id] == 0
         else { throw Violation("update \(post.updateID) is in another conversation's session") }
         if site.kind == .business, let former = numbers[place], former != session.user,
             state.address(of: Chat(project: session.project, user: former))?.chat == chat.id
