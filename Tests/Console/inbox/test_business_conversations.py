@@ -74,8 +74,9 @@ def test_an_obstacle_is_explained_at_once_and_keeps_the_draft(inbox: Inbox) -> N
     reply.press("Enter")
     expect(notes).to_contain_text("has paused the bot")
     account.resume(ada)
-    message(page, "Half a sentence").get_by_role("button", name="Send again").click()
+    message(page, "Half a sentence").get_by_role("button", name="Send again").press("Enter")
     account.wait_reply(ada, "Half a sentence")
+    expect(reply).to_be_focused()
     expect(notes).not_to_contain_text("paused")
 
 

@@ -109,6 +109,7 @@ def test_search_results_name_the_author_and_the_kind_of_chat(inbox: Inbox) -> No
     results = page.locator(".result")
     expect(results.locator(".about-result")).to_contain_text(["Via Maria Lopez", "Group"])
     expect(results.last.locator(".excerpt")).to_have_text("Ada Byron: The invoice is wrong.")
+    page.get_by_role("searchbox").fill("")
 
 
 def test_approving_names_who_added_the_bot_and_revoking_says_so(office: Office) -> None:
@@ -121,3 +122,61 @@ def test_approving_names_who_added_the_bot_and_revoking_says_so(office: Office) 
     row.get_by_role("button", name="Revoke").click()
     dialog.get_by_role("button", name="Revoke").click()
     expect(page.locator("#notices")).to_contain_text("Northwind is no longer approved")
+
+
+def test_a_phone_shows_the_whole_name_of_the_topic(office: Office) -> None:
+    group, name = forum(office, "Northwind Traders International"), "Invoices for December"
+    office.add_agent("Ana")
+    page = office.desk_of("Ana", width=360, height=740)
+    group.write(new_person(office), "Hello", topic=group.create_topic(name))
+    read_session(page, f"Northwind Traders International / {name}")
+    topic = page.locator(".head").get_by_text(name, exact=True)
+    expect(topic).to_be_in_viewport(ratio=1)
+    assert topic.evaluate(
+        "node => node.scrollWidth <= node.clientWidth && node.scrollHeight <= node.clientHeight")
+    check_both_themes(page, "topic-phone")
+
+
+def test_a_reply_from_before_an_upgrade_cannot_be_changed(inbox: Inbox) -> None:
+    page, group = inbox.ana, client_group(inbox, "Northwind", supergroup=False)
+    group.write(new_person(inbox), "Hello")
+    read_session(page, "Northwind")
+    send(page, "Before")
+    buttons = page.locator(".message.ours").get_by_role("button")
+    expect(buttons).to_have_text(["Reply", "Edit", "Delete"])
+    group.upgrade()
+    expect(buttons).to_have_text(["Reply"])
+    page.get_by_role("textbox", name="Reply", exact=True).press("ArrowUp")
+    send(page, "After")
+    expect(buttons).to_have_text(["Reply", "Reply", "Edit", "Delete"])
+    expect(page.get_by_role("dialog")).to_have_count(0)
+
+
+def test_an_erasure_reaches_an_earlier_session_in_an_open_console(inbox: Inbox) -> None:
+    page, group, ada = inbox.ana, client_group(inbox, "Northwind"), new_person(inbox)
+    group.write(ada, "My card number is 4111.")
+    earlier = group.session()
+    inbox.admin.post(f"/api/v1/sessions/{earlier['id']}/complete", {"version": earlier["version"]})
+    expect(page.locator(".session")).to_have_count(0)
+    group.write(new_person(inbox), "Hello")
+    read_session(page, "Northwind")
+    expect(page.locator(".log")).to_contain_text("4111")
+    inbox.admin.send("DELETE", f"/api/v1/projects/{inbox.project}/customers/{ada}")
+    expect(page.locator(".log")).to_contain_text("Erased member")
+    expect(page.locator(".log")).not_to_contain_text("4111")
+
+
+def test_a_busy_group_does_not_grow_the_page_without_bound(inbox: Inbox) -> None:
+    page, group, ada = inbox.ana, client_group(inbox, "Northwind"), new_person(inbox)
+    group.write(ada, "The first message")
+    read_session(page, "Northwind")
+    reply, log = page.get_by_role("textbox", name="Reply", exact=True), page.locator(".log")
+    reply.fill("Half a sentence")
+    for number in range(410):
+        group.write(ada, f"Message {number}.")
+    expect(log).to_contain_text("Message 409.")
+    expect(log).not_to_contain_text("The first message")
+    expect(reply).to_have_text("Half a sentence")
+    oldest = int(log.locator(".message .text").first.inner_text().split()[1].rstrip("."))
+    page.locator(".talk .scroll").evaluate("node => { node.scrollTop = 0; }")
+    expect(log).to_contain_text(f"Message {oldest - 1}.")

@@ -13,8 +13,7 @@ const POLL = 3_000;
 
 /**
  * The buttons for a `customer` { id, name, isBarred } of a `project`. Without `isManager`, only
- * Block is offered. `version` is that of the session shown; `changed` is called after a change,
- * and before it `erased`, if given, when an erasure has begun.
+ * Block is offered. `version` is that of the session shown; `changed` is called after a change.
  * The customer's `kind` is `group` for a group or topic, and `author` for a member of one. With
  * `hasChats`, the dialogs say that a person's Business chats and group messages are included.
  * A block awaits `beforeBlock(dialog)`, if given, and is cancelled if that resolves to false.
@@ -109,7 +108,6 @@ function erase(target) {
             submit: async () => {
                 await call('DELETE', pathOf(target), undefined, { key });
                 tell(t('privacy.erasureStarted'));
-                target.erased?.();
                 target.changed();
             },
         });

@@ -8,8 +8,8 @@ import { conclusively } from './outcome.js';
 import { inTurn, loadList, loadRestOfMine, watched } from './sessions.js';
 import {
     LISTS, absorbAgent, absorbItem, absorbMe, absorbProject, absorbSession, beginList, changed,
-    clearSessions, dropSessionsBefore, forgetSession, isAlerted, isEdited, isEditedLate, isIdle,
-    isMine, newer, project, state, talk, watch,
+    clearSessions, dropOldItems, dropSessionsBefore, forgetSession, isAlerted, isEdited,
+    isEditedLate, isIdle, isMine, newer, project, state, talk, watch,
 } from './store.js';
 import { Watching } from './watching.js';
 import { alertsAbout } from './alerts.js';
@@ -214,6 +214,9 @@ function received(message) {
         break;
     case 'item':
         absorbItem(message.session, message.item, Number(message.index));
+        if (message.session !== state.route.id && state.talks.has(message.session)) {
+            dropOldItems(talk(message.session));
+        }
         break;
     case 'project':
         projectChanged(message.project, Number(message.index));
@@ -297,6 +300,8 @@ const refresh = inTurn(async () => {
 function catchUp() {
     if (LISTS.some((name) => state.lists[name].problem)) refresh();
     for (const one of state.talks.values()) {
+        // A group's member may have been erased meanwhile.
+        if (state.sessions.get(one.id)?.session.customer.kind === 'group') one.earlier = null;
         if (one.pending.length) settle(one);
         else if (one.id === state.route.id) loadTalk(one.id);
     }

@@ -191,7 +191,7 @@ export function absorbSession(session, index) {
     }
     const talk = state.talks.get(session.id);
     if (talk) talk.isGone = false;
-    // Earlier sessions get no live updates, so an erasure would leave their texts on the screen.
+    // An erasure must not leave the texts of earlier sessions on the screen.
     if (talk && before && isErased(session) && !isErased(before)) {
         Object.assign(talk, { earlier: [], hasNoEarlier: true });
     }
@@ -433,15 +433,38 @@ export const isIdle = (one) => !one.draft && !aboutOf(one) && !one.pending.lengt
 
 /** Takes one item of a conversation as of a log index. */
 export function absorbItem(id, item, index) {
+    updateEarlier(id, item, index);
     const one = state.talks.get(id);
     if (!one) return;
     const known = one.items.get(String(item.ordinal));
     if (known && known.index > index) return;
     one.items.set(String(item.ordinal), { item, index });
     if (item.outbox && !known) settlePending(one, item);
-    // Earlier sessions get no live updates, so they must be loaded again without the erased author.
-    if (known && known.item.author?.id !== item.author?.id && one.earlier) one.earlier = [];
     if (item.decision) one.decision = newer(one.decision, item.decision);
+    changed();
+}
+
+/** Replaces an item that is shown above a later session, such as one of an erased author. */
+function updateEarlier(id, item, index) {
+    const key = String(item.ordinal);
+    for (const { earlier } of state.talks.values()) {
+        const items = earlier?.find((part) => part.id === id)?.items;
+        if (!items?.has(key) || items.get(key).index > index) continue;
+        items.set(key, { item, index });
+        changed();
+    }
+}
+
+/** A conversation that has more items than the first number is cut to the second. */
+const [MAX_ITEMS, KEPT_ITEMS] = [400, 200];
+
+/** Forgets the oldest items of a long conversation. Scrolling up loads them again. */
+export function dropOldItems(one) {
+    if (one.items.size <= MAX_ITEMS || !one.isLoaded || one.isLoading || one.isReadingBack) return;
+    const ordinals = itemsOf(one).map((item) => item.ordinal);
+    for (const ordinal of ordinals.slice(0, -KEPT_ITEMS)) one.items.delete(String(ordinal));
+    one.next = String(Math.max(ordinals.at(-KEPT_ITEMS), one.next ?? 0));
+    one.earlier = null;
     changed();
 }
 

@@ -10,9 +10,14 @@ const MAX_SESSIONS = 200;
 /** The bot's ended sessions are dropped from memory after about this many have arrived. */
 const KEPT_ENDED = 500;
 
-/** The conversations in memory, the open one first. An address may contain any text as an ID. */
+/**
+ * The conversations in memory, the open one first, and the earlier sessions that they show. An
+ * address may contain any text as an ID.
+ */
 function named() {
-    const ids = new Set([state.route.id, ...[...state.talks.keys()].reverse()]);
+    const talks = [...state.talks.values()].reverse();
+    const shown = [state.route, ...talks, ...talks.flatMap((one) => one.earlier ?? [])];
+    const ids = new Set(shown.map(({ id }) => id));
     return [...ids].filter((id) => /^\d{1,18}$/.test(id)).slice(0, MAX_SESSIONS).sort();
 }
 

@@ -7,7 +7,7 @@ import { loadTexts, t } from '../../lib/i18n.js';
 import { alertOf, reportResult, tell } from '../../lib/notice.js';
 import { privacyButtons } from '../../lib/privacy.js';
 import { loadTalk } from '../../state/load.js';
-import { isWritable, project, talk } from '../../state/store.js';
+import { isWritable, project } from '../../state/store.js';
 import { alertsAbout } from '../../state/alerts.js';
 
 await loadTexts('author');
@@ -54,8 +54,6 @@ export async function openAuthor(each, author) {
     const buttons = privacyButtons({
         project: each.project, customer: { ...author, kind: 'author', isBarred },
         isManager: true, isOff: !isWritable(), changed: () => loadTalk(each.id),
-        // The person may have written only in earlier sessions, which get no live updates.
-        erased: () => { talk(each.id).earlier = []; },
     });
     if (author.kind === 'person' && colleague?.source !== 'linked') {
         buttons.prepend(colleagueButton(each, author, colleague));

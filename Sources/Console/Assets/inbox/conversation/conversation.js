@@ -22,8 +22,8 @@ import { Position } from './position.js';
 import { markRead } from './readmarks.js';
 import { openScroller } from './scroller.js';
 import {
-    changed, hasBot, isAlerted, isConnectedChat, isMine, isProfileOnly, isWritable, newsOf, project,
-    session, state, talk, translates,
+    changed, dropOldItems, hasBot, isAlerted, isConnectedChat, isMine, isProfileOnly, isWritable,
+    newsOf, project, session, state, talk, translates,
 } from '../../state/store.js';
 import { targetMark } from '../target.js';
 import { loadBotMessages, timelineRow, timelineRows } from './timeline.js';
@@ -162,6 +162,7 @@ export function openConversation({ togglePanel }) {
         if (translates(id)) loadTranslation();
         translation?.requestVisible(scroll, log);
         missed = position.missed(one);
+        if (isPrepared && position.isFollowing()) dropOldItems(one);
         drawToEnd();
         if (each?.isUnopened && one.isLoaded) markOpened(each);
         if (each && !document.hidden && !position.isOpening && !missed) {
@@ -276,7 +277,16 @@ function title(each) {
     if (!each) return h('div.title', h('h1', t('talk.session')));
     const { customer } = each;
     return h('div.title', face(customer.name, `${customer.id}`),
-        h('div', h('h1', { dir: 'auto' }, customer.name), h('p', standing(each))));
+        h('div', heading(each), h('p', standing(each))));
+}
+
+/** A topic's name gets a line of its own if it does not fit beside the group's. */
+function heading({ customer: { name }, chat }) {
+    if (!chat?.topic || !name.includes(' / ')) return h('h1', { dir: 'auto' }, name);
+    const group = `${chat.title} / `;
+    const at = name.startsWith(group) ? group.length : name.indexOf(' / ') + ' / '.length;
+    return h('h1.of-topic', { dir: 'auto', title: name },
+        h('span', name.slice(0, at)), h('span.topic', name.slice(at)));
 }
 
 /** The most urgent part comes first, because a narrow header cuts off the end. */

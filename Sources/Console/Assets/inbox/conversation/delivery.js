@@ -56,6 +56,8 @@ function decisionButton(id, name, decide, failure) {
             if (click.detail > 1) return;
             const button = click.currentTarget;
             const alertOf = alertsAbout();
+            // The button disappears, and the focus would be lost with it.
+            dispatchEvent(new CustomEvent('compose'));
             button.disabled = true;
             try {
                 await decide();

@@ -2,7 +2,7 @@
 
 import { isWritable, itemsOf, session, state, talk } from '../../state/store.js';
 import { changeDialog, revisionsOf } from './messages.js';
-import { canSend } from './obstacles.js';
+import { canSend, isBeforeUpgrade } from './obstacles.js';
 
 /** Handles a keydown. If the last reply cannot be edited now, no earlier one is opened instead. */
 export function editLastReply(event, id) {
@@ -18,7 +18,7 @@ export function editLastReply(event, id) {
     const last = album ? own.find((item) => item.album === album) : own.at(-1);
     if (pending.length || !last?.outbox || !['sent', 'queued'].includes(last.delivery)) return;
     const revision = revisions.get(last.ordinal);
-    if (revision?.isUnderWay || !canSend(session(id))) return;
+    if (revision?.isUnderWay || !canSend(session(id)) || isBeforeUpgrade(last, session(id))) return;
     event.preventDefault();
     changeDialog(last, revision?.shown ?? last, id);
 }

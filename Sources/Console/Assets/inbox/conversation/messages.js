@@ -6,7 +6,7 @@ import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { paragraph } from '../../lib/richtext/format.js';
 import { alertNotLoaded } from '../../lib/notice.js';
-import { canDelete, canSend } from './obstacles.js';
+import { canDelete, canSend, isBeforeUpgrade } from './obstacles.js';
 import { revise } from './sending.js';
 import { replyButton } from './quotes.js';
 import { isWritable, session as sessionOf, state, translates } from '../../state/store.js';
@@ -75,6 +75,7 @@ export function messageTools(item, session, revision, album, isEarlier) {
 function ownTools(item, session, revision, album) {
     const isMine = item.from === 'agent' && item.agent?.id === state.me.agent.id;
     if (!isMine || !item.outbox || revision?.isUnderWay || item.hiddenBy) return null;
+    if (isBeforeUpgrade(item, sessionOf(session))) return null;
     const isSent = item.delivery === 'sent';
     const isWaiting = item.delivery === 'queued';
     if (!isSent && !isWaiting && item.delivery !== 'failed') return null;

@@ -126,6 +126,11 @@ export class Position {
         return count;
     }
 
+    /** Whether the view stays at the end, so that nobody is reading the oldest items. */
+    isFollowing() {
+        return !this.isOpening && !this.#wanted && this.#scroller.isAtEnd();
+    }
+
     /** Whether the end of an item of this session is in view or above it. */
     hasReached(ordinal) {
         if (this.#scroller.isAtEnd()) return true;

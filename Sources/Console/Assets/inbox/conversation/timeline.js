@@ -6,7 +6,7 @@ import { clock, day } from '../../lib/format.js';
 import { joined } from '../../lib/richtext/entities.js';
 import { withHiding } from './hiding.js';
 import { renderItem } from './kinds.js';
-import { canDelete, canSend } from './obstacles.js';
+import { canDelete, canSend, isBeforeUpgrade } from './obstacles.js';
 import { withMenuPaths } from './menupath.js';
 import { revisionsOf, wordsNow } from './messages.js';
 import { queued } from '../../lib/modules.js';
@@ -105,6 +105,7 @@ export function timelineRows(one, names, unread = null) {
                 revision, parts, Boolean(needsBotModule(item) && bot),
                 Boolean((item.original || revision) && translation), choicesFor(item, one.id),
                 parts?.map((each) => revisions.get(each.ordinal)), item.outbox && allowed,
+                isBeforeUpgrade(item, session(one.id)),
             ]),
         });
         before = isMessage && !item.unsupported ? item : null;
