@@ -10,7 +10,10 @@ public struct Update: Hashable, Sendable {
     /// Telegram's number of the update, by which repetitions are recognised.
     public var id: Int64
     /// What happened.
-    public var content: Content
+    public let content: Content
+    /// Whether it is a person's new private message of a supported kind, and no command. Most
+    /// updates are, and each question to the boxed message itself would copy it.
+    public let isOrdinaryMessage: Bool
     /// Whether a field was longer than `UpdateLimits` allow.
     public var isTruncated = false
 
@@ -35,6 +38,13 @@ public struct Update: Hashable, Sendable {
     public init(id: Int64, content: Content) {
         self.id = id
         self.content = content
+        isOrdinaryMessage =
+            if case .message(let message) = content {
+                message.isSupported && !message.isFromBot
+                    && message.text.utf8.first != UInt8(ascii: "/")
+            } else {
+                false
+            }
     }
 
     /// How deep an update may nest, what is passed over included. Customers can forward messages of

@@ -108,7 +108,9 @@ extension InboundUpdate {
     /// The customer's chat; nil if the update names no customer.
     package var chat: Chat? {
         switch content {
-        case .message(let message), .edit(let message): Chat(project: project, user: message.user)
+        // A case with two patterns would copy the whole message.
+        case .message(let message): Chat(project: project, user: message.user)
+        case .edit(let message): Chat(project: project, user: message.user)
         case .blocked(let user, _), .callback(let user, _): Chat(project: project, user: user)
         case .staff(let message, _, _): Chat(project: project, user: message.user)
         case .deletion(let user, _): Chat(project: project, user: user)

@@ -43,7 +43,7 @@ public struct RoutingState: Sendable {
     var started = ShardedDictionary<ClickKey, SessionID>(shards: 256)
     var seenClicks = SeenClicks()
     var signIns: [Text: SignIn] = [:]
-    var twoFactors = TwoFactors()
+    @Boxed var twoFactors = TwoFactors()
     /// By hash.
     var tokens: [Text: APIToken] = [:]
     var connections: [Connection.Key: Connection] = [:]
@@ -54,8 +54,8 @@ public struct RoutingState: Sendable {
     var outgoing = Outbox()
     var undelivered = UndeliveredSessions()
     var records = DeskRecords()
-    var frontDoor = FrontDoor()
-    var chats = ConnectedChats()
+    @Boxed var frontDoor = FrontDoor()
+    @Boxed var chats = ConnectedChats()
     var trail = AuditTrail()
     var features = Features()
     /// Of settings that were changed since they were made.

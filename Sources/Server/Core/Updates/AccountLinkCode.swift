@@ -38,7 +38,7 @@ struct AccountLinkStart {
     let updateID: Int64
 
     /// Nil for any other update.
-    @inline(__always) init?(_ update: borrowing Update) {
+    init?(_ update: borrowing Update) {
         switch update.content {
         case .message(let message), .editedMessage(let message):
             guard let code = message.startPayload.flatMap(AccountLinkCode.init) else { return nil }

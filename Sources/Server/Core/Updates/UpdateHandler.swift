@@ -94,25 +94,15 @@ final class UpdateHandler {
             return refuse(source, problem.sentence)
         }
         guard !node.isOverloaded, !node.isStopping else { return refuse(source, "busy") }
-        // The link's secret must reach neither the log nor a bot program.
-        if let start = AccountLinkStart(update), node.level >= .fifth {
-            return accountLinking.redeem(start, in: project) { [self] isTaken in
-                guard isTaken else { return refuse(source, "the account link was not committed") }
-                finish(source, Self.accepted)
-            }
-        }
-        if case .other(let kind) = update.content, node.level >= .fifth,
-            state.mayUseConnectedChats(project, at: node.clusterTime),
-            let content = ChatUpdate(kind: kind, body: body)
-        {
-            return receive(content, of: update, body: body, in: project, from: source)
+        if !update.isOrdinaryMessage, divert(update, body: body, of: project, from: source) {
+            return
         }
         if node.hasParkedUpdates, !source.isParked, let chat = update.chat(in: project),
             state.hasParkedUpdates(of: chat)
         {
             return park(body, id: update.id, of: chat, from: source)
         }
-        if let id = unreadSession(completing: update, in: project) {
+        if !update.isOrdinaryMessage, let id = unreadSession(completing: update, in: project) {
             let loan = node.makeLoan()
             return loan.borrow {
                 [id]
@@ -159,6 +149,28 @@ final class UpdateHandler {
             inbound, forProgram: hasProgram || asksForPerson ? (body, presser(in: update)) : nil,
             completion: settle(
                 inbound, body: body, isTruncated: update.isTruncated, sequel, from: source))
+    }
+
+    /// Takes an update that is not for a private chat's session. Returns false for any other.
+    @inline(never)
+    private func divert(
+        _ update: Update, body: [UInt8], of project: ProjectID, from source: UpdateSource
+    ) -> Bool {
+        guard node.level >= .fifth else { return false }
+        // The link's secret must reach neither the log nor a bot program.
+        if let start = AccountLinkStart(update) {
+            accountLinking.redeem(start, in: project) { [self] isTaken in
+                guard isTaken else { return refuse(source, "the account link was not committed") }
+                finish(source, Self.accepted)
+            }
+            return true
+        }
+        guard case .other(let kind) = update.content,
+            state.mayUseConnectedChats(project, at: node.clusterTime),
+            let content = ChatUpdate(kind: kind, body: body)
+        else { return false }
+        receive(content, of: update, body: body, in: project, from: source)
+        return true
     }
 
     /// Commits an update of a Business account or a group.
@@ -517,6 +529,7 @@ private enum Sequel {
 
     /// Nil: nothing is.
     init?(of update: Update) {
+        if update.isOrdinaryMessage { return nil }
         switch update.content {
         case .message(let message):
             if message.isSupported { return nil }
