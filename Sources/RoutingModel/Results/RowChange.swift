@@ -194,14 +194,14 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case customerAction = 217
     /// Pages of a broadcast's recipients and their results: (broadcast, first customer).
     case broadcastRecipients = 219
+    /// Business accounts and client groups: (chat).
+    case connectedChat = 226
+    /// Where the customers of those chats are reached: (project, customer number).
+    case chatCustomer = 227
     /// An agent's Telegram account and unused link: (agent).
     case accountLink = 234
     /// The colleagues that managers have listed: (project, Telegram ID).
     case colleague = 235
     /// The customer tags of a connected chat: (chat).
     case chatTags = 236
-    /// Business accounts and client groups: (chat).
-    case connectedChat = 226
-    /// Where the customers of those chats are reached: (project, customer number).
-    case chatCustomer = 227
 }
