@@ -49,8 +49,13 @@ struct ProgramWatch {
     mutating func commits(_ entry: Entry) throws(Violation) {
         var applied = Applied()
         let (command, outcome): (Command, Outcome)
+        // A timer can hand a session over in the entry whose command ends it.
+        let handedOver: [Int64]
         do {
             (command, outcome) = try state.replay(entry, time: &time, into: &applied)
+            handedOver = applied.rows.filter(Self.isHandover).compactMap {
+                open[SessionID($0.major)]?.user
+            }
             try follow(applied.rows)
         } catch {
             throw Violation("entry \(entry.index) or one of its rows is unreadable: \(error)")
@@ -59,7 +64,8 @@ struct ProgramWatch {
         let people = try usersWithPeople(at: entry.index)
         defer { withPeople = people }
         let before = owed.count
-        owed.removeAll { $0.isCustomersText && people.contains($0.update.lane) }
+        let withdrawn = people.union(handedOver)
+        owed.removeAll { $0.isCustomersText && withdrawn.contains($0.update.lane) }
         counts.withheld += before - owed.count
         // Log time can be reset to the past.
         for place in owed.indices { owed[place].at = min(owed[place].at, time) }
@@ -123,11 +129,17 @@ struct ProgramWatch {
 
     /// A comment on a rating is for the managers, not for the program.
     private static func isRatingComment(_ row: RowChange) -> Bool {
+        if case .rating(let rating)? = item(in: row) { rating.step == .commented } else { false }
+    }
+
+    private static func isHandover(_ row: RowChange) -> Bool {
+        if case .handover? = item(in: row) { true } else { false }
+    }
+
+    private static func item(in row: RowChange) -> HistoryItem.What? {
+        guard row.table == .history, let value = row.value else { return nil }
         // Other checks report a row that does not decode.
-        guard row.table == .history, let value = row.value,
-            case .rating(let rating)? = (try? HistoryItem(value: value))?.what
-        else { return false }
-        return rating.step == .commented
+        return (try? HistoryItem(value: value))?.what
     }
 
     private mutating func follow(_ rows: [RowChange]) throws(WireError) {
