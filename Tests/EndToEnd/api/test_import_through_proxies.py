@@ -5,10 +5,10 @@ import json
 import pytest
 from desk import Desk
 from driver.api import request
-from load_balancers import HAProxy, Nginx
+from load_balancers import Caddy, HAProxy, Nginx
 
 
-@pytest.mark.parametrize("kind", [Nginx, HAProxy])
+@pytest.mark.parametrize("kind", [Nginx, HAProxy, Caddy])
 def test_a_file_larger_than_any_upload_is_imported(new_cluster, standin, kind):
     cluster = new_cluster(nodes=3, start=False, telegram=standin.url)
     balancer = kind(cluster)

@@ -1,4 +1,5 @@
-"""The shipped proxy configurations neither log nor repeat a bot program's calls.
+"""The shipped proxy configurations neither log nor repeat a bot program's calls, and log no
+sign-in code.
 
 Scripted servers take the nodes' places, because a node cannot be made to fail in each way.
 """
@@ -9,16 +10,20 @@ import ssl
 import threading
 
 import pytest
+from driver import telegram
 from driver.api import request
-from driver.seeding import TOKEN
+from driver.seeding import SECRET, TOKEN
 from driver.waiting import wait_until
 from load_balancers import KINDS
 
 CALLS = f"/api/telegram/bot{TOKEN}"
+CALLBACK = "/api/v1/sign-in/sso/callback"
+CODE = "sign-in-code"
 
 
 class ScriptedNode(http.server.BaseHTTPRequestHandler):
-    """Responds as the query says: `drop` closes the connection, and `busy` gives 503."""
+    """Responds as the query says: `drop` closes the connection, `busy` gives 503, and `keep` leaves
+    the connection open for another request."""
 
     protocol_version = "HTTP/1.1"
 
@@ -26,10 +31,11 @@ class ScriptedNode(http.server.BaseHTTPRequestHandler):
         size = len(self.rfile.read(int(self.headers.get("Content-Length", 0))))
         self.server.received.append((self.command, self.path, size))
         self.close_connection = True
-        if not self.path.endswith("?drop"):
-            self.send_response(503 if self.path.endswith("?busy") else 200)
+        if not self.path.endswith(("?drop", "&drop")):
+            is_unready = self.path == "/readyz" and not self.server.is_ready
+            self.send_response(503 if is_unready or self.path.endswith("?busy") else 200)
             self.send_header("Content-Length", "0")
-            self.send_header("Connection", "close")
+            self.send_header("Connection", "keep-alive" if self.path.endswith("?keep") else "close")
             self.end_headers()
 
     do_GET = do_POST = respond
@@ -45,7 +51,7 @@ def serve(balancer, node, received):
     stem = balancer.folder / f"node{node.number}"
     tls.load_cert_chain(f"{stem}.pem", f"{stem}.key")
     server.socket = tls.wrap_socket(server.socket, server_side=True)
-    server.received = received
+    server.received, server.is_ready = received, True
     server.handle_error = lambda *_: None  # Health checks hang up early.
     threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
     return server
@@ -56,15 +62,15 @@ def stop(server):
     server.server_close()
 
 
-@pytest.mark.parametrize("kind", KINDS)
-def test_calls_are_neither_logged_nor_repeated(new_cluster, kind):
-    balancer = KINDS[kind](new_cluster(nodes=3, start=False))
+@contextlib.contextmanager
+def scripted_nodes(balancer):
+    """Runs the load balancer and its nodes. Yields the nodes and a function for requests."""
     received = []
 
-    def call(method, path, body=None):
+    def call(method, path, body=None, headers=None):
         """The status, and the body sizes of the copies that reached a node."""
         received.clear()
-        status = request(balancer.url, method, path, body=body, tls=balancer.tls).status
+        status = request(balancer.url, method, path, headers, body, tls=balancer.tls).status
         return status, [size for *key, size in received if key == [method, path]]
 
     with contextlib.ExitStack() as stack:
@@ -72,7 +78,13 @@ def test_calls_are_neither_logged_nor_repeated(new_cluster, kind):
         for server in servers:
             stack.callback(stop, server)
         stack.enter_context(balancer.running())
+        yield servers, call
 
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_calls_are_neither_logged_nor_repeated(new_cluster, kind):
+    balancer = KINDS[kind](new_cluster(nodes=3, start=False))
+    with scripted_nodes(balancer) as (servers, call):
         upload = bytes((50 << 20) + 1000)
         assert call("POST", f"{CALLS}/sendDocument", upload) == (200, [len(upload)])
         assert call("GET", f"/api/telegram/file/bot{TOKEN}/photos/1.jpg") == (200, [0])
@@ -83,14 +95,60 @@ def test_calls_are_neither_logged_nor_repeated(new_cluster, kind):
 
         # A node that refuses connections fails no call.
         stop(servers[0])
-        for _ in range(3):
+        for _ in range(12):
             assert call("POST", f"{CALLS}/sendMessage", b"text=Hello") == (200, [10])
             assert call("GET", f"{CALLS}/sendMessage") == (200, [0])
         for method in ("GET", "POST"):
             assert call(method, f"{CALLS}/sendMessage?drop") == (502, [0])
         assert call("GET", f"/bot{TOKEN}/sendMessage?drop") == (502, [0])
 
-        # Other requests are still repeated and logged.
-        assert len(call("GET", "/api/v1/me?busy")[1]) > 1
+        # Other requests are still logged and, except by Caddy, repeated.
+        assert (len(call("GET", "/api/v1/me?busy")[1]) > 1) == (kind != "caddy")
         wait_until("the request is logged", lambda: "/api/v1/me?busy" in balancer.log.read_text())
+    assert TOKEN.partition(":")[2] not in balancer.log.read_text()
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_a_call_that_fails_on_a_reused_connection_is_not_repeated(new_cluster, kind):
+    with scripted_nodes(KINDS[kind](new_cluster(nodes=3, start=False))) as (_, call):
+        for _ in range(12):
+            assert call("GET", f"{CALLS}/getMe?keep") == (200, [0])
+        assert call("GET", f"{CALLS}/sendMessage?drop") == (502, [0])
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_no_secret_is_logged(new_cluster, kind):
+    balancer = KINDS[kind](new_cluster(nodes=3, start=False))
+    with scripted_nodes(balancer) as (servers, call):
+        assert call("GET", f"{CALLBACK}?code={CODE}&state=1")[0] == 200
+        assert call("GET", f"{CALLBACK}?state=1&code={CODE}&drop")[0] == 502
+        assert call("POST", "/telegram/1", b"{}", {telegram.SECRET_HEADER: SECRET})[0] == 200
+        assert call("GET", f"/bot{TOKEN.replace(':', '%3a')}/getMe?drop") == (502, [0])
+        assert call("GET", "/ad?promocode=spring")[0] == 200
+        wait_until("the click is logged", lambda: "promocode=spring" in balancer.log.read_text())
+        for server in servers:
+            stop(server)
+        for path in (f"{CALLS}/getMe", f"{CALLBACK}?code={CODE}"):
+            assert call("GET", path)[0] in (502, 503)
+    for secret in (CODE, SECRET, TOKEN.partition(":")[2]):
+        assert secret not in balancer.log.read_text()
+
+
+def test_caddy_uses_unready_nodes_only_if_none_is_ready(new_cluster):
+    balancer = KINDS["caddy"](new_cluster(nodes=3, start=False))
+
+    def make_unready(*servers):
+        for server in servers:
+            server.is_ready = False
+        # Two health checks run side by side, so a third line means that both have had their effect.
+        wait_until("Caddy knows", lambda: all(balancer.log.read_text().count(
+            f'"status_code":503,"host":"127.0.0.1:{each.server_port}"') > 2 for each in servers))
+
+    with scripted_nodes(balancer) as (servers, call):
+        make_unready(*servers[1:])
+        assert {call("GET", "/readyz")[0] for _ in range(12)} == {200}
+        make_unready(servers[0])
+        for size in (10, 2 << 20):
+            assert call("POST", f"{CALLS}/sendDocument", bytes(size)) == (200, [size])
+        assert call("GET", f"{CALLS}/sendMessage?drop")[1] == [0]
     assert TOKEN.partition(":")[2] not in balancer.log.read_text()

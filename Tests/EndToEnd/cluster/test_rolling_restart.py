@@ -6,7 +6,7 @@ import pytest
 from desk import Desk
 from driver.api import request
 from driver.waiting import wait_until
-from load_balancers import KINDS
+from load_balancers import KINDS, CaddyWithPebble
 from mixed_traffic import MixedTraffic
 from playwright.sync_api import expect
 
@@ -32,12 +32,12 @@ def open_browser(chromium, desk, session):
 
 
 # nginx has no health checks, so it needs no drain time.
-@pytest.mark.parametrize(("kind", "drain_seconds"), [("nginx", 0), ("haproxy", 2)])
+@pytest.mark.parametrize(("kind", "drain_seconds"), [("nginx", 0), ("haproxy", 2), ("caddy", 2)])
 def test_no_request_fails(new_cluster, standin, chromium, kind, drain_seconds):
     # An unplanned election could leave a reply `uncertain`.
     cluster = new_cluster(
         nodes=3, start=False, telegram=standin.url, changes={"drainSeconds": drain_seconds})
-    balancer = KINDS[kind](cluster)
+    balancer = CaddyWithPebble(cluster) if kind == "caddy" else KINDS[kind](cluster)
     cluster.start()
     with balancer.running():
         desk = Desk(cluster, standin, ["Ana", "Wei"], links=["ad"], tls=balancer.tls,
@@ -61,7 +61,8 @@ def test_no_request_fails(new_cluster, standin, chromium, kind, drain_seconds):
                 node.wait_ready()
         traffic.upload(user, "Largest", bytes(20 << 20))
         traffic.verify()
-        assert "certificate" not in balancer.log.read_text()
+        # No node failed verification. Caddy also logs about its own certificate.
+        assert ("x509" if kind == "caddy" else "certificate") not in balancer.log.read_text()
         expect(page.locator(".message.theirs")).to_have_count(len(traffic.inbound[user]))
         expect(note).to_have_value(typed)
         assert page.evaluate("window.banners") == []
@@ -78,11 +79,16 @@ def test_no_request_fails(new_cluster, standin, chromium, kind, drain_seconds):
             each.get("address") == "127.0.0.7" for each in desk.admin.all_items(clicks)))
 
         desk.close()
+        logged = len(balancer.log.read_text())
         for node in cluster.nodes[1:]:
             node.kill()
         wait_until("the quorum is lost", lambda: not cluster[1].is_ready())
         if kind == "haproxy":
             wait_until("HAProxy knows", lambda: "has no server available" in (
                 balancer.log.read_text()))
+        if kind == "caddy":
+            # Bot programs' calls and other requests have separate health checks.
+            unready = f'"status_code":503,"host":"{cluster[1].public}"'
+            wait_until("Caddy knows", lambda: balancer.log.read_text().count(unready, logged) > 1)
         assert request(
             balancer.url, "GET", f"/{desk.links['ad']}", tls=balancer.tls).status == 302

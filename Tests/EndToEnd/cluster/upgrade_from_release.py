@@ -55,7 +55,8 @@ def holds_no_files(node: Node) -> bool:
     return "roundhouse_upload_files 0" in metrics.splitlines()
 
 
-@pytest.mark.parametrize("kind", KINDS)
+# Earlier releases have no Caddy configuration.
+@pytest.mark.parametrize("kind", ["nginx", "haproxy"])
 def test_upgrade_from_the_previous_release(new_cluster, standin, tmp_path, kind):
     cluster = new_cluster(nodes=3, start=False, telegram=standin.url)
     balancer = KINDS[kind](cluster)

@@ -296,7 +296,8 @@ class Machines:
         return done.stdout
 
     def set_up(self):
-        init, start, listing = blocks(*self.SETUP, "sh")
+        # The later steps need a public name.
+        init, start, listing = blocks(*self.SETUP, "sh")[:3]
         self.run(init)
         self.run(start)
         for node in self.nodes.values():
