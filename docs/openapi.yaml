@@ -42,7 +42,8 @@ paths:
       description: >-
         Checks the password and sets the sign-in cookie. The sign-in is valid on every node. It expires after 12 hours
         without use, and after 7 days at the latest. If the password is correct and the account uses two-factor sign-in,
-        a request without `code` fails with 403 `code_required`.
+        a request without `code` fails with 403 `code_required`. While passwords are off, only emergency administrators
+        can sign in here, and every failed sign-in gets 401 `sso_required`.
       security: []
       requestBody:
         required: true
@@ -138,6 +139,9 @@ paths:
                   login: {type: string}
                   name: {type: string}
                   hasTwoFactor: {type: boolean, description: Present and true if using the link needs a `code`.}
+                  ssoOnly:
+                    type: boolean
+                    description: Present and true if the account may not use a password. Use `POST /api/v1/sign-in/sso`.
         '400': {$ref: '#/components/responses/Malformed'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '410': {$ref: '#/components/responses/InvalidLink'}
@@ -189,6 +193,109 @@ paths:
         '415': {$ref: '#/components/responses/NotJSON'}
         '422': {$ref: '#/components/responses/Invalid'}
         '429': {$ref: '#/components/responses/TooManySignIns'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/sign-in/methods:
+    get:
+      operationId: signInMethods
+      tags: [signing in]
+      summary: List the ways to sign in
+      description: >-
+        Returns what the sign-in page should offer.
+      security: []
+      responses:
+        '200':
+          description: The methods.
+          content: {application/json: {schema: {$ref: '#/components/schemas/SignInMethods'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/sign-in/sso:
+    post:
+      operationId: startSSO
+      tags: [signing in]
+      summary: Start a company sign-in
+      description: >-
+        Returns the OpenID Connect provider's sign-in page, and sets a cookie that ties the attempt to this browser for
+        15 minutes. The redirect URI is `/api/v1/sign-in/sso/callback` at the request's `Origin`, which must be a node's
+        public URL. Without that header, it is at this node's public URL.
+      security: []
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/SSOStart'}}}
+      responses:
+        '200':
+          description: The attempt has started.
+          headers: {Set-Cookie: {schema: {type: string}}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SSORedirect'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '410': {$ref: '#/components/responses/InvalidLink'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '429': {$ref: '#/components/responses/TooManySignIns'}
+        '502': {$ref: '#/components/responses/SSOProvider'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/sign-in/sso/callback:
+    get:
+      operationId: ssoCallback
+      tags: [signing in]
+      summary: Return from the provider
+      description: >-
+        The redirect URI to register with the provider. It changes nothing, and passes the query to the console, which
+        calls `POST /api/v1/sign-in/sso/finish`.
+      security: []
+      parameters:
+        - {name: state, in: query, schema: {type: string}}
+        - {name: code, in: query, schema: {type: string}}
+        - {name: error, in: query, schema: {type: string}}
+        - {name: error_description, in: query, schema: {type: string}}
+        - {name: iss, in: query, schema: {type: string}}
+      responses:
+        '303':
+          description: A redirect to `/#/sso` with the same query.
+          headers: {Location: {schema: {type: string}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/sign-in/sso/finish:
+    post:
+      operationId: finishSSO
+      tags: [signing in]
+      summary: Finish a company sign-in
+      description: >-
+        Exchanges the provider's code, verifies the ID token and sets the sign-in cookie. An attempt from an invitation
+        or from `POST /api/v1/me/sso` also links the account, and one from `POST /api/v1/sso/test` only returns its
+        result. Any node accepts the request, which needs the attempt's cookie. Repeat it after a 503 or a network
+        error.
+      security: []
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/SSOReturn'}}}
+      responses:
+        '200':
+          description: The agent is signed in, or the test has passed.
+          headers: {Set-Cookie: {schema: {type: string}}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SSOResult'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '410': {$ref: '#/components/responses/SSOExpired'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '429': {$ref: '#/components/responses/TooManySignIns'}
+        '502': {$ref: '#/components/responses/SSOProvider'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
@@ -877,9 +984,9 @@ paths:
       summary: Require two-factor sign-in, or make it optional
       description: >-
         While it is required, a sign-in of an account without it gets `enrolment_required`, except from the operations
-        that enrol and sign out, and its WebSockets are closed with code 4403. API tokens are not affected. Requires an
-        administrator and feature level 3. To require it, the caller's account must have it. An API token or a
-        token-managed account cannot make it optional.
+        that enrol and sign out, and its WebSockets are closed with code 4403. API tokens and company sign-ins are not
+        affected. Requires an administrator and feature level 3. To require it, the caller's account must have it. An
+        API token or a token-managed account cannot make it optional.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -919,6 +1026,178 @@ paths:
       responses:
         '204':
           description: The account has no second factor.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/me/sso:
+    post:
+      operationId: linkSSO
+      tags: [signing in]
+      summary: Link the current agent's company account
+      description: >-
+        Starts an attempt like `POST /api/v1/sign-in/sso`. Finishing it links the caller's account to the person who
+        signed in at the provider. It is allowed before a required two-factor enrolment. Only an administrator can
+        unlink the account. Not available to API tokens.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/SSOLink'}}}
+      responses:
+        '200':
+          description: The attempt has started.
+          headers: {Set-Cookie: {schema: {type: string}}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SSORedirect'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '429': {$ref: '#/components/responses/TooManySignIns'}
+        '502': {$ref: '#/components/responses/SSOProvider'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/sso:
+    get:
+      operationId: ssoSettings
+      tags: [administration]
+      summary: Retrieve the company sign-in settings
+      description: >-
+        Requires an administrator and feature level 5. The client secret is never returned.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The settings.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SSOSettings'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: updateSSO
+      tags: [administration]
+      summary: Turn on or update company sign-in
+      description: >-
+        Omitted fields keep their values. The provider changes only with a `proof` from a test, which the first request
+        needs. Another issuer or client ID ends all company sign-ins. Requires an administrator and feature level 5. Not
+        available to API tokens or token-managed accounts.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/SSOChange'}}}
+      responses:
+        '200':
+          description: The updated settings.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SSOSettings'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '410': {$ref: '#/components/responses/SSOExpired'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+    delete:
+      operationId: disableSSO
+      tags: [administration]
+      summary: Turn off company sign-in
+      description: >-
+        Ends all company sign-ins and turns passwords on. Links and rules are kept, and apply again if the same issuer
+        is set up. Requires an administrator and feature level 5. Not available to API tokens or token-managed accounts.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses:
+        '204':
+          description: Company sign-in is off.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/sso/test:
+    post:
+      operationId: testSSO
+      tags: [administration]
+      summary: Test an OpenID Connect provider
+      description: >-
+        Starts an attempt like `POST /api/v1/sign-in/sso`, with the given provider. Finishing it changes nothing, and
+        returns the person's claims, any warnings and a `proof` for `PUT /api/v1/sso`. Requires an administrator and
+        feature level 5. Not available to API tokens or token-managed accounts.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/SSOTest'}}}
+      responses:
+        '200':
+          description: The attempt has started.
+          headers: {Set-Cookie: {schema: {type: string}}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SSORedirect'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '429': {$ref: '#/components/responses/TooManySignIns'}
+        '502': {$ref: '#/components/responses/SSOProvider'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/agents/{id}/sso:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    delete:
+      operationId: unlinkSSO
+      tags: [administration]
+      summary: Unlink an agent's company account
+      description: >-
+        Removes the link and signs the account out. Requires an administrator and feature level 5. Not available to API
+        tokens.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses:
+        '204':
+          description: The account is not linked.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
@@ -7609,7 +7888,7 @@ components:
       description: The request is not valid HTTP (`malformed`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     NotSignedIn:
-      description: The credentials are missing or invalid (`not_signed_in`, `wrong_password`).
+      description: The credentials are missing or invalid (`not_signed_in`, `wrong_password`, `sso_required`).
       headers: {WWW-Authenticate: {schema: {type: string}}}
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Forbidden:
@@ -7617,7 +7896,8 @@ components:
         The caller lacks a permission (`forbidden`), the API token is not allowed to make this request (`needs_scope`),
         the session is assigned to another agent (`owned`), or the request came from another site (`cross_site`).
         Two-factor sign-in adds `enrolment_required`, `code_required`, `wrong_code`, `secret_unreadable`,
-        `current_password_required`, `wrong_current_password` and `token_managed`.
+        `current_password_required`, `wrong_current_password` and `token_managed`. Company sign-in adds `sso_denied`,
+        `sso_code_rejected`, `sso_invalid_token`, `sso_no_account` and `sso_account_inactive`.
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     NotFound:
       description: The resource does not exist or is not visible to the caller (`not_found`).
@@ -7627,10 +7907,17 @@ components:
         The request conflicts with the current state, and nothing was changed (`version_conflict`, `already_exists`,
         `wrong_state`, `not_head`, `refused`, `no_candidate`, `owned`, `other_bot`, `hook_off`, `needs_level`,
         `foreign_webhook`, `archived`, `deleted`, `not_archived`, `not_enrolled`, `two_factor_required`, `cancelled`,
-        `bot_conflict`, `transaction_conflict`, `segment_outdated`, `chat_in_use`, `too_many_chats`).
+        `bot_conflict`, `transaction_conflict`, `segment_outdated`, `chat_in_use`, `too_many_chats`, `sso_off`,
+        `sso_wrong_address`, `sso_login_taken`, `sso_already_linked`, `last_emergency_admin`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     InvalidLink:
       description: The one-time link is unknown, expired, used or replaced (`invalid_link`).
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    SSOExpired:
+      description: The attempt or proof (`sso_expired`), or the invitation (`invalid_link`), is no longer valid.
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    SSOProvider:
+      description: The OpenID Connect provider failed (`sso_unreachable`, `sso_misconfigured`). `detail` has the reason.
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     PreconditionFailed:
       description: The resource has changed since the version in `If-Match` (`version_conflict`).
@@ -7752,6 +8039,7 @@ components:
             - joining
             - journal_begins_later
             - journal_fails
+            - last_emergency_admin
             - malformed
             - menu_incomplete
             - method_not_allowed
@@ -7780,6 +8068,19 @@ components:
             - search_fails
             - secret_unreadable
             - segment_outdated
+            - sso_account_inactive
+            - sso_already_linked
+            - sso_code_rejected
+            - sso_denied
+            - sso_expired
+            - sso_invalid_token
+            - sso_login_taken
+            - sso_misconfigured
+            - sso_no_account
+            - sso_off
+            - sso_required
+            - sso_unreachable
+            - sso_wrong_address
             - storage
             - stretch_too_long
             - target_too_long
@@ -8212,6 +8513,190 @@ components:
       properties:
         required: {type: boolean}
         notEnrolled: {type: integer, minimum: 0, description: The number of active accounts without a second factor.}
+    SignInMethods:
+      type: object
+      required: [sso, passwords]
+      properties:
+        sso:
+          description: Null while company sign-in is off.
+          type: [object, 'null']
+          required: [name]
+          properties:
+            name: {$ref: '#/components/schemas/SSOName'}
+        passwords: {type: boolean, description: False if only emergency administrators can use a password.}
+    SSOName: {type: string, maxLength: 64, description: 'The name on the sign-in button, up to 64 bytes. It may be empty.'}
+    SSOReturnTo:
+      description: The console page to open afterwards. It starts with `#/` and is printable ASCII.
+      type: string
+      pattern: '^#/'
+      maxLength: 256
+    SSOStart:
+      type: object
+      properties:
+        returnTo: {$ref: '#/components/schemas/SSOReturnTo'}
+        invitation: {type: string, description: 'The token of an invitation link, whose account is to be linked.'}
+        code:
+          $ref: '#/components/schemas/Code'
+          description: Needed only with the invitation of an account that has a second factor.
+    SSOLink:
+      allOf:
+        - {$ref: '#/components/schemas/Confirmation'}
+        - type: object
+          properties:
+            returnTo: {$ref: '#/components/schemas/SSOReturnTo'}
+    SSOTest:
+      type: object
+      required: [issuer, clientId]
+      properties:
+        issuer: {type: string, description: 'The issuer URL. It must use HTTPS, except on loopback.'}
+        clientId: {type: string}
+        clientSecret:
+          type: string
+          description: Up to 512 bytes. It may be omitted while `issuer` and `clientId` are the stored ones.
+        scopes:
+          type: string
+          description: >-
+            Separated by spaces. The default is those of `openid profile email offline_access` that the provider lists.
+        parameters:
+          type: string
+          description: Further query parameters for the provider's page, such as `access_type=offline&prompt=consent`.
+        returnTo: {$ref: '#/components/schemas/SSOReturnTo'}
+    SSORedirect:
+      type: object
+      required: [url]
+      properties:
+        url: {type: string, description: The provider's page for the browser to open.}
+    SSOReturn:
+      description: The query parameters with which the provider sent the browser back.
+      type: object
+      required: [state]
+      properties:
+        state: {type: string}
+        code: {type: string}
+        error: {type: string}
+        errorDescription: {type: string, description: The parameter `error_description`.}
+        iss: {type: string}
+    SSOResult:
+      description: It has `test` after a test, and `agent` otherwise.
+      type: object
+      required: [returnTo]
+      properties:
+        returnTo: {$ref: '#/components/schemas/SSOReturnTo'}
+        agent: {$ref: '#/components/schemas/Named'}
+        test:
+          type: object
+          required: [provider, subject, login, name, claims, warnings, proof]
+          properties:
+            provider: {$ref: '#/components/schemas/SSOProvider'}
+            subject: {type: string, description: The person's `sub` claim.}
+            login: {type: string, description: The login that a new account for this person would get.}
+            name: {type: string}
+            claims:
+              description: The values that rules can match, by claim.
+              type: object
+              additionalProperties: {type: array, items: {type: string}}
+            warnings:
+              description: Reasons why a person whom the provider disables could not be detected.
+              type: array
+              items:
+                type: object
+                required: [code, detail]
+                properties:
+                  code: {type: string, enum: [no_refresh_token, refresh_failed]}
+                  detail: {type: string}
+            proof: {type: string, description: For `PUT /api/v1/sso` by the same administrator within 15 minutes.}
+    SSOProvider:
+      type: object
+      required: [issuer, clientId, scopes, parameters]
+      properties:
+        issuer: {type: string}
+        clientId: {type: string}
+        scopes: {type: string}
+        parameters: {type: string}
+    SSORules:
+      description: >-
+        Applied at each company sign-in. A person whose claim has a rule's value gets its permissions, and an account
+        if they have none. The permissions are removed when no rule gives them any more, whereas those given by hand
+        stay. Rules need a `claim`, and never make administrators.
+      type: array
+      maxItems: 200
+      items:
+        type: object
+        required: [value, project, permissions]
+        properties:
+          value: {type: string, maxLength: 256, description: Up to 256 bytes.}
+          project: {$ref: '#/components/schemas/ID'}
+          permissions: {type: array, items: {$ref: '#/components/schemas/Permission'}}
+    SSOChange:
+      type: object
+      properties:
+        proof: {type: string, description: 'From a test, whose provider then takes effect.'}
+        name: {$ref: '#/components/schemas/SSOName'}
+        passwords:
+          type: boolean
+          description: >-
+            False needs an emergency administrator, and a caller who is one or is linked. It signs out the `unlinked`
+            accounts, which then need an invitation.
+        emergencyAdmins:
+          description: Active administrators with a chosen password, which they can use while passwords are off.
+          type: array
+          maxItems: 10
+          items: {$ref: '#/components/schemas/ID'}
+        claim:
+          type: string
+          maxLength: 256
+          description: The claim that rules match, up to 256 bytes. A nested one is written like `realm_access.roles`.
+        rules: {$ref: '#/components/schemas/SSORules'}
+    SSOSettings:
+      type: object
+      required: [provider, redirectUris, name, passwords, emergencyAdmins, claim, rules, linked, unlinked, unchecked,
+        checkFailure]
+      properties:
+        provider:
+          oneOf: [{$ref: '#/components/schemas/SSOProvider'}, {type: 'null'}]
+          description: Null while company sign-in is off.
+        redirectUris: {type: array, items: {type: string}, description: The URIs to register with the provider.}
+        name: {$ref: '#/components/schemas/SSOName'}
+        passwords: {type: boolean}
+        emergencyAdmins: {type: array, items: {$ref: '#/components/schemas/ID'}}
+        claim: {type: string}
+        rules: {$ref: '#/components/schemas/SSORules'}
+        linked: {type: integer, minimum: 0, description: The number of linked accounts.}
+        unlinked:
+          type: integer
+          minimum: 0
+          description: The number of active accounts that are neither linked nor emergency administrators.
+        unchecked: {type: integer, minimum: 0, description: The number of active linked accounts without a refresh token.}
+        checkFailure:
+          description: Why accounts cannot be checked with the provider now, or null. Such a failure signs nobody out.
+          type: [object, 'null']
+          required: [since, detail]
+          properties:
+            since: {$ref: '#/components/schemas/Time'}
+            detail: {type: string}
+    OwnSSO:
+      description: The caller's company sign-in. Absent while company sign-in is off.
+      type: object
+      required: [name, linked, hasPassword, mayUsePassword]
+      properties:
+        name: {$ref: '#/components/schemas/SSOName'}
+        linked: {type: boolean}
+        hasPassword: {type: boolean}
+        mayUsePassword: {type: boolean}
+    AgentSSO:
+      description: The linked company account, if there is one. Only for administrators.
+      type: object
+      required: [subject, label, status]
+      properties:
+        subject: {type: string, description: The person's `sub` claim.}
+        label: {type: string, description: Their email address or user name at the provider.}
+        status:
+          description: |
+            - `checked`: The leader checks the account's refresh token every 5 minutes.
+            - `unchecked`: The account has no refresh token.
+            - `suspended`: The provider refused the person. The account is inactive until its next company sign-in.
+          type: string
+          enum: [checked, unchecked, suspended]
     Reply:
       type: object
       required: [text]
@@ -8558,6 +9043,7 @@ components:
           description: The public URLs of all nodes, starting with the responding node.
         node: {type: string, description: The ID of the responding node.}
         index: {$ref: '#/components/schemas/Index'}
+        sso: {$ref: '#/components/schemas/OwnSSO'}
         hasLocalFiles:
           type: boolean
           description: Whether the node reads files from a Bot API server in local mode, without the 20 MB limit.
@@ -11291,13 +11777,16 @@ components:
         isAdmin: {type: boolean}
         isActive: {type: boolean}
         hasTwoFactor: {type: boolean, description: Whether the account uses two-factor sign-in. Only for administrators.}
+        sso: {$ref: '#/components/schemas/AgentSSO'}
         isTokenManaged:
           type: boolean
           description: >-
             Present and true if an API token set the account up. It cannot reset a second factor or lift the requirement.
         hasChosenPassword:
           type: boolean
-          description: False while the account waits for a one-time link to be used, or has the password that `serve` printed.
+          description: >-
+            False while the account waits for a one-time link to be used, has the password that `serve` printed, or has
+            only a company sign-in.
         away: {type: boolean}
         presence: {$ref: '#/components/schemas/PresenceWord'}
         phoneUntil: {$ref: '#/components/schemas/PhoneUntil'}
@@ -12214,6 +12703,7 @@ components:
             archivedProject, restoredProject, deletedProject, archivedLink, restoredLink, deletedLink,
             archivedAgent, restoredAgent, deletedAgent,
             enabledTwoFactor, removedTwoFactor, replacedRecoveryCodes, usedRecoveryCode, changedTwoFactorPolicy,
+            changedSSO, changedSSOAccount, suspendedAgent,
             changedPushDevices, changedTelegramAccount, changedColleagues, changedChatTags,
             createdBroadcast, changedBroadcast, removedBroadcast, startedBroadcast, pausedBroadcast, resumedBroadcast,
             cancelledBroadcast, sentBroadcastTrial,

@@ -71,6 +71,9 @@ class Office:
         # Nor may a text go to one, or to DeepL's own host, which an empty URL selects.
         if case.operation.path.endswith("/translation") and isinstance(case.body, dict):
             case.body["url"] = self.desk.standin.url
+        # No generated issuer may be asked for its discovery document.
+        if isinstance(case.body, dict) and isinstance(case.body.get("issuer"), str):
+            case.body["issuer"] = self.desk.standin.url
         # No generated URL may get a push notification.
         if "/me/push/" in case.operation.path and isinstance(case.body, dict):
             if "://" in str(case.body.get("endpoint")):
@@ -109,10 +112,11 @@ def test_no_server_error_and_no_undocumented_answer(office, operation):
     for number, case in enumerate(cases, fuzz_cases.seed_of(operation)):
         office.make_sensible(case)
         cookie = office.browser(case, number).cookie
-        response = case.call(base_url=office.url, headers={"Cookie": cookie})
+        response = case.call(base_url=office.url, headers={"Cookie": cookie}, allow_redirects=False)
         if response.status_code >= 500:
             # The fuzz sets bot tokens and addresses of its own, which the Bot API refuses.
-            assert response.json()["code"] in ("telegram", "translation_failed"), response.text
+            assert response.json()["code"] in (
+                "telegram", "translation_failed", "sso_misconfigured"), response.text
         case.validate_response(response, checks=[
             checks.status_code_conformance, checks.content_type_conformance,
             checks.response_headers_conformance, checks.response_schema_conformance])
