@@ -14,6 +14,7 @@ from http.client import HTTPException
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 sys.path.insert(0, str(ROOT / "cluster"))
+sys.path.append(str(ROOT / "Tests" / "EndToEnd" / "support"))
 
 from driver.api import ApiError
 from driver.configuration import make_cluster
@@ -39,6 +40,7 @@ from limit_cases import (  # noqa: F401
     reports,
     sessions,
     spend,
+    sso,
     staff,
     translation,
     two_factor,

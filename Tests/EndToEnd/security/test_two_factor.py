@@ -244,7 +244,7 @@ def test_a_required_second_factor_leaves_only_enrolment(team):
         chiefs_feed.socket.send_json({"type": "ping"})
         chiefs_feed.wait_for("pong", lambda event: event["type"] == "pong")
 
-        allowed = (OWN, f"{OWN}/secret", f"{API}/sign-out")
+        allowed = (OWN, f"{OWN}/secret", f"{API}/me/sso", f"{API}/sign-out")
         for route in get_json(team.cluster[1].operations, "/routes"):
             method, path = route.replace("*", "1").split()
             if path.startswith(API) and path not in allowed and "/v1/sign-in" not in path:
