@@ -25,6 +25,7 @@ import { holdsRoute, mayLeave } from './lib/unsaved.js';
 import { afterSending, describeLosses } from './state/unsent.js';
 
 const isPasswordLink = () => /^(welcome|invite)\//i.test(fragment().path);
+const isProviderResponse = () => /^#\/sso(\?|$)/.test(location.hash);
 const page = document.getElementById('page');
 let view = null;
 let closeFrame = null;
@@ -46,11 +47,26 @@ const stopAwaitingMentions = watch(() => {
     queued(() => import('./inbox/mentions.js'))
         .catch(() => alertOf(new Problem(0, { code: 'module' })));
 });
-addEventListener('hashchange', () => isPasswordLink() && location.reload());
-if (isPasswordLink()) {
-    queued(() => import('./passwordlink.js'))
-        .then(({ openPasswordLink }) => openPasswordLink(page));
-} else start();
+addEventListener('hashchange',
+    () => (isPasswordLink() || isProviderResponse()) && location.reload());
+if (isProviderResponse()) finishCompanySignIn();
+else openAddress();
+
+function openAddress(isFresh = false) {
+    if (isPasswordLink()) {
+        queued(() => import('./passwordlink.js'))
+            .then(({ openPasswordLink }) => openPasswordLink(page));
+    } else start(isFresh);
+}
+
+function finishCompanySignIn() {
+    // `fragment()` would trim punctuation from the end of a code.
+    const query = new URLSearchParams(location.hash.slice('#/sso'.length));
+    history.replaceState(null, '', '/');
+    queued(() => import('./ssoreturn.js')).then(
+        ({ openReturn }) => openReturn(page, query, () => openAddress(true)),
+        () => page.replaceChildren(trouble(new Problem(0, { code: 'module' }), reloadPage)));
+}
 
 async function start(isFresh = false, luggage = readLuggage()) {
     try {

@@ -1,10 +1,11 @@
 // The page of a one-time link, `#/welcome/<token>` or `#/invite/<token>`: choose a password.
 
-import { post } from './lib/api.js';
+import { get, post } from './lib/api.js';
 import { codeField, explainCode } from './lib/code.js';
 import { field } from './lib/dialog.js';
 import { h, loadStyles } from './lib/dom.js';
 import { loadTexts, t } from './lib/i18n.js';
+import { queued } from './lib/modules.js';
 import { trouble } from './lib/notice.js';
 import { fragment } from './lib/typed.js';
 
@@ -29,7 +30,7 @@ export async function openPasswordLink(page) {
     const kind = name.toLowerCase();
     try {
         const { data } = await post('/sign-in/link/check', { token });
-        showForm(page, kind, token, data);
+        showForm(page, kind, token, data, kind === 'invite' && await companySignIn());
     } catch (problem) {
         if (problem.code === 'invalid_link') showInvalid(page, kind);
         else {
@@ -39,6 +40,12 @@ export async function openPasswordLink(page) {
     }
 }
 
+/** The button's `name` and the exports of lib/sso.js, or null while company sign-in is off. */
+async function companySignIn() {
+    const { sso } = (await get('/sign-in/methods')).data;
+    return sso && { ...sso, ...await queued(() => import('./lib/sso.js')) };
+}
+
 function showInvalid(page, kind) {
     show(page, 'div', t('passwordLink.invalid'),
         h('p.hint', t(`passwordLink.invalidHint.${kind}`)),
@@ -46,14 +53,15 @@ function showInvalid(page, kind) {
             t('passwordLink.toSignIn')));
 }
 
-function showForm(page, kind, token, account) {
+function showForm(page, kind, token, account, company) {
     const secret = () => h('input', {
         type: 'password', required: true, minlength: 8, autocomplete: 'new-password',
     });
     const [password, repeated] = [secret(), secret()];
     const code = account.hasTwoFactor ? codeField() : null;
     const said = h('p.said', { role: 'alert' });
-    const button = h('button.primary', { type: 'submit' }, t('passwordLink.submit'));
+    const button = h(company ? 'button' : 'button.primary', { type: 'submit' },
+        t('passwordLink.submit'));
 
     async function submit(event) {
         event.preventDefault();
@@ -75,12 +83,36 @@ function showForm(page, kind, token, account) {
         }
     }
 
-    show(page, 'form', t(`passwordLink.title.${kind}`, { name: account.name }),
-        { onsubmit: submit },
-        h('p.hint', t(`passwordLink.intro.${kind}`)),
+    const title = t(`passwordLink.title.${kind}`, { name: account.name });
+    const fields = [
         field(t('agents.login'),
             h('input', { value: account.login, readonly: true, autocomplete: 'username' })),
         field(t('agents.newPassword'), password, t('agents.passwordHint')),
-        field(t('passwordLink.repeat'), repeated), code?.node, said, button);
-    password.focus();
+        field(t('passwordLink.repeat'), repeated),
+    ];
+    if (!company) {
+        show(page, 'form', title, { onsubmit: submit },
+            h('p.hint', t(`passwordLink.intro.${kind}`)), fields, code?.node, said, button);
+        password.focus();
+        return;
+    }
+    const offer = companyOffer(company, token, code);
+    show(page, 'form', title, { onsubmit: account.ssoOnly ? offer.submit : submit },
+        h('p.hint', t('agents.sso.invited', { login: account.login })), code?.node, offer.nodes,
+        !account.ssoOnly && [company.divider(), fields, said, button]);
+    page.querySelector('input, button').focus();
+}
+
+/** The button that accepts an invitation with a company account. Returns { nodes, submit }. */
+function companyOffer({ name, companyButton, visitProvider }, invitation, code) {
+    const said = h('p.said', { role: 'alert' });
+    const button = companyButton(name, said,
+        () => visitProvider('invitation', { invitation, code: code?.input.value || undefined }));
+    return {
+        nodes: [said, button],
+        submit(event) {
+            event.preventDefault();
+            button.click();
+        },
+    };
 }

@@ -1,11 +1,14 @@
 // Sign-in.
 
-import { post } from './lib/api.js';
+import { get, post } from './lib/api.js';
 import { h } from './lib/dom.js';
 import { LANGUAGES, language, t } from './lib/i18n.js';
 import { queued } from './lib/modules.js';
-import { explain, trouble } from './lib/notice.js';
+import { alertNotLoaded, explain, trouble } from './lib/notice.js';
 import { choose } from './lib/theme.js';
+
+/** The pause before a node that is away is asked for its sign-in methods again, in milliseconds. */
+const METHODS_RETRY = 3_000;
 
 /** Shows the form; `onDone` runs when the node has set its cookie. */
 export function openSignIn(page, { onDone, message, problem, retry }) {
@@ -26,6 +29,20 @@ export function openSignIn(page, { onDone, message, problem, retry }) {
     ];
     /** The second step, once the node has asked for a code: { node, input, explain }. */
     let code = null;
+    let wrongPassword = t('signin.wrong');
+
+    async function offerCompany() {
+        if (!form.isConnected) return;
+        try {
+            const { data } = await get('/sign-in/methods');
+            if (!data.sso) return;
+            const { extendSignIn } = await queued(() => import('./lib/sso.js'));
+            wrongPassword = extendSignIn(data, { said, login, credentials, submit: button });
+        } catch ({ status }) {
+            if (status === undefined) alertNotLoaded();
+            else if (status === 0 || status >= 429) setTimeout(offerCompany, METHODS_RETRY);
+        }
+    }
 
     async function askForCode() {
         const { codeField, explainCode } = await queued(() => import('./lib/code.js'));
@@ -62,7 +79,7 @@ export function openSignIn(page, { onDone, message, problem, retry }) {
                 await submit();
             } catch (failure) {
                 said.textContent = failure.status === 401
-                    ? t('signin.wrong') : (code?.explain ?? explain)(failure);
+                    ? wrongPassword : (code?.explain ?? explain)(failure);
                 (code?.input ?? password).select();
             } finally {
                 button.disabled = false;
@@ -76,6 +93,7 @@ export function openSignIn(page, { onDone, message, problem, retry }) {
     page.replaceChildren(
         h('main.entry', problem ? trouble(problem, retry) : null, form, languageSwitch()));
     login.focus();
+    offerCompany();
 }
 
 /** The choice of language for pages that are shown before the sign-in. */

@@ -7,6 +7,8 @@ const ANSWER_TIMEOUT = 1_000;
 /** How long a busy page may take to answer if its own node does not respond. */
 const LATE_ANSWER_TIMEOUT = 10_000;
 const OFFLINE_SCRIPT = '/offline.js';
+/** The console, and the address that redirects to it after a company sign-in. */
+const CONSOLE_PATHS = ['/', '/api/v1/sign-in/sso/callback'];
 
 /** The IDs of pages that are still loading. They cannot answer yet, and are no guests. */
 const loading = new Set();
@@ -22,7 +24,7 @@ addEventListener('fetch', (event) => {
     const { origin, pathname, search } = new URL(request.url);
     if (request.method !== 'GET' || origin !== location.origin) return;
     if (request.mode === 'navigate') {
-        if (pathname !== '/') return;
+        if (!CONSOLE_PATHS.includes(pathname)) return;
         loading.add(event.resultingClientId);
         event.respondWith(openConsole(request));
     } else if (pathname === OFFLINE_SCRIPT) {

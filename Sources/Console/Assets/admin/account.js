@@ -1,9 +1,11 @@
 // The signed-in agent's own preferences, notifications, password and sign-ins.
 
 import { put } from '../lib/api.js';
+import { ownPasswordInput } from '../lib/code.js';
 import { field, select } from '../lib/dialog.js';
 import { h, icon, loadStyles, setText } from '../lib/dom.js';
 import { LANGUAGES, t } from '../lib/i18n.js';
+import { queued } from '../lib/modules.js';
 import { explain, tell } from '../lib/notice.js';
 import { CHANNELS, choice, choose } from '../lib/theme.js';
 import {
@@ -12,10 +14,9 @@ import {
 import { reloadPage } from '../state/move.js';
 import { isLanguageStale } from '../state/preferences.js';
 import { state, watch } from '../state/store.js';
-import { card, pageHead } from './page.js';
+import { card, pageHead, usesPassword } from './page.js';
 import { pushCard } from './pushdevices.js';
 import { readLanguagesCard } from './readlanguages.js';
-import { ownPasswordInput } from './security/enrolment.js';
 import { signInCard } from './security/signins.js';
 import { twoFactorCard } from './security/twofactor.js';
 import { telegramAccountCard } from './telegramaccount.js';
@@ -27,19 +28,21 @@ await loadStyles('/assets/admin/account.css');
 const PASSWORD_BYTES = { least: 8, most: 1024 };
 
 /** Fills the page. `section` is `notifications` or `push` to go straight to that card. */
-export function openAccount(page, section) {
-    const { name, login } = state.me.agent;
+export async function openAccount(page, section) {
+    const { agent: { name, login }, sso } = state.me;
+    const company = sso ? [(await queued(() => import('../lib/sso.js'))).accountCard(sso)] : [];
     const notifications = notificationCard();
     const languages = readLanguagesCard();
     const push = pushCard(section === 'push');
     const signIns = signInCard(push.load);
     const password = passwordCard(signIns.load);
-    const twoFactor = twoFactorCard(password.askForCurrent, signIns.load);
+    const credentials = usesPassword()
+        ? [password.node, twoFactorCard(password.askForCurrent, signIns.load)] : [];
     page.classList.add('account');
     page.replaceChildren(
         pageHead(t('nav.page.account'), t('account.intro', { name, login })),
         preferenceCard(), languages.node, telegramAccountCard(),
-        notifications.node, push.node, password.node, twoFactor, signIns.node);
+        notifications.node, push.node, ...company, ...credentials, signIns.node);
     const draw = () => {
         if (!state.me) return;
         // Another tab may have changed a preference.

@@ -1,10 +1,11 @@
 // The Agents page: every account with its status, load and limits.
 
-import { listAll, matching, statusOf } from './agents/accounts.js';
+import { isInvited, isSuspended, listAll, matching, statusOf } from './agents/accounts.js';
 import { actionsFor, edit } from './agents/actions.js';
 import { invite } from './agents/invite.js';
 import { again, empty, pageHead, parameter, pill, setParameters } from './page.js';
 import { policyCard, twoFactorMark } from './security/policy.js';
+import { companyCard, companyMark } from './sso/agents.js';
 import { field, select } from '../lib/dialog.js';
 import { face, h, icon, loadStyles, reconcile, setText } from '../lib/dom.js';
 import { duration, number } from '../lib/format.js';
@@ -22,10 +23,14 @@ const FILTERS = {
     all: (agent) => agent.isActive,
     online: (agent) => agent.isActive && agent.presence !== 'offline',
     offline: (agent) => agent.isActive && agent.presence === 'offline',
-    invited: (agent) => agent.isActive && agent.hasChosenPassword === false,
+    invited: (agent) => agent.isActive && isInvited(agent),
+    unlinked: (agent) => agent.isActive && !agent.sso,
+    suspended: isSuspended,
     deactivated: (agent) => agent.status === 'archived',
     deleted: (agent) => agent.status === 'deleted',
 };
+/** The filters that are offered only while company sign-in is on. */
+const COMPANY_FILTERS = ['unlinked', 'suspended'];
 
 const collator = new Intl.Collator(locale);
 const byName = (a, b) => collator.compare(a.name, b.name);
@@ -36,8 +41,10 @@ export async function openAgents(page) {
     let shown = ROWS;
     let latest = 0;
     const search = h('input', { type: 'search', value: parameter('q') ?? '', oninput: filtered });
-    const status = select(Object.keys(FILTERS).map((key) => [key, t(`agents.filter.${key}`)]),
-        Object.hasOwn(FILTERS, parameter('status')) ? parameter('status') : 'all',
+    const filters = Object.keys(FILTERS)
+        .filter((key) => state.me.sso || !COMPANY_FILTERS.includes(key));
+    const status = select(filters.map((key) => [key, t(`agents.filter.${key}`)]),
+        filters.includes(parameter('status')) ? parameter('status') : 'all',
         { onchange: filtered });
     const count = h('p.hint', { role: 'status' });
     const body = h('tbody');
@@ -106,7 +113,7 @@ export async function openAgents(page) {
                 t('agents.invite'))),
         h('div.filters.agents-filters', field(t('agents.search'), search),
             field(t('common.status'), status), count),
-        box, nothing, more, policyCard(), menu);
+        box, nothing, more, policyCard(), companyCard(), menu);
     // A lost connection has its own banner, and the next reload catches up.
     const timer = setInterval(() => document.hidden || load().catch(() => {}), REFRESH);
     return () => clearInterval(timer);
@@ -138,6 +145,7 @@ function viewOf(agent, projects) {
     return {
         id, name, login, isAdmin, status: statusOf(agent), isDeleted: agent.status === 'deleted',
         hasTwoFactor: agent.hasTwoFactor, isTokenManaged: agent.isTokenManaged,
+        sso: state.me.sso && agent.sso,
         projects: new Intl.ListFormat(locale, { style: 'narrow' }).format(projects),
         open: [openSessions, openLimit].filter((each, at) => each || !at).map(number).join(' / '),
         rate: newPerMinute ? number(newPerMinute) : t('agents.noLimit'),
@@ -150,7 +158,7 @@ function row(view, { onEdit, onMore }) {
     const login = view.isAdmin ? t('agents.adminLogin', { login: view.login }) : view.login;
     return h('tr',
         h('td', h('div.agents-who', face(name, view.id), h('div', name, h('p.hint', login),
-            view.hasTwoFactor && twoFactorMark(),
+            view.hasTwoFactor && twoFactorMark(), view.sso && companyMark(view.sso),
             view.isAdmin && view.isTokenManaged && h('p.hint', t('agents.tokenManaged'))))),
         h('td', pill(...view.status)),
         h('td.agents-wide', view.projects || h('span.hint', t('agents.noProject'))),

@@ -48,7 +48,7 @@ export async function openAudit(page) {
 
 function row({ at, actor, token, act, subject, changes, more }, names) {
     const name = labelled(subject);
-    const list = changeList({ changes, more }, names);
+    const list = changeList({ act, changes, more }, names);
     return [
         h('time.recordtime', { datetime: at }, zoned(at)),
         [actor ? labelled(actor) : t('audit.system'),

@@ -19,6 +19,12 @@ const seconds = (value) => (isNumber(value) ? duration(Number(value)) : word(val
 const moment = (value) => (isNumber(value) ? zoned(Number(value)) : word(value));
 const limit = (value) => (value === '0' ? word('unlimited') : value);
 const agents = (value, names) => LIST.format(value.split(' ').map((id) => names.get(id) ?? id));
+const projectName = (id) => state.me.projects.find((each) => each.id === id)?.name ?? id;
+const permissions = (value) => LIST.format(value.split(' ')
+    .map((each) => (PERMISSIONS.includes(each) ? word(each) : each)));
+/** Permissions by project ID, such as "1: reply transfer, 2: view". */
+const grants = (value) => value.split(', ').map((each) => each.split(': '))
+    .map(([id, words = '']) => `${projectName(id)}: ${permissions(words)}`).join(' · ');
 const flags = (words) => (value) => LIST.format(
     words.filter((_, bit) => Number(value) & (1 << bit)).map(word));
 
@@ -77,15 +83,26 @@ const FORMATS = new Map([
         'tagged', 'messageReceived', 'messageSent', 'messageFailed', 'handover', 'returnedToBot',
         'botCompleted', 'customerUpdated', 'rated', 'ratedPoor', 'outcomeRecorded',
         'outcomeCorrected']), ['events']],
-    [(id) => state.me.projects.find((each) => each.id === id)?.name ?? id, ['project']],
+    [projectName, ['project']],
     [(value) => LIST.format(value.split(', ').map(word)),
         ['rule', 'wallet', 'walletAction', 'features', 'chats']],
-    [(value) => LIST.format(value.split(' ')
-        .map((each) => (PERMISSIONS.includes(each) ? word(each) : each))), ['member']],
+    [permissions, ['member', 'ssoProject']],
+    [grants, ['ssoRule']],
+    [word, ['passwords']],
+    [agents, ['emergencyAdmins']],
 ].flatMap(([format, fields]) => fields.map((name) => [name, format])));
 
 /** The fields whose item is the language of a version. */
 const TRANSLATED = ['welcome', 'privacyNotice', 'nobodyAvailable', 'outOfHours'];
+
+/** By act, the fields whose names mean something else in other entries. */
+const RENAMED = {
+    changedSSO: {
+        claim: 'ssoClaim', parameters: 'ssoParameters', rule: 'ssoRule', scopes: 'ssoScopes',
+    },
+    changedSSOAccount: { project: 'ssoProject' },
+    suspendedAgent: { project: 'ssoProject' },
+};
 
 /** A field is a name, or a name and an item such as "member 12". */
 function label(name, item, names) {
@@ -104,17 +121,19 @@ function label(name, item, names) {
     }
     // The link's ID at the end only tells apart links that had the same code.
     if (name === 'spend') return t('audit.field.spend', { item: item.replace(/ #\d+$/, '') });
+    if (name === 'ssoProject') return t('audit.field.ssoProject', { item: projectName(item) });
     const shown = name === 'closure' ? item.replace(' to ', ' – ') : item;
     return t(`audit.field.${name}`, { item: name === 'member' ? names.get(item) ?? item : shown });
 }
 
 /** The changed fields of an entry. `names` maps agents' IDs to their names. */
-export const changeList = ({ changes, more }, names) => h('ul.changes',
-    changes.map((each) => h('li', describeChange(each, names))),
+export const changeList = ({ act, changes, more }, names) => h('ul.changes',
+    changes.map((each) => h('li', describeChange(each, act, names))),
     more > 0 && h('li', t('audit.more', { count: more })));
 
-function describeChange({ field, before, after, secret }, names) {
-    const [name, ...item] = field.split(' ');
+function describeChange({ field, before, after, secret }, act, names) {
+    const [stored, ...item] = field.split(' ');
+    const name = RENAMED[act]?.[stored] ?? stored;
     const format = FORMATS.get(name) ?? (name.endsWith('Seconds') ? seconds : undefined);
     const show = (value) => value && (format?.(value, names) ?? value);
     const values = {

@@ -79,6 +79,12 @@ export function table(label, columns, rows, whenEmpty) {
         h('table', h('thead', h('tr', names)), h('tbody', rows.map(row))));
 }
 
+/** Whether the signed-in agent can sign in with a password, and so use a second factor. */
+export function usesPassword() {
+    const { sso } = state.me;
+    return !sso || (sso.mayUsePassword && (sso.hasPassword || !sso.linked));
+}
+
 /** The projects that the signed-in agent manages. */
 export const managedProjects = () => state.me.projects.filter(({ id }) => manages(id));
 

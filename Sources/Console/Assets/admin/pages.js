@@ -62,6 +62,10 @@ export const PAGES = {
         group: 'settings', icon: 'people', may: administrator,
         load: async () => (await queued(() => import('./agents.js'))).openAgents,
     },
+    sso: {
+        may: administrator,
+        load: async () => (await queued(() => import('./sso/sso.js'))).openCompanySignIn,
+    },
     tokens: {
         group: 'settings', icon: 'key', may: administrator,
         load: async () => (await queued(() => import('./tokens.js'))).openTokens,

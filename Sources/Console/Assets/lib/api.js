@@ -8,7 +8,8 @@ import { obstacleWords, ruleName } from './words.js';
 /** The codes whose English `detail` has specifics that the catalogue cannot give. */
 const SPECIFIC = ['invalid', 'telegram', 'text_blocked', 'confirm_text', 'account_limit', 'refused',
     'needs_confirmation', 'too_large', 'foreign_webhook', 'other_bot', 'stretch_too_long',
-    'translation_failed'];
+    'translation_failed', 'sso_wrong_address', 'sso_denied', 'sso_unreachable', 'sso_misconfigured',
+    'sso_code_rejected', 'sso_invalid_token'];
 
 /** The title, detail and hint of a failure in the page's language. Status 0 is the console's. */
 function describe(status, { code, title, detail, hint, moderation, obstacle }) {
@@ -73,7 +74,7 @@ export function whenSignedOut(callback) {
 }
 
 /**
- * One call; gives { data, index }: the answer, and the log index that the node had applied. With an
+ * One call; gives { data, index, etag }, where `index` is the node's applied log index. With an
  * `etag` the change is made only if nobody else has made one since; under one `key` it is made
  * once, however often it is asked for. With `isText`, `data` is the unparsed body. `read`
  * consumes a successful response as it arrives, and `signal` aborts the call.
@@ -123,7 +124,10 @@ export async function call(method, path, body, {
         if (data?.code === 'enrolment_required') onSignedOut(true);
         throw new Problem(response.status, data ?? {});
     }
-    return { data, index: Number(response.headers.get('Roundhouse-Index') ?? data?.index ?? 0) };
+    return {
+        data, index: Number(response.headers.get('Roundhouse-Index') ?? data?.index ?? 0),
+        etag: response.headers.get('ETag')?.split('"')[1],
+    };
 }
 
 function parse(text) {

@@ -1,6 +1,6 @@
 // The input for a second factor, which the sign-in, one-time links and the Account page share.
 
-import { field } from './dialog.js';
+import { field, formDialog } from './dialog.js';
 import { h, loadStyles, set } from './dom.js';
 import { duration } from './format.js';
 import { loadTexts, t } from './i18n.js';
@@ -39,4 +39,30 @@ export function codeField(label = t('twoFactor.code')) {
 export function explainCode(problem) {
     if (problem.code !== 'too_many_codes') return explain(problem);
     return t('twoFactor.delayed', { time: duration(problem.body.retryAfter) });
+}
+
+/** An input for the signed-in agent's password. */
+export const ownPasswordInput = () => h('input',
+    { type: 'password', autocomplete: 'current-password', required: true });
+
+/** A form dialog that adds a field for a code when the node asks for one. */
+export function confirmedDialog(title, fields, { send, ...options }) {
+    let code = null;
+    const node = formDialog(title, fields, {
+        ...options,
+        submit: async ({ said }) => {
+            try {
+                await send(code?.input.value);
+                return true;
+            } catch (problem) {
+                if (problem.code === 'code_required' && !code) {
+                    code = codeField(t('twoFactor.currentCode'));
+                    said.before(code.node);
+                    code.input.focus();
+                } else said.textContent = explainCode(problem);
+                return false;
+            }
+        },
+    });
+    node.querySelector('input').focus({ preventScroll: true });
 }

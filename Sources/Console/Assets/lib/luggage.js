@@ -2,6 +2,16 @@
 
 const MARK = '?move=';
 
+let source = document.referrer;
+
+/** The origin of the page that sent the luggage, or ''. */
+export const referrer = () => source && new URL(source).origin;
+
+/** Restores the referrer after a company sign-in, which replaces it with the provider. */
+export function restoreReferrer(origin) {
+    source = origin;
+}
+
 /** A URL fragment with luggage appended. */
 export function withLuggage(hash, luggage) {
     let text = '';
@@ -24,7 +34,10 @@ export function readLuggage() {
     }
 }
 
+/** A URL fragment without its luggage. */
+export const withoutLuggage = (hash) => hash.split(MARK)[0];
+
 /** Removes the luggage from this page's address. */
 export function dropLuggage() {
-    history.replaceState(null, '', location.hash.split(MARK)[0]);
+    history.replaceState(null, '', withoutLuggage(location.hash));
 }

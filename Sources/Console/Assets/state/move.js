@@ -6,7 +6,7 @@
 import { hasSeen, post, seenIndex } from '../lib/api.js';
 import { h } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
-import { withLuggage } from '../lib/luggage.js';
+import { referrer, withLuggage } from '../lib/luggage.js';
 import { abortRequests, currentTicket, guestAt, setTicket, useNode } from '../lib/node.js';
 import { inform } from '../lib/notice.js';
 import { choices } from '../lib/theme.js';
@@ -245,8 +245,6 @@ addEventListener('beforeunload', (event) => {
     const isMoving = performance.now() - navigatedAt < UNUSABLE_AFTER;
     if (!isMoving && (hasAttachments() || hasWaitingReplies())) event.preventDefault();
 });
-
-const referrer = () => document.referrer && new URL(document.referrer).origin;
 
 /** Signs in with the ticket in the luggage. Throws if the node cannot check the ticket now. */
 export async function arrive(luggage) {

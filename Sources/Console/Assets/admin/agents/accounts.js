@@ -4,6 +4,7 @@ import { allItems, call, post, put } from '../../lib/api.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { folded } from '../../lib/text.js';
 import { isOnPhone } from '../../lib/words.js';
+import { state } from '../../state/store.js';
 
 await loadTexts('agents');
 
@@ -54,13 +55,22 @@ export async function setMember(projectID, agentID, permissions) {
     return (await put(`${path}/members`, next, data.membersETag)).data;
 }
 
+/** Whether an account needs a one-time link before it can sign in. */
+export const isInvited = (agent) => agent.hasChosenPassword === false
+    && !(agent.sso && state.me.sso);
+
+/** Whether an account is archived because the company's provider refused it. */
+export const isSuspended = (agent) => agent.status === 'archived'
+    && agent.sso?.status === 'suspended';
+
 /** An agent's status as [text, tone of a pill]. */
 export function statusOf(agent) {
     if (agent.status === 'deleted') return [t('lifecycle.status.deleted'), 'plain'];
+    if (isSuspended(agent)) return [t('agents.status.suspended'), 'warn'];
     if (!agent.isActive) return [t('agents.status.deactivated'), 'plain'];
     if (isOnPhone(agent)) return [t('status.onPhone'), 'warn'];
     if (agent.presence === 'offline') {
-        if (agent.hasChosenPassword !== false) return [t('status.offline'), 'plain'];
+        if (!isInvited(agent)) return [t('status.offline'), 'plain'];
         const isNew = !agent.onlineSeconds;
         return [isNew ? t('agents.status.invited') : t('agents.status.reset'), 'warn'];
     }

@@ -3,6 +3,7 @@
 import { passwordInput, showNewLink } from './invite.js';
 import { confirmDeletion } from '../lifecycle.js';
 import { twoFactorActions } from '../security/policy.js';
+import { arePasswordsOff, companyActions } from '../sso/agents.js';
 import { post, put } from '../../lib/api.js';
 import { ask, field, formDialog, select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
@@ -60,7 +61,8 @@ function setPassword(agent, done) {
 }
 
 async function newLink(agent, done) {
-    const text = agent.hasChosenPassword ? t('agents.reset.text') : t('agents.reset.again');
+    const text = agent.hasChosenPassword || agent.sso
+        ? t('agents.reset.text') : t('agents.reset.again');
     if (!await ask(t('agents.reset.title', { name: agent.name }), text,
         t('agents.reset.confirm'))) return;
     await showNewLink(agent);
@@ -114,14 +116,17 @@ export function actionsFor(agent) {
     const password = [t('agents.password.action'), setPassword];
     // Only the Account page asks for the current password.
     if (isOwn(agent) && agent.hasTwoFactor) password[1] = () => location.assign('#/admin/account');
-    if (isOwn(agent)) return [password];
+    if (isOwn(agent)) return [password, ...companyActions(agent)];
     if (!agent.isActive) {
-        return [[t('agents.activate.action'), activate],
+        return [[t('agents.activate.action'), activate], ...companyActions(agent),
             [t('common.delete'), (each, done) => confirmDeletion('agent', each, done)]];
     }
+    // An administrator needs a password before becoming an emergency administrator.
+    const mayHavePassword = agent.isAdmin || !arePasswordsOff();
+    const isReset = agent.hasChosenPassword && mayHavePassword;
     return [
-        [agent.hasChosenPassword ? t('agents.reset.action') : t('agents.reset.newLink'), newLink],
-        password, ...twoFactorActions(agent),
+        [isReset ? t('agents.reset.action') : t('agents.reset.newLink'), newLink],
+        ...mayHavePassword ? [password] : [], ...twoFactorActions(agent), ...companyActions(agent),
         [t('agents.signOut.action'), signOut],
         [t('agents.deactivate.action'), deactivate],
     ];

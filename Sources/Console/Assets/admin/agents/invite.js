@@ -3,6 +3,7 @@
 import {
     AGENT_PERMISSIONS, createAgent, isLocal, issueLink, setMember,
 } from './accounts.js';
+import { arePasswordsOff } from '../sso/agents.js';
 import { field, formDialog, secretDialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { full } from '../../lib/format.js';
@@ -20,7 +21,8 @@ export async function showNewLink(agent) {
     try {
         const { url, expires } = await issueLink(agent);
         secretDialog(t('agents.link.title', { name: agent.name }), [
-            t('agents.link.text', { name: agent.name, expires: full(expires) }),
+            t(state.me.sso ? 'agents.sso.linkText' : 'agents.link.text',
+                { name: agent.name, expires: full(expires) }),
             isLocal(url) && h('span.agents-local', t('agents.link.local')),
         ], t('agents.link.label'), url);
     } catch (problem) {
@@ -88,7 +90,7 @@ export function invite(done, project) {
             projects.map((each) => h('label.check', each.box, each.name))),
         h('fieldset', h('legend', t('agents.options')),
             h('label.check', isAdmin, t('agents.makeAdmin')),
-            h('label.check', hasPassword, t('agents.withPassword'))),
+            !arePasswordsOff() && h('label.check', hasPassword, t('agents.withPassword'))),
         passwordField,
     ], { verb: t('agents.create'), submit });
     name.focus();

@@ -3,14 +3,15 @@
 
 import { has, loadTexts, t, textOr } from '../../lib/i18n.js';
 import { listsFeature, may, state } from '../../state/store.js';
+import { usesPassword } from '../page.js';
 import { PAGES } from '../pages.js';
 import { FEATURE_TABS, listsTab, tabAddress, tabsOf } from '../projects/layout.js';
 
 await Promise.all([
     loadTexts('ads'), loadTexts('chats'), loadTexts('features'), loadTexts('finder'),
     loadTexts('link'), loadTexts('program'), loadTexts('projects'), loadTexts('push'),
-    loadTexts('ratings'), loadTexts('schema'), loadTexts('spend'), loadTexts('telegramAccount'),
-    loadTexts('translation'), loadTexts('twoFactor')]);
+    loadTexts('ratings'), loadTexts('schema'), loadTexts('spend'), loadTexts('ssoSetup'),
+    loadTexts('telegramAccount'), loadTexts('translation'), loadTexts('twoFactor')]);
 
 /**
  * By tab: the keys of its `cards`' headings, and the names of its settings. Those in `rows` are on
@@ -95,13 +96,19 @@ export const TAB_CONTENTS = {
 const PAGE_CONTENTS = {
     account: ['account.preferences', 'account.language', 'account.theme', 'account.sendKey',
         'range.zone', 'account.shortcuts', 'account.reads.title', 'account.notifications',
-        'push.title', 'signin.password', 'twoFactor.title', 'signIns.title'],
+        'push.title', 'signIns.title'],
     agents: ['twoFactor.title'],
 };
 
 function pageContents(name) {
-    const mayLink = name === 'account' && state.me.projects.some((each) => each.hasChats);
-    return [...PAGE_CONTENTS[name] ?? [], ...mayLink ? ['telegramAccount.title'] : []];
+    const { projects, sso } = state.me;
+    const conditional = {
+        account: [usesPassword() && ['signin.password', 'twoFactor.title'],
+            sso && 'account.company',
+            projects.some((each) => each.hasChats) && 'telegramAccount.title'],
+        sso: sso && ['ssoSetup.name', 'ssoSetup.passwords.allow', 'ssoSetup.rules'],
+    };
+    return [PAGE_CONTENTS[name], conditional[name]].flat(2).filter(Boolean);
 }
 
 /** An address at which `reveal.js` points out the heading or label with this key. */

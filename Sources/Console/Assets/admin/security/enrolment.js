@@ -2,10 +2,11 @@
 // sign-in is required.
 
 import { get, post } from '../../lib/api.js';
-import { codeInput } from '../../lib/code.js';
+import { codeInput, ownPasswordInput } from '../../lib/code.js';
 import { copy, field } from '../../lib/dialog.js';
 import { h, icon, loadStyles, saveFile, svg } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { queued } from '../../lib/modules.js';
 import { alertOf, explain } from '../../lib/notice.js';
 
 await loadStyles('/assets/admin/security/security.css');
@@ -22,10 +23,6 @@ function qrCode(rows) {
         'aria-label': t('twoFactor.qr'),
     }, svg('path', { d: runs.join('') }));
 }
-
-/** An input for the signed-in agent's password. */
-export const ownPasswordInput = () => h('input',
-    { type: 'password', autocomplete: 'current-password', required: true });
 
 /** Fetches a new secret. Returns the form's `fields`, and `values()` for the request. */
 export async function enrolmentFields() {
@@ -57,9 +54,16 @@ export function recoveryCodeView(codes) {
                 t('twoFactor.download'))));
 }
 
+/** A company sign-in needs no second factor, so linking is the other way past the requirement. */
+async function companyOption() {
+    if (!(await get('/sign-in/methods')).data.sso) return null;
+    return (await queued(() => import('../../lib/sso.js'))).linkInstead();
+}
+
 /** Shows the forced enrolment. `onDone` starts the console again; `signOut` returns a promise. */
 export async function openEnrolment(page, { onDone, signOut }) {
-    const { fields, values } = await enrolmentFields();
+    const [{ fields, values }, company] =
+        await Promise.all([enrolmentFields(), companyOption().catch(() => null)]);
     const said = h('p.said', { role: 'alert' });
     const button = h('button.primary', { type: 'submit' }, t('twoFactor.turnOn'));
     const leave = () => signOut().then(onDone,
@@ -90,6 +94,6 @@ export async function openEnrolment(page, { onDone, signOut }) {
     }
 
     show(t('twoFactor.setUp'), h('form', { onsubmit: submit },
-        h('p.hint', t('twoFactor.forced')), fields, said, button,
+        h('p.hint', t('twoFactor.forced')), fields, said, button, company,
         h('button', { type: 'button', onclick: leave }, t('twoFactor.signOut'))));
 }

@@ -5,7 +5,7 @@ import { ask } from '../../lib/dialog.js';
 import { h, icon, loadStyles } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { alertOf, reportResult, tell, trouble } from '../../lib/notice.js';
-import { card, pill } from '../page.js';
+import { card, pill, usesPassword } from '../page.js';
 
 await Promise.all([
     loadStyles('/assets/admin/security/security.css'), loadTexts('agents'), loadTexts('twoFactor'),
@@ -60,7 +60,9 @@ export function policyCard() {
             body.replaceChildren(h('div.security-status',
                 h('label.check', box, t('twoFactor.policy.switch')),
                 count > 0 && pill(t('twoFactor.policy.without', { count })),
-                !own.enabled && h('a', { href: '#/admin/account' }, t('twoFactor.policy.first'))));
+                !own.enabled && (usesPassword()
+                    ? h('a', { href: '#/admin/account' }, t('twoFactor.policy.first'))
+                    : h('span.hint', t('twoFactor.policy.passwordsOnly')))));
         } catch (problem) {
             if (problem.code === 'needs_level') return;
             body.replaceChildren(trouble(problem, load));

@@ -1,38 +1,16 @@
 // The Account page's card for the agent's own two-factor sign-in.
 
 import { get, post } from '../../lib/api.js';
-import { codeField, explainCode } from '../../lib/code.js';
-import { dialog, field, formDialog } from '../../lib/dialog.js';
+import { confirmedDialog, ownPasswordInput } from '../../lib/code.js';
+import { dialog, field } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { alertOf, tell, trouble } from '../../lib/notice.js';
 import { card, pill } from '../page.js';
-import { enrolmentFields, ownPasswordInput, recoveryCodeView } from './enrolment.js';
+import { enrolmentFields, recoveryCodeView } from './enrolment.js';
 
 /** With this many recovery codes or fewer, the card warns. */
 const FEW_CODES = 2;
-
-/** A form dialog that adds a field for a code when the node asks for one. */
-function confirmedDialog(title, fields, { send, ...options }) {
-    let code = null;
-    const node = formDialog(title, fields, {
-        ...options,
-        submit: async ({ said }) => {
-            try {
-                await send(code?.input.value);
-                return true;
-            } catch (problem) {
-                if (problem.code === 'code_required' && !code) {
-                    code = codeField(t('twoFactor.currentCode'));
-                    said.before(code.node);
-                    code.input.focus();
-                } else said.textContent = explainCode(problem);
-                return false;
-            }
-        },
-    });
-    node.querySelector('input').focus({ preventScroll: true });
-}
 
 function showCodes({ recoveryCodes }) {
     const node = dialog(t('twoFactor.recoveryCodes'), recoveryCodeView(recoveryCodes),

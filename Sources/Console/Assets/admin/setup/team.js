@@ -82,7 +82,7 @@ export async function teamStep(project, signal) {
             type: 'checkbox', checked: members.has(agent.id), onchange: () => toggle(agent, box),
         });
         const name = agent.id === me ? t('setup.team.you', { name: agent.name }) : agent.name;
-        const isInvited = agent.hasChosenPassword === false && agent.id !== me;
+        const isInvited = agent.hasChosenPassword === false && !agent.sso && agent.id !== me;
         return h('li',
             h('label', box, face(agent.name, agent.id),
                 h('span', h('span.title', name), h('span.hint', agent.login))),

@@ -1,0 +1,249 @@
+"""Company sign-in in a browser, against the mock provider."""
+
+import os
+import re
+
+import pytest
+from accessibility import violations
+from company_sign_in import API, SETTINGS, Browser, register, set_up
+from driver.authenticator import code_at, current_step
+from driver.waiting import wait_until
+from openid_provider import Provider
+from playwright.sync_api import expect
+from steps import open_session
+
+BUTTON = "Sign in with Acme"
+PHONE = {"width": 390, "height": 844}
+FITS = """() => [document.documentElement, ...document.querySelectorAll('.content')]
+    .every((node) => node.scrollWidth <= node.clientWidth + 1)"""
+STORED = "JSON.stringify([sessionStorage, localStorage, navigation.entries().map((e) => e.url)])"
+MOVE_WITHOUT_TICKET = """async (url) => {
+    (await import('/assets/lib/node.js')).setTicket(null);
+    (await import('/assets/state/move.js')).leaveFor(url);
+}"""
+
+
+@pytest.fixture
+def provider():
+    with Provider() as provider:
+        yield provider
+
+
+@pytest.fixture
+def office(new_office):
+    return new_office(**SETTINGS)
+
+
+def check(page, name):
+    assert violations(page) == []
+    assert page.evaluate(FITS)
+    if folder := os.environ.get("SCREENSHOTS"):
+        page.screenshot(path=f"{folder}/company-sign-in-{name}.png")
+
+
+def press(where, *names):
+    for name in names:
+        where.get_by_role("button", name=name, exact=True).click()
+
+
+def add_linked_ana(office, provider):
+    office.add_agent("Ana")
+    browser = Browser(provider, office.url, office.admin.seen, office.api_of("Ana").cookie)
+    browser.link(provider.add("ana"), f"{office.agents['Ana']}-password")
+
+
+def write_draft(office, page):
+    expect(page.locator(".belief")).to_have_attribute("data-seen", "receiving")
+    office.customer_writes("Marta Kowalska", "Hello")
+    open_session(page, "Marta Kowalska")
+    box = page.get_by_role("textbox", name="Reply", exact=True)
+    box.fill("Half a sentence")
+    return box
+
+
+def test_an_administrator_tests_the_provider_and_turns_it_on(office, provider):
+    admin = register(office.cluster, provider)
+    provider.add("ida", groups=["support", "support leads"])
+    page = office.blank_page()
+    requested = []
+    page.on("request", lambda request: requested.append(request.url))
+    with page.expect_response("**/sign-in/methods"):
+        page.goto(office.url)
+    office.sign_in(page, office.login, office.password)
+    expect(page.locator(".belief")).to_be_visible()
+    assert [url for url in requested if "/sso" in url] == []
+
+    page.get_by_role("link", name="Agents").click()
+    page.get_by_role("link", name="Set up company sign-in").click()
+    expect(page.get_by_label("Redirect URI", exact=True)).to_have_value(provider.redirect_uris[0])
+    page.get_by_label("Issuer URL").fill(provider.issuer)
+    page.get_by_label("Client ID").fill(provider.client_id)
+    page.get_by_label("Client secret").fill("mistyped")
+    press(page, "Test sign-in", "ida")
+    expect(page.locator(".alarm")).to_contain_text("invalid_client")
+    expect(page.get_by_label("Issuer URL")).to_have_value(provider.issuer)
+    expect(page.get_by_label("Client secret")).to_have_value("")
+    check(page, "form")
+
+    provider.faults.tokens = {"refresh_token": None}
+    page.get_by_label("Client secret").fill(provider.client_secret)
+    press(page, "Test sign-in", "ida")
+    expect(page.get_by_text("support leads")).to_be_visible()
+    expect(page.get_by_text("The provider issued no refresh token")).to_be_visible()
+    check(page, "result")
+    assert admin.get(f"{API}/sso")["provider"] is None
+    press(page, "Turn on", "Edit and test", "Test sign-in", "ida", "Use these settings", "Turn off")
+    press(page.get_by_role("dialog"), "Turn off")
+    expect(page.get_by_label("Issuer URL")).to_have_value("")
+
+
+def test_an_administrator_adds_a_rule_and_turns_passwords_off(office, provider):
+    admin = set_up(office.cluster, provider)
+    add_linked_ana(office, provider)
+    office.add_agent("Wei")
+    office.add_agent("Ida", isAdmin=True)
+    page = office.desk_of("Ida", height=1040)
+    press(page, "Find a setting")
+    page.get_by_role("dialog").get_by_role("textbox").fill("sso")
+    page.get_by_role("dialog").get_by_role("link", name="Company sign-in").first.click()
+    press(page, "Add rule")
+    page.get_by_label("Claim", exact=True).fill("groups")
+    page.get_by_label("Claim value").fill("support")
+    page.get_by_label("Allow sign-in with a password").uncheck()
+    page.get_by_role("checkbox", name="Ida").check()
+    check(page, "settings")
+    press(page.get_by_role("form", name="Access rules"), "Save")
+    expect(page.get_by_text("Company sign-in saved")).to_be_visible()
+    assert admin.get(f"{API}/sso")["rules"] == [
+        {"value": "support", "project": office.project, "permissions": ["reply", "transfer"]}]
+    press(page.get_by_role("form", name="Sign-in page"), "Save")
+    expect(page.get_by_role("dialog")).to_contain_text("2 accounts are not linked")
+    press(page, "Turn off passwords")
+    expect(page.get_by_text("2 not linked")).to_be_visible()
+
+    page.get_by_role("link", name="Audit log").click()
+    expect(page.get_by_role("listitem").filter(has_text="Emergency admin")).to_contain_text("Ida")
+    expect(page.get_by_role("listitem").filter(has_text='Access rule "support"')).to_contain_text(
+        f"Desk {office.run}: Reply, Transfer")
+
+
+def test_an_agent_links_is_suspended_and_is_unlinked(office, provider):
+    set_up(office.cluster, provider)
+    agent, person = office.add_agent("Ana"), provider.add("ana")
+    password = f"{office.agents['Ana']}-password"
+    page = office.page(at="#/admin/account")
+    press(page, BUTTON, "ana")
+    expect(page.get_by_text("link your company account on the Account page")).to_be_visible()
+    check(page, "refusal")
+    press(page, "Back to sign-in")
+    expect(page.get_by_role("button", name=BUTTON)).to_be_visible()
+    office.sign_in(page, office.agents["Ana"], "her company password")
+    expect(page.locator("#said")).to_contain_text(BUTTON)
+    check(page, "both")
+    office.sign_in(page, office.agents["Ana"], password)
+    press(page, "Link company account")
+    page.get_by_label("Your password").fill(password)
+    press(page, "Continue", "ana")
+    expect(page.get_by_text("Linked", exact=True)).to_be_visible()
+
+    person.is_enabled = False
+    office.cluster.advance(360)
+    wait_until("Ana is suspended",
+               lambda: not office.admin.get(f"{API}/agents/{agent}")["isActive"])
+    expect(page.get_by_role("button", name=BUTTON)).to_be_visible()
+    page = office.desk_of_admin(at="#/admin/agents?status=suspended")
+    expect(page.get_by_role("row", name="Linked to ana@acme.example")).to_contain_text("Suspended")
+    check(page, "agents")
+    press(page, "More actions for Ana", "Unlink company account", "Unlink")
+    expect(page.get_by_text("No matching agents")).to_be_visible()
+
+
+def test_linking_replaces_a_required_enrolment(office, provider):
+    admin = set_up(office.cluster, provider)
+    office.add_agent("Ana")
+    provider.add("ana")
+    secret = admin.post(f"{API}/me/two-factor/secret", {})["secret"]
+    admin.post(f"{API}/me/two-factor", {
+        "secret": secret, "code": code_at(secret, current_step()), "password": office.password})
+    admin.put(f"{API}/two-factor", {"required": True})
+    page, password = office.page(), f"{office.agents['Ana']}-password"
+    office.sign_in(page, office.agents["Ana"], password)
+    press(page, "Link company account instead")
+    page.get_by_role("dialog").get_by_label("Your password").fill(password)
+    press(page, "Continue", "ana")
+    expect(page.locator(".belief")).to_have_text("Online")
+
+
+def test_an_invitation_in_chinese_while_passwords_are_off(office, provider):
+    admin = set_up(office.cluster, provider)
+    agent, emergency = office.add_agent("Wei"), office.add_agent("Ida", isAdmin=True)
+    provider.add("wei")
+    link = admin.post(f"{API}/agents/{agent}/invitation", {})["url"]
+    page = office.page(at=link[link.index("#"):], locale="zh-CN", **PHONE)
+    expect(page.locator("[type=password]")).to_have_count(2)
+    check(page, "invitation")
+    press(page, "使用 Acme 登录", "Cancel")
+    expect(page.get_by_role("heading", name="登录已取消或被拒绝")).to_be_visible()
+    office.api_of("Ida").put(f"{API}/sso", {"passwords": False, "emergencyAdmins": [emergency]})
+    press(page, "返回邀请页面")
+    expect(page.get_by_role("heading", name="Wei")).to_be_visible()
+    expect(page.locator("[type=password]")).to_have_count(0)
+    press(page, "使用 Acme 登录", "wei")
+    expect(page.locator(".belief")).to_be_visible()
+    page.goto(f"{office.url}/#/admin/account")
+    expect(page.get_by_text("已关联", exact=True)).to_be_visible()
+    expect(page.get_by_role("heading", name=re.compile("密码|两步验证"))).to_have_count(0)
+
+    page = office.page(**PHONE)
+    expect(page.get_by_role("button", name=BUTTON)).to_be_focused()
+    expect(page.locator("#password")).to_be_hidden()
+    check(page, "only")
+    press(page, "Emergency sign-in with a password")
+    office.sign_in(page, office.agents["Ida"], f"{office.agents['Ida']}-password")
+    expect(page.locator(".belief")).to_be_visible()
+
+
+def test_the_phone_app_signs_in_again_through_a_restart_and_keeps_its_draft(office, provider):
+    set_up(office.cluster, provider)
+    add_linked_ana(office, provider)
+    page = office.blank_page(is_mobile=True, has_touch=True, **PHONE)
+    page.add_init_script("navigator.standalone = true")
+    page.goto(office.url)
+    wait_until("the worker", lambda: page.evaluate("navigator.serviceWorker.controller !== null"))
+    press(page, BUTTON, "ana")
+    box = write_draft(office, page)
+    address = page.url
+
+    office.admin.post(f"{API}/agents/{office.ids['Ana']}/offline", {})
+    press(page, BUTTON)
+    expect(page).to_have_title("Acme")
+    office.cluster[1].kill()
+    press(page, "ana")
+    expect(page.get_by_role("heading", name="Roundhouse is unreachable")).to_be_visible()
+    office.cluster[1].start()
+    expect(box).to_have_text("Half a sentence", timeout=20_000)
+    assert page.url == address
+    stored = page.evaluate(STORED)
+    assert [secret for secret in provider.issued if secret in stored] == []
+
+
+def test_a_draft_from_another_node_survives_a_sign_in_during_an_election(new_office, provider):
+    office = new_office(3, **SETTINGS)
+    set_up(office.cluster, provider)
+    add_linked_ana(office, provider)
+    wait_until("the nodes' URLs", lambda: len(office.admin.get(f"{API}/me")["nodes"]) == 3)
+    page = office.page()
+    press(page, BUTTON, "ana")
+    box = write_draft(office, page)
+    address = page.url.replace(office.url, office.cluster[2].url)
+    # Cookies ignore ports, but real nodes have different host names.
+    page.route(f"{office.cluster[2].url}/",
+               lambda route: (page.context.clear_cookies(), route.continue_()), times=1)
+    page.evaluate(MOVE_WITHOUT_TICKET, office.cluster[2].url)
+    page.route("**/sign-in/sso/finish",
+               lambda route: route.fulfill(status=503, json={"code": "no_quorum"}), times=1)
+    press(page, BUTTON, "ana")
+    expect(page.get_by_text("Checking your company account")).to_be_visible()
+    assert page.url == f"{office.cluster[2].url}/"
+    expect(box).to_have_text("Half a sentence")
+    expect(page).to_have_url(address)
