@@ -102,19 +102,20 @@ let package = Package(
         room(
             "Translators", ["Base", "HTTP", "HTTPService", "RoutingModel", "Transport", "Wire"],
             small),
+        room("OpenID", ["Base", "Crypto", "HTTP", "HTTPService", "Transport", "Wire"], small),
         room(
             "NodeRuntime",
             [
                 "APIModels", "Base", "Bots", "Crypto", "Deliveries", "HTTP", "HTTPService", "Jobs",
-                "Peers", "Raft", "Replica", "Routing", "Storage", "Translators", "Transport",
-                "Wire",
+                "OpenID", "Peers", "Raft", "Replica", "Routing", "Storage", "Translators",
+                "Transport", "Wire",
             ]),
         room(
             "Server",
             [
                 "APIModels", "Base", "Bots", "Console", "Crypto", "HTTP", "HTTPService", "Jobs",
-                "NodeRuntime", "Raft", "Replica", "Reports", "Routing", "Storage", "Telegram",
-                "Translators", "Transport", "Wire",
+                "NodeRuntime", "OpenID", "Raft", "Replica", "Reports", "Routing", "Storage",
+                "Telegram", "Translators", "Transport", "Wire",
             ], small),
         // The programs.
         .executableTarget(

@@ -7908,7 +7908,7 @@ components:
         `wrong_state`, `not_head`, `refused`, `no_candidate`, `owned`, `other_bot`, `hook_off`, `needs_level`,
         `foreign_webhook`, `archived`, `deleted`, `not_archived`, `not_enrolled`, `two_factor_required`, `cancelled`,
         `bot_conflict`, `transaction_conflict`, `segment_outdated`, `chat_in_use`, `too_many_chats`, `sso_off`,
-        `sso_wrong_address`, `sso_login_taken`, `sso_already_linked`, `last_emergency_admin`).
+        `sso_wrong_address`, `sso_login_taken`, `sso_already_linked`, `sso_password_needed`, `last_emergency_admin`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     InvalidLink:
       description: The one-time link is unknown, expired, used or replaced (`invalid_link`).
@@ -8078,6 +8078,7 @@ components:
             - sso_misconfigured
             - sso_no_account
             - sso_off
+            - sso_password_needed
             - sso_required
             - sso_unreachable
             - sso_wrong_address
@@ -8512,7 +8513,7 @@ components:
       required: [required, notEnrolled]
       properties:
         required: {type: boolean}
-        notEnrolled: {type: integer, minimum: 0, description: The number of active accounts without a second factor.}
+        notEnrolled: {type: integer, minimum: 0, description: The number of active accounts that can use a password and have no second factor.}
     SignInMethods:
       type: object
       required: [sso, passwords]
@@ -8602,7 +8603,7 @@ components:
                 type: object
                 required: [code, detail]
                 properties:
-                  code: {type: string, enum: [no_refresh_token, refresh_failed]}
+                  code: {type: string, enum: [no_refresh_token, refresh_failed, refusal_unclear]}
                   detail: {type: string}
             proof: {type: string, description: For `PUT /api/v1/sso` by the same administrator within 15 minutes.}
     SSOProvider:
@@ -11735,7 +11736,9 @@ components:
         password: {type: string, minLength: 8, maxLength: 1024, description: 'The password, 8 to 1,024 bytes.'}
         currentPassword:
           type: string
-          description: Checked when an account changes its own password, and required if it uses two-factor sign-in.
+          description: >-
+            Checked when an account changes its own password. It is required if the account uses two-factor sign-in,
+            and while company sign-in is on.
         isAdmin: {type: boolean}
         isActive:
           type: boolean

@@ -93,7 +93,7 @@ extension API.AuditView.Subject {
         var lifecycle: Lifecycle?
         switch line.act {
         case .createdAgent, .changedAgent, .forcedOffline, .archivedAgent, .restoredAgent,
-            .deletedAgent:
+            .deletedAgent, .changedSSOAccount, .suspendedAgent:
             kind = "agent"
             lifecycle = state.lifecycle(of: .agent(AgentID(number)))
             known = state.agent(AgentID(number))?.name.string
@@ -101,7 +101,7 @@ extension API.AuditView.Subject {
             .endedSignIns, .changedPushDevices, .changedTelegramAccount:
             kind = "agent"
             known = state.agent(AgentID(number))?.name.string
-        case .changedTwoFactorPolicy: kind = "cluster"
+        case .changedTwoFactorPolicy, .changedSSO: kind = "cluster"
         case .createdProject, .changedProject, .changedMembers, .changedDesk, .changedWebhook,
             .changedMenuDraft, .publishedMenu, .unpublishedMenu,
             .changedCustomerSchema, .changedOutcomeTypes, .changedSpend, .changedTranslation,

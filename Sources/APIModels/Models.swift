@@ -56,6 +56,8 @@ package enum API {
         /// Absent while the cluster's feature level does not count it.
         var onlineSeconds: Int64?
         var etag: String?
+        /// Absent unless the account is linked and an administrator asks.
+        var sso: SSOLink?
     }
     /// `GET /api/v1/me`.
     package struct Me: Encodable {
@@ -70,6 +72,8 @@ package enum API {
         package var isRehearsal: Bool?
         /// Console preferences; absent below feature level 3 and for an API token.
         package var preferences: [String: String]?
+        /// Absent while company sign-in is off.
+        var sso: OwnSSO?
         struct Own: Encodable {
             var id: String
             var login: String

@@ -9,7 +9,7 @@ package struct Problem: Error, Encodable {
     var type = "about:blank"
     var title: String
     var status: Int
-    var code: String
+    package var code: String
     package var detail: String
     var hint: String
     /// The kind of check that the request failed.

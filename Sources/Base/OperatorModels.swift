@@ -224,8 +224,13 @@ package struct PasswordAnswer: Codable {
     /// Whether the account still has a second factor; absent in release 0.1.0.
     package var hasTwoFactor: Bool?
     package var index: UInt64
+    /// The logins that can use a password; absent if this account can.
+    package var emergencyAdmins: [String]?
 
-    package init(login: String, isAdmin: Bool, hasTwoFactor: Bool, index: UInt64) {
+    package init(
+        login: String, isAdmin: Bool, hasTwoFactor: Bool, index: UInt64, emergencyAdmins: [String]?
+    ) {
+        self.emergencyAdmins = emergencyAdmins
         self.login = login
         self.isAdmin = isAdmin
         self.hasTwoFactor = hasTwoFactor

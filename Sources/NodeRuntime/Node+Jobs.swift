@@ -1,5 +1,6 @@
 import Bots
 import Jobs
+import OpenID
 
 extension Node {
     /// Every background job, in the order in which they are called. A job needs a property in
@@ -32,6 +33,7 @@ extension Node {
             host.makeSender(to: WebPushDestination(node: self), of: self),
             ProgramWatch(node: self),
             BroadcastJob(node: self, audiences: audiences),
+            SSOChecks(node: self, client: OpenIDClient(loop: loop, network: host.ssoNetwork)),
         ] + bots.jobs
     }
 }

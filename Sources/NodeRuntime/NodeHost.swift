@@ -249,6 +249,13 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
             allowsPrivate: configuration.hooks.allowsPrivate)
     }
 
+    /// The same for the provider of company sign-in, which only administrators choose.
+    var ssoNetwork: OutgoingNetwork {
+        OutgoingNetwork(
+            tls: hookTrust, resolver: hookNames, proxy: configuration.hooks.proxy,
+            allowsPrivate: configuration.ssoAllowsPrivate)
+    }
+
     // MARK: In place of a node
 
     /// The node gives way; its stores are closed and `next` says with what the next one starts.

@@ -18,11 +18,13 @@ struct Features: Equatable, Sendable {
     var translation = TranslationFeature()
     var moderation = ModerationFeature()
     var customerActions = CustomerActionFeature()
+    var sso = SSOFeature()
 
     static let all: [any Feature.Type] = [
         ProgramFeature.self, BroadcastFeature.self, MenuFeature.self, PushFeature.self,
         RatingFeature.self, WebhookFeature.self, RevenueFeature.self, ProfileFeature.self,
         TranslationFeature.self, ModerationFeature.self, CustomerActionFeature.self,
+        SSOFeature.self,
     ]
 
     static func definition(of table: RowTable) -> TableDefinition {
@@ -479,6 +481,35 @@ extension RoutingState {
     mutating func didEndSignIns(of agent: AgentID, where isEnded: (Int64) -> Bool) {
         endPushDevices(of: agent, whereSignIn: isEnded)
     }
+}
+
+// MARK: Accounts
+
+extension RoutingState {
+    func acceptsPassword(of agent: AgentID) -> Bool { mayUsePassword(agent) }
+
+    /// Whether somebody may be able to sign in to an account without its password.
+    func hasExternalIdentity(_ agent: AgentID) -> Bool { isLinkedToAnyIssuer(agent) }
+
+    /// Whether a provider authenticated a sign-in, or (nil) can do so for the account.
+    func isExternal(signIn: Int64?, of agent: AgentID) -> Bool {
+        guard let identity = ssoIdentity(of: agent) else { return false }
+        return signIn.map(identity.signIns.contains) ?? true
+    }
+
+    func featureRefusal(toDemote agent: AgentID) -> Refusal? {
+        refusal(toRemoveEmergencyAdmin: agent)
+    }
+
+    /// An account was demoted or deactivated.
+    mutating func didDemote(_ agent: AgentID) { removeEmergencyAdmin(agent) }
+
+    /// An account was activated or deactivated, which it may have been already.
+    mutating func didSetActive(_ isActive: Bool, _ agent: AgentID) {
+        endSuspension(of: agent, isActive: isActive)
+    }
+
+    mutating func didDeleteAccount(_ agent: AgentID) { storeSSO(nil, of: agent) }
 }
 
 // MARK: Configuration

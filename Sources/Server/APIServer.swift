@@ -43,6 +43,12 @@ package final class APIServer: NodeDelegate {
         let replies = ReplyHandlers(context: context, moderation: moderation)
         let codeCheck = CodeCheck(context: context)
         let signIns = SignInHandlers(context: context, passwords: passwords, codeCheck: codeCheck)
+        let passwordLinks = PasswordLinkHandlers(
+            context: context, passwords: passwords, codeCheck: codeCheck, signIns: signIns)
+        let twoFactor = TwoFactorHandlers(
+            context: context, passwords: passwords, codeCheck: codeCheck)
+        let ssoFlow = SSOFlow(context: context, client: services.openID)
+        let ssoSettings = SSOSettingsHandlers(context: context, flow: ssoFlow)
         let account = OwnAccountHandlers(context: context)
         let agents = AgentHandlers(context: context, passwords: passwords)
         let projects = ProjectHandlers(
@@ -73,9 +79,10 @@ package final class APIServer: NodeDelegate {
             account, signIns, agents, projects, intake, segments, links, profiles, monitoring,
             MoveHandlers(context: context, signIns: signIns),
             OwnSignInHandlers(context: context),
-            PasswordLinkHandlers(
-                context: context, passwords: passwords, codeCheck: codeCheck, signIns: signIns),
-            TwoFactorHandlers(context: context, passwords: passwords, codeCheck: codeCheck),
+            passwordLinks, twoFactor, ssoSettings,
+            SSOSignInHandlers(
+                context: context, flow: ssoFlow, settings: ssoSettings, signIns: signIns,
+                links: passwordLinks, twoFactor: twoFactor),
             TokenHandlers(context: context),
             StaffHandlers(context: context),
             LifecycleHandlers(context: context, projects: projects, links: links, agents: agents),

@@ -12,7 +12,7 @@ import Testing
         ["Replica", "Storage", "Base"],
         ["HTTPService", "Peers", "AdminCLI", "APIModels"],
         ["Jobs"],
-        ["Bots", "Deliveries", "Translators"],
+        ["Bots", "Deliveries", "OpenID", "Translators"],
         ["NodeRuntime", "Reports"],
         ["Server"],
         ["roundhouse", "telegram-standin"],

@@ -26,6 +26,7 @@ import Testing
         "Push": ("push", ["push"]),
         "Ratings": ("ratings", ["rating"]),
         "Revenue": ("revenue", ["revenue", "conversion", "outcomes", "transaction"]),
+        "SSO": ("sso", ["sso", "SSO"]),
         "Translation": ("translation", ["translat"]),
         "Webhooks": ("hooks", ["hook"]),
     ]

@@ -9,7 +9,7 @@ extension Workload {
 
     /// One of the commands that are given seldom.
     func seldom(_ project: ProjectID) throws {
-        switch cluster.chance.number(0...11) {
+        switch cluster.chance.number(0...13) {
         case 0: try reopen(project)
         case 1: try cluster.chance.happens(permille: 500) ? signOutOrMove() : secure()
         case 2: try style()
@@ -19,6 +19,7 @@ extension Workload {
         case 7: try useToken(project)
         case 8: try tryHook(project)
         case 10, 11: try expire(project)
+        case 12, 13: try useCompanySignIn(project)
         default: try forget(project)
         }
     }

@@ -53,6 +53,7 @@ final class Workload {
     private var unlimited = 0
     private var hasMembers = false
     var twoFactor = TwoFactorRecord()
+    var sso = SSORecord()
     /// The outcomes that a caller of the API was told of.
     var acknowledgedOutcomes: Set<OutcomeID> = []
     /// Requests with keys.

@@ -738,6 +738,26 @@ tests:
         eval_time: 16m
         exp_samples: []
 
+  - name: RoundhouseSignInCheckFailing fires
+    interval: 1m
+    input_series:
+      - series: roundhouse_sso_checks_failing{instance="n1"}
+        values: 1x20
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="RoundhouseSignInCheckFailing", alertstate="firing"})
+        eval_time: 16m
+        exp_samples: [{value: 1}]
+
+  - name: RoundhouseSignInCheckFailing does not fire
+    interval: 1m
+    input_series:
+      - series: roundhouse_sso_checks_failing{instance="n1"}
+        values: 1x10 0x10
+    promql_expr_test:
+      - expr: max_over_time(ALERTS{alertname="RoundhouseSignInCheckFailing", alertstate="firing"}[1d])
+        eval_time: 20m
+        exp_samples: []
+
   - name: RoundhouseBackupFailing fires
     interval: 1m
     input_series:

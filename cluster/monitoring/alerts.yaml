@@ -329,6 +329,16 @@ groups:
           summary: Log time differs from the nodes' clocks.
           runbook_url: docs/operating/runbook.md#roundhouselogtimeskew
 
+  - name: roundhouse-accounts
+    rules:
+      - alert: RoundhouseSignInCheckFailing
+        expr: max by (cluster) (roundhouse_sso_checks_failing) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Linked accounts cannot be checked at the sign-in provider.
+          runbook_url: docs/operating/runbook.md#roundhousesignincheckfailing
+
   - name: roundhouse-backups
     rules:
       - alert: RoundhouseBackupFailing

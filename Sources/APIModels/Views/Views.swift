@@ -47,7 +47,9 @@ extension RoutingState {
             openLimit: Int(agent.openLimit),
             newPerMinute: Int(agent.newPerMinute),
             onlineSeconds: level < .second ? nil : agent.onlineMilliseconds(at: time) / 1000,
-            etag: etag(of: Setting(.agent, of: agent.id)))
+            etag: etag(of: Setting(.agent, of: agent.id)),
+            sso: self.agent(viewer)?.isAdmin == true
+                ? ssoIdentity(of: agent.id).map(API.SSOLink.init) : nil)
     }
 
     /// Who is signed in. The caller fills in the projects, which may be many and large.
@@ -62,7 +64,7 @@ extension RoutingState {
                 presence: presence(of: id, at: time).word,
                 phoneUntil: phoneUntil(of: id, at: time)?.text, mentions: mentionIDs(of: id)),
             projects: [], nodes: nodes, node: node,
-            index: index)
+            index: index, sso: API.OwnSSO(agent, in: self))
     }
 
     /// A project as an agent has it who sees it.

@@ -144,7 +144,9 @@ extension AdminCommand {
         let agent = try find(login, in: "/api/v1/agents", by: ["login"])
         let (password, isMade) = try newPassword()
         var body: [JSONValue.Member] = [.init("password", .text(Text(password)))]
-        if client.hasSentCode, let current = client.password {
+        if let current = client.password,
+            try client.hasSentCode || client.get("/api/v1/me")["sso"] != nil
+        {
             body.append(.init("currentPassword", .text(Text(current))))
         }
         let changed = try client.send(

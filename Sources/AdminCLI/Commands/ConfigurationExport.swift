@@ -39,7 +39,10 @@ struct ConfigurationExport {
             let login = agent["login"]?.string ?? ""
             agentIDs[Text(login)] = agent["id"]?.string
             logins[agent["id"]?.string ?? ""] = login
-            agents.append(.object(ConfigurationExport.agentFields.map { agent.member($0) }))
+            // A suspension is the sign-in provider's decision, and no part of the configuration.
+            let isSuspended = agent["sso"]?["status"] == "suspended"
+            let fields = Self.agentFields.filter { !isSuspended || $0 != "isActive" }
+            agents.append(.object(fields.map { agent.member($0) }))
         }
         let all = try client.items("/api/v1/projects?status=all")
         deletedProjects = Set(all.filter(\.isDeleted).compactMap { $0["id"]?.string })

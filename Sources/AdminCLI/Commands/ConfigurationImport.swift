@@ -126,6 +126,12 @@ final class ConfigurationImport {
             }
             return
         }
+        if let found, found["isActive"] == nil, wanted["isActive"] == true {
+            fields.removeAll { $0.name == "isActive" }
+            if found.says(.object(fields)) {
+                return note("agent", login, "unchanged; the import does not end a suspension")
+            }
+        }
         if id == own {
             // It would end its own sign-in, and with it the import.
             fields.removeAll { ["isActive", "isAdmin"].contains($0.name) && $0.value == false }

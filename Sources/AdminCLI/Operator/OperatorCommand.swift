@@ -227,6 +227,9 @@ public struct OperatorCommand {
             let done = try decoder.decode(PasswordAnswer.self, from: body)
             let kind = done.isAdmin ? "administrator" : "agent"
             print("password of \(kind) \(done.login) changed; the account is signed out")
+            if let logins = done.emergencyAdmins?.joined(separator: ", ") {
+                print("passwords are off, so only emergency administrators can use one: \(logins)")
+            }
             if done.hasTwoFactor == true {
                 print("signing in still needs a two-factor code; --reset-two-factor turns that off")
             }

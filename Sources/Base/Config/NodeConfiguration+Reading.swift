@@ -81,6 +81,11 @@ extension NodeConfiguration {
             }
             try section.finish()
         }
+        ssoAllowsPrivate = hooks.allowsPrivate
+        if var section = try top.object("sso") {
+            ssoAllowsPrivate = try section.flag("allowPrivate") ?? ssoAllowsPrivate
+            try section.finish()
+        }
         for (place, proxy) in (try top.texts("trustedProxies") ?? []).enumerated() {
             guard let range = IPRange(proxy) else {
                 throw top.problem(

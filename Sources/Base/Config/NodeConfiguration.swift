@@ -33,6 +33,8 @@ public struct NodeConfiguration: Sendable {
     public var telegram = TelegramSettings()
     /// Where events are posted to hooks.
     public var hooks = HookSettings()
+    /// Whether the provider of company sign-in may be on this machine or in a private network.
+    public var ssoAllowsPrivate = false
     /// Scheduled backups; nil: none.
     public var backup: BackupSettings?
     /// Addresses of reverse proxies whose `X-Forwarded-For` is believed.

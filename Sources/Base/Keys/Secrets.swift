@@ -58,6 +58,10 @@ package struct Secrets: Sendable {
         case translationKey = "translation API key"
         case pushKey = "push key"
         case pushSubscription = "push subscription"
+        case ssoSecret = "client secret"
+        case refreshToken = "refresh token"
+        case ssoAttempt = "company sign-in attempt"
+        case ssoProof = "company sign-in test"
     }
 
     /// Encrypts a secret before it enters the log.

@@ -1,5 +1,6 @@
 import Base
 import Bots
+import OpenID
 import Translators
 import Transport
 
@@ -35,6 +36,8 @@ package struct NodeServices {
     package let audiences: Audiences
     /// Calls translation services.
     package let translator: Translator
+    /// Calls the provider of company sign-in.
+    package let openID: OpenIDClient
     /// Moves a bot's webhook to a live node.
     package let frontDoor: FrontDoorWatch
     /// Polls bots and keeps their webhooks in line with the settings.
@@ -75,6 +78,7 @@ package struct NodeServices {
         hours = node.hours
         audiences = node.audiences
         translator = node.translator
+        openID = OpenIDClient(loop: node.loop, network: node.host.ssoNetwork)
         frontDoor = bots.frontDoor
         intake = bots.intake
         webhooks = bots.webhooks

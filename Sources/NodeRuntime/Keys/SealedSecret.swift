@@ -18,7 +18,12 @@ package struct SealedSecret {
 
     /// For example "bot token of project 7".
     var name: String {
-        owner == .cluster
+        if owner == .sso {
+            return id == 0
+                ? "\(purpose.rawValue) of company sign-in"
+                : "\(purpose.rawValue) of agent \(id) (by signing in again)"
+        }
+        return owner == .cluster
             ? "\(purpose.rawValue) (in each agent's notification settings)"
             : "\(purpose.rawValue) of \(owner == .translation ? .project : owner) \(id)"
     }
@@ -37,7 +42,7 @@ package struct SealedSecret {
         try? DirectoryInspection.visitRows(
             of: [
                 .project, .hook, .program, .twoFactor, .keyRotation, .conversionDestination,
-                .translationSettings, .pushKey,
+                .translationSettings, .pushKey, .ssoSettings,
             ],
             in: file
         ) {
@@ -68,7 +73,7 @@ package struct SealedSecret {
                 owner: .translation, id: $0.id.rawValue, purpose: .translationKey,
                 bytes: state.translation(of: $0.id).sealedKey)
         }
-        let optional = (destinations + translations).filter { !$0.bytes.isEmpty }
+        let optional = (destinations + translations + ofSSO(in: state)).filter { !$0.bytes.isEmpty }
         return factors + webhooks + ofPush(in: state) + optional
             + state.projects.flatMap { project in
                 all(
@@ -79,6 +84,16 @@ package struct SealedSecret {
                             owner: .hook, id: $0.id.rawValue, purpose: .hookSecret,
                             bytes: $0.sealedSecret)
                     }
+            }
+    }
+
+    private static func ofSSO(in state: RoutingState) -> [SealedSecret] {
+        let secret = state.ssoSettings.provider?.sealedSecret ?? []
+        return [SealedSecret(owner: .sso, id: 0, purpose: .ssoSecret, bytes: secret)]
+            + state.ssoIdentities.map {
+                SealedSecret(
+                    owner: .sso, id: $0.agent.rawValue, purpose: .refreshToken,
+                    bytes: $0.identity.sealedToken)
             }
     }
 

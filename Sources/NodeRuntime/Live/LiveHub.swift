@@ -178,7 +178,8 @@ package final class LiveHub {
             guard let signIn = node.state.signIn(tokenHash: console.caller.tokenHash) else {
                 return true
             }
-            return signIn.expires <= node.logTime || node.state.mustEnrol(signIn.agent)
+            return signIn.expires <= node.logTime
+                || node.state.mustEnrol(signIn.agent, tokenHash: signIn.tokenHash)
         }
         for console in ended { endSignIn(console) }
         renew(consoles.keys.sorted().compactMap { consoles[$0] })

@@ -32,6 +32,9 @@ extension Node {
         writeProjects(to: &out)
         writeTiming(status, to: &out)
         writeCertificates(to: &out)
+        out.gauge(
+            "roundhouse_sso_checks_failing", state.ssoCheckFailure == nil ? 0 : 1,
+            help: "1 if the leader cannot check some linked accounts at the sign-in provider.")
         return out.text
     }
 

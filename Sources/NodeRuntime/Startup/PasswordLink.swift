@@ -104,8 +104,10 @@ extension RoutingState {
     /// The oldest active administrator.
     var firstAdministrator: Agent? { agents.first { $0.isAdmin && $0.isActive } }
 
-    /// Whether no active administrator has chosen a password.
+    /// Whether no active administrator has chosen a password or linked a company account.
     var needsWelcome: Bool {
-        !agents.contains { $0.isAdmin && $0.isActive && $0.hasChosenPassword }
+        !agents.contains {
+            $0.isAdmin && $0.isActive && ($0.hasChosenPassword || ssoIdentity(of: $0.id) != nil)
+        }
     }
 }

@@ -23,6 +23,12 @@ public struct AuditLine: Hashable, Sendable {
         case changedTwoFactorPolicy = 239
         /// An account ended some of its own sign-ins.
         case endedSignIns = 240
+        /// The settings of company sign-in were changed.
+        case changedSSO = 170
+        /// An account was linked or unlinked, or a company sign-in created or changed it.
+        case changedSSOAccount = 171
+        /// The sign-in provider refused an account's refresh token.
+        case suspendedAgent = 172
         /// An account added, changed or removed a device for push notifications.
         case changedPushDevices = 140
         /// An agent's Telegram account was linked or unlinked.

@@ -20,6 +20,8 @@ public struct Resealing: Hashable, Sendable {
         case cluster = 6
         /// A device's push subscription.
         case device = 7
+        /// The client secret of company sign-in (ID 0), or an account's refresh token.
+        case sso = 8
     }
     /// The most secrets in one command.
     public static let maxCount = 64

@@ -35,7 +35,12 @@ public struct Setting: Hashable, Comparable, Sendable {
         case conversionDestination = 21
         /// A project's translation service and budget.
         case translation = 23
+        /// Company sign-in.
+        case sso = 24
     }
+    /// The cluster's company sign-in. Its first version is 1, because 0 stands for an invalid ETag.
+    public static let sso = Setting(.sso, number: 1)
+
     /// Which sort.
     public let kind: Kind
     /// The number of the project, pool, link, agent or hook.

@@ -204,4 +204,10 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case colleague = 235
     /// The customer tags of a connected chat: (chat).
     case chatTags = 236
+    /// The settings of company sign-in: (0).
+    case ssoSettings = 240
+    /// An account's link to a person at the sign-in provider: (agent).
+    case ssoIdentity = 241
+    /// Why the checks of linked accounts fail: (0).
+    case ssoCheckFailure = 242
 }

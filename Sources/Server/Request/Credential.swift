@@ -63,7 +63,7 @@ extension APIContext {
     ) throws(Problem) -> Caller {
         guard let caller = known ?? caller(exchange) else { throw .notSignedIn }
         if let scopes = caller.scopes, scopes.isDisjoint(with: scope) { throw .needsScope }
-        if known == nil, caller.scopes == nil, state.mustEnrol(caller.agent), !beforeEnrolment {
+        if known == nil, mustEnrol(caller), !beforeEnrolment {
             throw Problem(
                 403, "enrolment_required", "Two-factor sign-in must be set up",
                 detail: "An administrator requires two-factor sign-in, and this account has not "
@@ -81,10 +81,14 @@ extension APIContext {
         _ exchange: Exchange, _ proceed: @escaping (Result<Caller?, Problem>) -> Void
     ) {
         guard let credential = credential(exchange) else { return proceed(.success(nil)) }
-        if let caller = caller(credential), caller.scopes != nil || !state.mustEnrol(caller.agent) {
+        if let caller = caller(credential), !mustEnrol(caller) {
             return proceed(.success(caller))
         }
         whenCurrent(exchange) { proceed($0.map { nil }) }
+    }
+
+    private func mustEnrol(_ caller: Caller) -> Bool {
+        caller.scopes == nil && state.mustEnrol(caller.agent, tokenHash: caller.tokenHash)
     }
 
     private func caller(_ credential: Credential) -> Caller? {

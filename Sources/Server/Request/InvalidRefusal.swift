@@ -111,6 +111,18 @@ enum InvalidRefusal {
         "the last administrator": .invalid(
             "The last administrator cannot be demoted or deactivated.", .state,
             hint: "Make another account an administrator first."),
+        "the last emergency administrator": Problem(
+            409, "last_emergency_admin", "Last emergency administrator",
+            detail: "While passwords are off, the last emergency administrator cannot be demoted "
+                + "or archived.",
+            hint: "Name another one in the company sign-in settings first."),
+        "emergencyAdmins": .invalidField(
+            "emergencyAdmins", .reference,
+            "must contain only active administrators, and at least one while passwords are off."),
+        "own sign-in": .invalid(
+            "You could not sign in after this change.", .state, field: "passwords",
+            hint: "While passwords are off, your account must be linked to the provider or be an "
+                + "emergency administrator."),
         "a tag that the project does not have": .invalid(
             "The project does not have this tag.", .reference, field: "add",
             hint: "Ask a manager to add the tag to the project."),

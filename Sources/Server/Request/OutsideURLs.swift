@@ -12,10 +12,16 @@ extension APIContext {
     /// Refuses a private address in the field `url`. `subject` begins the problem's detail.
     func checkIsPublic(_ url: HookURL, for subject: String, field: String = "url") throws(Problem) {
         guard url.isPrivate, !configuration.hooks.allowsPrivate else { return }
-        throw Problem(
+        throw .privateAddress(subject, setting: "hooks.allowPrivate", field: field)
+    }
+}
+
+extension Problem {
+    static func privateAddress(_ subject: String, setting: String, field: String) -> Problem {
+        Problem(
             422, "private_address", "Private address not allowed",
             detail: "\(subject) to loopback or private network addresses.",
-            hint: "Use a public address, or ask an operator to set hooks.allowPrivate.",
+            hint: "Use a public address, or ask an operator to set \(setting).",
             rule: .reference, field: field)
     }
 }

@@ -1,6 +1,9 @@
 """The leader's checks of refresh tokens: who loses access, and who must not."""
 
+import json
+
 import pytest
+from command import admin_json
 from company import PASSWORD, RETRY_SECONDS, is_signed_in, refused
 from company_sign_in import API
 from desk import new_user
@@ -127,3 +130,29 @@ def test_the_last_administrator_is_only_signed_out(own):
     person.is_enabled = False
     own.cluster.advance_until("the sign-in ends", lambda: not is_signed_in(own.admin))
     assert own.try_password("admin", own.cluster.admin_password) == 200
+
+
+def test_a_configuration_import_neither_ends_nor_repeats_a_suspension(own, tmp_path):
+    def apply(agents):
+        (file := tmp_path / "export.json").write_text(json.dumps(
+            {"roundhouse": 1, "agents": agents, "projects": [], "links": []}))
+        admin_json(own.cluster, "import", file)
+
+    ana = own.employee()
+    before = admin_json(own.cluster, "export")["agents"]
+    own.check_signs_out(ana)
+    during = admin_json(own.cluster, "export")["agents"]
+    apply(before)
+    assert own.account(ana)["sso"]["status"] == "suspended"
+    ana.person.is_enabled = True
+    back = own.employee(ana.person)
+    apply(during)
+    assert is_signed_in(back)
+
+
+def test_testing_the_settings_again_does_not_suspend_the_tester(own):
+    own.provider.faults.has_one_token_per_person = True
+    chief = own.linked(isAdmin=True)
+    chief.test_provider(chief.person)
+    own.change()
+    own.check_passes(chief)

@@ -84,3 +84,21 @@ def test_the_two_factor_requirement_applies_only_to_password_sign_ins(own):
     assert is_signed_in(wei)
     wei.sign_in(wei.login, PASSWORD)
     assert outcome(wei, "GET", "/me") == "enrolment_required"
+
+
+def test_a_cookie_is_not_enough_to_set_a_password(own, tmp_path):
+    for browser in (own.employee(), own.local()):
+        assert outcome(browser, "PUT", f"/agents/{browser.id}",
+                       {"password": "a way back in"}) == "current_password_required"
+    (file := tmp_path / "password").write_text(PASSWORD)
+    admin_json(own.cluster, "password", "reset", "admin", "--new-password-file", file)
+    assert own.try_password("admin") == 200
+
+
+def test_administrators_who_depend_on_a_password_must_have_one(own):
+    wei, chief = own.employee(), own.local(isAdmin=True)
+    own.admin.put(f"{API}/agents/{wei.id}", {"isAdmin": True})
+    assert outcome(wei, "DELETE", "/sso") == "sso_password_needed"
+    own.change(emergencyAdmins=[chief.id])
+    assert refused(
+        own.browser().enter, own.person(), invitation=own.invite(chief)) == "sso_password_needed"

@@ -218,3 +218,20 @@ def test_a_cancelled_sign_in_has_the_providers_reason(company):
 def test_a_failure_of_the_token_endpoint_is_named(company, response, code):
     company.provider.faults.responses = {"/token": response}
     assert_refused(company, code)
+
+
+def test_user_information_is_required_only_for_the_claim_of_the_rules(company):
+    company.provider.faults.responses = {"/userinfo": (401, "", {})}
+    assert company.admin.test_provider()["warnings"] == []
+    company.provider.faults.claims = {"groups": None}
+    assert refused(company.employee) == "sso_misconfigured"
+
+
+def test_a_few_rejected_codes_do_not_block_an_office(company):
+    company.provider.faults.responses = {"/token": (400, {"error": "invalid_grant"}, {})}
+    assert {refused(company.employee) for _ in range(12)} == {"sso_code_rejected"}
+
+
+def test_an_issuer_without_tls_is_refused_outside_loopback(company):
+    settings = {**company.provider.settings, "issuer": "http://provider.invalid"}
+    assert refused(company.admin.post, f"{API}/sso/test", settings) == "invalid"

@@ -65,6 +65,8 @@ def test_the_test_warns_if_people_cannot_be_checked(company):
     def warnings():
         return [warning["code"] for warning in company.admin.test_provider()["warnings"]]
 
+    company.provider.faults.refusal = "invalid_request"
+    assert warnings() == ["refusal_unclear"]
     company.provider.faults.refuses_refresh = True
     assert warnings() == ["refresh_failed"]
     company.provider.faults.tokens = {"refresh_token": None}

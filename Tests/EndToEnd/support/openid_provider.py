@@ -116,6 +116,10 @@ class Faults:
     keeps_refresh_tokens: bool = False
     # Like Glewlwyd, responds to every failed refresh with an empty 400.
     hides_refresh_errors: bool = False
+    # Like Dex, revokes a person's refresh token when they sign in again.
+    has_one_token_per_person: bool = False
+    # The error for an unknown code or a refused refresh token.
+    refusal: str = "invalid_grant"
 
 
 class Provider:
@@ -249,7 +253,7 @@ class Provider:
 
     def _redeem(self, form: Fields) -> Response:
         if form.get("code") not in self._codes:
-            return error(400, "invalid_grant")
+            return error(400, self.faults.refusal)
         person, query = self._codes[form["code"]]
         if not self.faults.accepts_replays:
             del self._codes[form["code"]]
@@ -257,14 +261,17 @@ class Provider:
         challenge = encode(hashlib.sha256(verifier.encode()).digest())
         if not (43 <= len(verifier) <= 128 and form.get("redirect_uri") == query["redirect_uri"]
                 and hmac.compare_digest(challenge, query["code_challenge"])):
-            return error(400, "invalid_grant")
+            return error(400, self.faults.refusal)
         self.issued.append(verifier)
+        if self.faults.has_one_token_per_person:
+            self._refresh_tokens = {
+                token: owner for token, owner in self._refresh_tokens.items() if owner != person}
         return self._grant(person, query["nonce"], with_refresh_token=True)
 
     def _refresh(self, token: str) -> Response:
         person, faults = self._refresh_tokens.get(token), self.faults
         if not person or not person.is_enabled or faults.refuses_refresh:
-            return error(400, "invalid_grant")
+            return error(400, self.faults.refusal)
         if not faults.keeps_refresh_tokens:
             del self._refresh_tokens[token]
         person.refreshes += 1

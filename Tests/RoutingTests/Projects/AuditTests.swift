@@ -269,6 +269,7 @@ import Wire
             .createdDestination, .changedDestination, .removedDestination,
             .correctedOutcome, .changedPushDevices, .changedSpend,
             .changedTelegramAccount, .changedColleagues, .changedChatTags,
+            .changedSSO, .changedSSOAccount, .suspendedAgent,
             .createdBroadcast, .changedBroadcast, .removedBroadcast, .startedBroadcast,
             .pausedBroadcast, .resumedBroadcast, .cancelledBroadcast, .sentBroadcastTrial,
             .changedMenuDraft, .publishedMenu, .unpublishedMenu,

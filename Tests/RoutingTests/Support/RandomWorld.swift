@@ -26,6 +26,8 @@ struct RandomWorld {
     var connectedCustomers: [(chat: Chat, kind: ChatKind)] = []
     /// Whether agents use their phones; see `allowPhones`.
     var hasPhones = false
+    /// Whether company sign-in is used. It needs the newest level.
+    var hasSSO = false
     /// Whether most projects ask for ratings, as in a third of the worlds at the newest level.
     let hasRatings: Bool
     let hasBroadcasts: Bool
@@ -101,6 +103,7 @@ struct RandomWorld {
         if !connectedCustomers.isEmpty, dice.once(in: 3) { return writingInConnectedChat() }
         if !connectedCustomers.isEmpty, dice.once(in: 12) { return changingConnectedChat() }
         if !connectedCustomers.isEmpty, dice.once(in: 20) { return reportingOnSending() }
+        if hasSSO, dice.once(in: 4) { return usingSSO() }
         if hasPhones, dice.once(in: 3) { return usingPhone() }
         if hasTranslation, dice.once(in: 3) { return translating() }
         if hasMenus, dice.once(in: 2) { return usingMenu() }

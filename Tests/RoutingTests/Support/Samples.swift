@@ -139,6 +139,7 @@ enum Samples {
             [.profile(.purge([SessionID(40)])), menuAnswer, menuWithChoices],
             customerImport, customerActions, staffAccounts,
             formattedTexts, authoredUpdates,
+            companySignIn,
             [.conversions(.resend(ConversionDestinationID(9), sequence: 3, by: AgentID(2)))],
             [
                 .sending(.postpone([OutboxID(160)], until: LogTime(milliseconds: 4))),
@@ -299,6 +300,31 @@ enum Samples {
         AgentID(2), tokenHash: [9, 8, 7], idleMilliseconds: 1000, absoluteMilliseconds: 2000,
         details: SignInDetails(
             network: 5, client: SignInClient(userAgent: "a", address: "b"), hasSecondFactor: true))
+
+    private static let companySignIn: [Command] = {
+        let (ana, grant) = (AgentID(2), SSOGrant(.reply, in: ProjectID(8)))
+        var settings = SSOSettings()
+        (settings.provider, settings.name, settings.allowsPasswords) = (.sample, "n", false)
+        (settings.emergencyAdmins, settings.claim) = ([ana], "g")
+        settings.rules = [SSORule(value: "v", grant: grant)]
+        let accounts: [SSOSignIn.Account] = [
+            .linked(ana), .own(ana, tokenHash: "h"), .invited(ana, version: 3, passwordHash: "p"),
+            .new(login: "l", name: "n", passwordHash: "p", loginKey: 5),
+        ]
+        var requests = accounts.map {
+            SSOSignIn(
+                SSOPerson(issuer: "i", subject: "s"), clientID: "c", to: $0, attempt: 6,
+                tokenHash: "t", idleMilliseconds: 1, absoluteMilliseconds: 2)
+        }
+        (requests[0].label, requests[0].sealedToken, requests[0].grants) = ("l", [7], [grant])
+        requests[0].client = SignInClient(userAgent: "u", address: "a")
+        let commands: [SSOCommand] = [
+            .configure(settings, by: ana), .unlink(ana, by: ana),
+            .renew(ana, generation: 3, sealedToken: [7]), .suspend(ana, generation: 3),
+            .reportChecks(failure: "f"),
+        ]
+        return (commands + requests.map(SSOCommand.signIn)).map { .sso($0) }
+    }()
 
     private static let security: [Command] = {
         let ana = AgentID(2)

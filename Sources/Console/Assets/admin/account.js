@@ -134,7 +134,8 @@ function passwordCard(onChange) {
     const said = h('p.said', { role: 'alert' });
     const button = h('button.primary', { type: 'submit' }, t('account.password.submit'));
 
-    function askForCurrent(isNeeded) {
+    function askForCurrent(isAsked) {
+        const isNeeded = isAsked || Boolean(state.me.sso);
         currentRow.hidden = !isNeeded;
         current.disabled = !isNeeded;
     }

@@ -63,6 +63,7 @@ extension RoutingState {
         {
             return .refused(.invalid("the last administrator"))
         }
+        if losesAdmin, let refusal = featureRefusal(toDemote: id) { return .refused(refusal) }
         desks[desk].account.isTokenManaged = isTokenManaged(account, after: change, by: by)
         if let name = change.name { desks[desk].account.name = name }
         if let hash = change.passwordHash {
@@ -76,6 +77,7 @@ extension RoutingState {
         if let limit = change.openLimit { desks[desk].account.openLimit = limit }
         if let limit = change.newPerMinute { desks[desk].account.newPerMinute = limit }
         if let isActive = change.isActive { setActive(isActive, desk, change.handOver) }
+        if losesAdmin { didDemote(id) }
         draft.desks.note(desk)
         scheduleWindow(desk)
         noteDrain(ofDesk: desk)
@@ -85,6 +87,7 @@ extension RoutingState {
     /// Deactivation signs the agent out everywhere and puts their sessions back into the queues, or
     /// hands them over.
     private mutating func setActive(_ isActive: Bool, _ desk: Int, _ successor: AgentID?) {
+        didSetActive(isActive, desks[desk].account.id)
         guard desks[desk].account.isActive != isActive else { return }
         desks[desk].account.isActive = isActive
         let id = desks[desk].account.id
@@ -110,7 +113,9 @@ extension RoutingState {
         _ id: AgentID, _ tokenHash: Text, idle: Int64, absolute: Int64, details: SignInDetails?
     ) -> Outcome {
         guard let desk = deskSlots[id] else { return .refused(.notFound) }
-        guard desks[desk].account.isActive else { return .refused(.forbidden) }
+        guard desks[desk].account.isActive, acceptsPassword(of: id) else {
+            return .refused(.forbidden)
+        }
         guard twoFactor(of: id) == nil || details?.hasSecondFactor == true else {
             return .refused(.wrongState)
         }
@@ -124,19 +129,27 @@ extension RoutingState {
             keep(known)
             return .done(id: known.id)
         }
+        if let details { desks[desk].account.networks.add(details.network) }
+        addSignIn(desk, tokenHash, idle: idle, absolute: absolute, client: details?.client)
+        return .done(id: now.index)
+    }
+
+    /// Adds a sign-in that has passed all checks. Its ID is the entry's index.
+    mutating func addSignIn(
+        _ desk: Int, _ tokenHash: Text, idle: Int64, absolute: Int64, client: SignInClient?
+    ) {
+        let id = desks[desk].account.id
         while desks[desk].signIns.count >= FieldLimits.signInsPerAgent {
             removeSignIn(desks[desk].signIns[0])
         }
         desks[desk].account.lastSignIn = now.time
-        if let details { desks[desk].account.networks.add(details.network) }
         draft.desks.note(desk)
         keep(
             SignIn(
                 id: now.index, agent: id, tokenHash: tokenHash.utf8, at: now.time,
                 lastUsed: now.time, idleMilliseconds: idle,
-                endsAt: now.time.adding(milliseconds: absolute), client: details?.client))
+                endsAt: now.time.adding(milliseconds: absolute), client: client))
         changePresence(of: desk) { $0.desks[desk].signIns.append(tokenHash) }
-        return .done(id: now.index)
     }
 
     /// A browser goes on at another address, where it can't show its old cookie. The sign-in is

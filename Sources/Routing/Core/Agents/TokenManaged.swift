@@ -23,7 +23,10 @@ extension RoutingState {
         if level >= .fourth, let staying = change.staying, signIns[Text(staying)] == nil {
             return true
         }
-        guard mayBeTokenHolder(actor) else { return account.isTokenManaged && !setsPassword }
+        guard mayBeTokenHolder(actor) else {
+            // The token's holder may have linked their own company account.
+            return account.isTokenManaged && (!setsPassword || hasExternalIdentity(account.id))
+        }
         return account.isTokenManaged || setsPassword || change.empowers(account)
     }
 }

@@ -85,9 +85,11 @@ extension RoutingState {
     /// Whether every account must have a second factor.
     public var isTwoFactorRequired: Bool { twoFactors.isRequired }
 
-    /// Whether the account's sign-ins may do nothing but enrol a second factor.
-    public func mustEnrol(_ agent: AgentID) -> Bool {
-        twoFactors.isRequired && twoFactors.ofAccount[agent] == nil
+    /// Whether a sign-in, or (nil) every sign-in of the account, may do nothing but enrol a second
+    /// factor. For a company sign-in, the second factor is the provider's concern.
+    public func mustEnrol(_ agent: AgentID, tokenHash: [UInt8]? = nil) -> Bool {
+        guard twoFactors.isRequired, twoFactors.ofAccount[agent] == nil else { return false }
+        return !isExternal(signIn: tokenHash.map { signIns[Text($0)]?.id ?? 0 }, of: agent)
     }
 
     /// Deletes all two-factor state of an account.
@@ -180,8 +182,8 @@ extension RoutingState {
         twoFactors.isRequired = isRequired
         draft.scalars.note(.twoFactorRequired)
         // These sign-ins stay, so that their owners can enrol, but their consoles must close.
-        for desk in desks where mustEnrol(desk.account.id) {
-            for hash in desk.signIns {
+        for desk in desks {
+            for hash in desk.signIns where mustEnrol(desk.account.id, tokenHash: hash.utf8) {
                 draft.applied.events.append(.signedOut(desk.account.id, tokenHash: hash.utf8))
             }
         }

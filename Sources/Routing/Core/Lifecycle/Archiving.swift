@@ -28,7 +28,10 @@ extension RoutingState {
         guard let old = lifecycle(of: target) else { return .refused(.notFound) }
         guard mayArchive(by, target) else { return .refused(.forbidden) }
         let done = Outcome.done(id: target.setting.number)
-        guard new != old else { return done }
+        guard new != old else {
+            if case .agent(let id) = target { didSetActive(new == .active, id) }
+            return done
+        }
         guard old != .deleted else { return .refused(.invalid("deleted")) }
         guard new != .deleted || old == .archived else { return .refused(.invalid("not archived")) }
         if level >= .fourth, new == .active, case .project(let id) = target,
@@ -110,6 +113,7 @@ extension RoutingState {
         desks[desk].account = account
         draft.desks.note(desk)
         deleteTwoFactor(of: account.id)
+        didDeleteAccount(account.id)
         removeStaffAccounts(of: account.id)
         removeMentions(of: account.id) { _ in true }
         for token in apiTokens where token.agent == account.id {

@@ -1,6 +1,5 @@
 import APIModels
 import Base
-import Crypto
 import HTTP
 import Routing
 import Wire
@@ -49,7 +48,7 @@ struct AgentHandlers: Handlers {
             let command = Command.createAgent(
                 by: call.caller.agent, login: login, name: name, passwordHash: hash,
                 isAdmin: body.isAdmin ?? false,
-                loginKey: node.level >= .third ? key(of: login) : nil)
+                loginKey: node.level >= .third ? LoginIndex.hash(of: login) : nil)
             let check = call.tokenCheck(creatingAdministrator: body.isAdmin == true)
             call.submit(command, unless: check) { id in
                 guard let agent = state.agent(AgentID(id)) else {
@@ -69,10 +68,6 @@ struct AgentHandlers: Handlers {
             409, "already_exists", "Already exists",
             detail: "The login \"\(login)\" is too similar to the existing login \"\(other)\".",
             hint: "Choose a login that differs in more than case, spaces or Unicode form.")
-    }
-
-    private func key(of login: Text) -> UInt64 {
-        SHA256.hash(Login.key(login.string).utf8).prefix(8).reduce(0) { $0 << 8 | UInt64($1) }
     }
 
     private func updateAgent(_ call: APICall) throws(Problem) {

@@ -184,7 +184,12 @@ final class OperatorHandlers: ContextUser {
                 JSON.encode(
                     PasswordAnswer(
                         login: agent.login.string, isAdmin: agent.isAdmin,
-                        hasTwoFactor: state.twoFactor(of: agent.id) != nil, index: index))
+                        hasTwoFactor: state.twoFactor(of: agent.id) != nil, index: index,
+                        emergencyAdmins: state.mayUsePassword(agent.id)
+                            ? nil
+                            : state.ssoSettings.emergencyAdmins.compactMap {
+                                state.agent($0)?.login.string
+                            }))
             }
         }
         node.submit(.updateAgent(agent.id, by: nil, change)) { [self] answer in

@@ -1,4 +1,5 @@
 import Base
+import Crypto
 import Routing
 import Wire
 
@@ -7,6 +8,11 @@ import Wire
 struct LoginIndex {
     private var logins: [Text: [Text]] = [:]
     private var count = 0
+
+    /// See `Agent.loginKey`.
+    static func hash(of login: Text) -> UInt64 {
+        SHA256.hash(Login.key(login.string).utf8).prefix(8).reduce(0) { $0 << 8 | UInt64($1) }
+    }
 
     /// The logins that have the same key as `login`.
     mutating func lookAlikes(of login: String, in state: RoutingState) -> [Text] {

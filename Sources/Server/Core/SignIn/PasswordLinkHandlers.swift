@@ -29,6 +29,8 @@ struct PasswordLinkHandlers: Handlers {
         var name: String
         /// Absent unless true.
         var hasTwoFactor: Bool?
+        /// Whether the account may not use a password; absent unless true.
+        var ssoOnly: Bool?
     }
     private struct Redemption: Decodable {
         var token: String
@@ -71,12 +73,12 @@ struct PasswordLinkHandlers: Handlers {
         }
     }
 
-    private func link(of token: String) -> PasswordLink? {
+    func link(of token: String) -> PasswordLink? {
         PasswordLink(token: token, in: state, key: secrets.active.passwordLinkKey, now: logTime)
     }
 
     /// Calls `proceed` if the token is valid, and refuses the request otherwise.
-    private func withLink(
+    func withLink(
         _ token: String, _ exchange: Exchange,
         _ proceed: @escaping (PasswordLink) throws(Problem) -> Void
     ) {
@@ -96,6 +98,10 @@ struct PasswordLinkHandlers: Handlers {
         }
     }
 
+    private func isSSOOnly(_ link: PasswordLink) -> Bool {
+        link.account.map { !state.mayUsePassword($0.id) } ?? false
+    }
+
     private func check(_ exchange: Exchange) throws(Problem) {
         try context.refuseCrossSite(exchange)
         withLink(try exchange.body(Check.self).token, exchange) { link in
@@ -103,7 +109,7 @@ struct PasswordLinkHandlers: Handlers {
             let factor = link.account.flatMap { state.twoFactor(of: $0.id) }
             let view = Checked(
                 login: login.string, name: (link.account?.name ?? login).string,
-                hasTwoFactor: factor == nil ? nil : true)
+                hasTwoFactor: factor == nil ? nil : true, ssoOnly: isSSOOnly(link) ? true : nil)
             context.send(.json(view), to: exchange)
         }
     }
@@ -112,6 +118,7 @@ struct PasswordLinkHandlers: Handlers {
         try context.refuseCrossSite(exchange)
         let body = try exchange.body(Redemption.self)
         withLink(body.token, exchange) { link throws(Problem) in
+            guard !isSSOOnly(link) else { throw .ssoRequired }
             let password = try API.checkedPassword(body.password)
             let proceed = { (hasSecondFactor: Bool) in
                 passwords.hash(password, for: .client(at: exchange.clientAddress), exchange) {
@@ -166,7 +173,7 @@ struct PasswordLinkHandlers: Handlers {
         }
     }
 
-    private static let invalidLink = Problem(
+    static let invalidLink = Problem(
         410, "invalid_link", "Link not valid",
         detail: "The link has expired, has been used or has been replaced by a newer one.",
         hint: "Sign in with your password, or ask an administrator for a new link.")

@@ -78,7 +78,8 @@ final class Passwords: ContextUser {
     }
 
     /// Calls `proceed` if the change of the caller's own password may go ahead. An account with a
-    /// second factor must give its current password.
+    /// second factor must give its current password. So must every account while company sign-in
+    /// is on, because the password is what permits a link.
     func authorizeChange(
         current: String?, _ call: APICall, _ proceed: @escaping () -> Void
     ) throws(Problem) {
@@ -95,7 +96,8 @@ final class Passwords: ContextUser {
         guard node.level >= .third else { return proceed() }
         // The account may have enrolled at another node a moment ago.
         context.catchUp(call.exchange) { [self] () throws(Problem) in
-            guard state.twoFactor(of: call.caller.agent) == nil else {
+            guard state.twoFactor(of: call.caller.agent) == nil, state.ssoSettings.provider == nil
+            else {
                 throw Self.currentPasswordRequired
             }
             proceed()
@@ -193,9 +195,9 @@ final class Passwords: ContextUser {
         hint: "Enter the password with which you sign in.")
     private static let currentPasswordRequired = Problem(
         403, "current_password_required", "Current password required",
-        detail: "An account with two-factor sign-in needs its current password to change it.",
+        detail: "With two-factor or company sign-in, changing a password needs the current one.",
         hint: "Send the field currentPassword, or change the password on the Account page.")
-    private static let tooManySignIns = Problem(
+    static let tooManySignIns = Problem(
         429, "too_many_sign_ins", "Too many sign-in attempts",
         detail: "There were too many failed sign-ins for this account or from this address.",
         hint: "Wait a minute and try again.")

@@ -13,9 +13,9 @@ struct SignInHandlers: Handlers {
     let codeCheck: CodeCheck
 
     /// A sign-in ends after this long without use.
-    private static let signInIdle: Int64 = 12 * 3_600_000
+    static let signInIdle: Int64 = 12 * 3_600_000
     /// A sign-in ends after this long in any case.
-    private static let signInAbsolute: Int64 = 7 * 24 * 3_600_000
+    static let signInAbsolute: Int64 = 7 * 24 * 3_600_000
 
     func addRoutes(to routes: Routes) {
         routes.unauthenticated(.post, "/api/v1/sign-in", signIn)
@@ -27,16 +27,20 @@ struct SignInHandlers: Handlers {
         let body = try exchange.body(API.SignIn.self)
         guard body.login.utf8.count <= Passwords.maxLoginBytes else {
             node.metrics.count(.signInsRefused)
-            throw Self.wrongPassword
+            throw wrongPassword
         }
         // The account, its password or its known networks may be news from another node.
         context.whenCurrent(exchange) { result in
             if case .failure(let problem) = result {
                 return refuse(exchange, node.refusalOfChanges ?? problem)
             }
+            // An account that may not use its password looks like an unknown login.
+            let account = passwords.account(typed: body.login).flatMap {
+                state.mayUsePassword($0.id) ? $0 : nil
+            }
             let claim = Passwords.Claim(
-                login: body.login, account: passwords.account(typed: body.login),
-                password: body.password, refusal: Self.wrongPassword)
+                login: body.login, account: account,
+                password: body.password, refusal: wrongPassword)
             passwords.verify(claim, exchange) { agent, network in
                 codeCheck.verify(code: body.code, of: agent, exchange) {
                     admit(agent, from: network, hasSecondFactor: $0, exchange)
@@ -49,7 +53,7 @@ struct SignInHandlers: Handlers {
         if let refusal = node.refusalOfChanges { return refuse(exchange, refusal) }
         // The password may have changed while the code was checked.
         guard state.agent(agent.id)?.passwordHash == agent.passwordHash else {
-            return refuse(exchange, Self.wrongPassword)
+            return refuse(exchange, wrongPassword)
         }
         let isReplicated = node.level >= .third
         if !isReplicated { passwords.gate.localNetworks[agent.id, default: .init()].add(network) }
@@ -67,7 +71,7 @@ struct SignInHandlers: Handlers {
             // The account enrolled a second factor a moment ago.
             case .applied(_, .refused(.wrongState)): refuse(exchange, .codeRequired)
             // The account was deactivated a moment ago.
-            case .applied: refuse(exchange, Self.wrongPassword)
+            case .applied: refuse(exchange, wrongPassword)
             case .refused(.noRoom): refuse(exchange, .disksFull)
             // Should it be done yet, nobody has its cookie.
             case .refused, .unknown, .readable: refuse(exchange, .noQuorum)
@@ -76,9 +80,14 @@ struct SignInHandlers: Handlers {
     }
 
     /// Tells a browser as whom it is signed in, and gives it its cookie unless it has it.
-    func respondSignedIn(_ agent: AgentID, _ token: [UInt8]?, _ exchange: Exchange) {
-        struct Answer: Encodable { var agent: API.Named }
-        var response = HTTPResponse.json(Answer(agent: state.named(agent)))
+    func respondSignedIn(
+        _ agent: AgentID, _ token: [UInt8]?, returnTo: String? = nil, _ exchange: Exchange
+    ) {
+        struct Answer: Encodable {
+            var agent: API.Named
+            var returnTo: String?
+        }
+        var response = HTTPResponse.json(Answer(agent: state.named(agent), returnTo: returnTo))
         if let token {
             var cookie = "\(exchange.cookieName)=\(Base64URL.string(token)); Path=/; HttpOnly"
             cookie += "; SameSite=Strict; Max-Age=\(Self.signInAbsolute / 1000)"
@@ -95,7 +104,11 @@ struct SignInHandlers: Handlers {
         call.perform(.signOut(call.caller.agent, tokenHash: call.caller.tokenHash))
     }
 
-    private static let wrongPassword = Problem(
-        401, "wrong_password", "Sign-in failed", detail: "The login or password is incorrect.",
-        hint: "Try again, or ask an administrator to reset the password.")
+    private var wrongPassword: Problem {
+        guard state.ssoSettings.allowsPasswords else { return .ssoRequired }
+        let other = state.ssoSettings.provider == nil ? "" : "use your company account, "
+        return Problem(
+            401, "wrong_password", "Sign-in failed", detail: "The login or password is incorrect.",
+            hint: "Try again, \(other)or ask an administrator to reset the password.")
+    }
 }

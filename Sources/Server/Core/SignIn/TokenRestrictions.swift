@@ -18,7 +18,7 @@ extension APICall {
         throw Problem(
             403, "token_managed", "Account was set up by an API token",
             detail: "An account that an API token created, promoted or gave a password cannot "
-                + "reset a second factor or lift the requirement.",
+                + "reset a second factor, lift the requirement or change company sign-in.",
             hint: "Ask another administrator to do it, or to reset this account's password.")
     }
 

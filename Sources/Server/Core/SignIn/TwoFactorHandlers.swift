@@ -43,7 +43,7 @@ struct TwoFactorHandlers: Handlers {
     private struct PolicyChange: Decodable { var required: Bool }
     private struct Policy: Encodable {
         var required: Bool
-        /// Active accounts without a second factor.
+        /// Active accounts without a second factor, except those that use only company sign-in.
         var notEnrolled: Int
     }
 
@@ -157,7 +157,7 @@ struct TwoFactorHandlers: Handlers {
 
     /// Verifies the caller's password and, unless the sign-in is recent, a code. The argument of
     /// `proceed` is whether the account has a second factor.
-    private func confirm(
+    func confirm(
         _ password: String, code: String?, _ call: APICall, _ proceed: @escaping (Bool) -> Void
     ) {
         passwords.verifyOwn(password, call) { agent in
@@ -189,7 +189,11 @@ struct TwoFactorHandlers: Handlers {
         let state = state
         return Policy(
             required: state.isTwoFactorRequired,
-            notEnrolled: state.agents.count { $0.isActive && state.twoFactor(of: $0.id) == nil })
+            notEnrolled: state.agents.count {
+                $0.isActive && state.twoFactor(of: $0.id) == nil
+                    && state.mayUsePassword($0.id)
+                    && ($0.hasChosenPassword || state.ssoIdentity(of: $0.id) == nil)
+            })
     }
 
     private func setPolicy(_ call: APICall) throws(Problem) {
