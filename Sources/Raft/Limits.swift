@@ -67,6 +67,8 @@ extension Raft {
         public var allowsMissingFounders = false
         /// How long one or two founders with new directories listen for an existing cluster first.
         public var foundingDelay = Duration.zero
+        /// The most that one pause of the process counts towards `foundingDelay`.
+        public var foundingStep: Duration = .milliseconds(100)
         /// The shortest time between two rises of `Directories.Admission.serial`.
         public var serialInterval: Duration = .seconds(1)
         /// The defaults.

@@ -154,6 +154,13 @@ extension Raft {
     /// founders have got this far, so that one lost disk never leaves the rest without a quorum.
     private mutating func found() {
         guard let missing = missingFounders, now >= foundingNotBefore else { return }
+        if foundingDelayLeft > .zero {
+            // A stalled process hears no peer, so a single deadline could pass without listening.
+            let step = min(foundingDelayLeft, limits.foundingStep)
+            foundingDelayLeft -= step
+            foundingNotBefore = now.advanced(by: step)
+            return
+        }
         let founders = configuration.voters.count
         let needed = limits.allowsMissingFounders ? Quorum.size(of: founders) : founders
         guard founders - missing.count >= needed else { return }

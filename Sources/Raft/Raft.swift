@@ -98,7 +98,10 @@ public struct Raft: Sendable {
     var hasReportedPending = false
     /// This founder does not campaign until the others count too.
     var isAwaitingFounders = false
+    /// When the current step of `Limits.foundingDelay` ends.
     var foundingNotBefore: Instant
+    /// The rest of the delay after that step.
+    var foundingDelayLeft: Duration
     var serialNotBefore: Instant
     /// Where the log ended when this process last raised its serial.
     var serialRaisedAt: LogPosition?
@@ -177,8 +180,8 @@ public struct Raft: Sendable {
         leaseRetriesLeft = limits.leaseRetries
         directories = stored.directories
         durableDirectories = stored.directories
-        foundingNotBefore =
-            configuration.voters.count < 3 ? now.advanced(by: limits.foundingDelay) : now
+        foundingNotBefore = now
+        foundingDelayLeft = configuration.voters.count < 3 ? limits.foundingDelay : .zero
         serialNotBefore = now
         isAwaitingFounders = directories != nil && !isPending && term == .zero
         resetElectionDeadline()
