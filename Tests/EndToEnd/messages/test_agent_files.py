@@ -9,9 +9,9 @@ import pytest
 from desk import Desk
 from driver.api import request
 from driver.processes import binary
-from driver.waiting import wait_until
+from driver.waiting import free_ports, wait_until
 from hurrying import hurry_until
-from node_control import follower, lose_leader
+from node_control import follower, lead, lose_leader
 from test_edits import ALL, answer, begin, call_times, fault, history, hold_back, path
 from test_files import PNG
 
@@ -380,6 +380,29 @@ def test_search_finds_a_file_by_its_name_also_after_its_caption_changed(desk):
     wait_until("it is found", lambda: found("ubersicht q1") == ["Old"])
     desk.browser("Ana").put(path(session, item(desk, session, outbox)["ordinal"]), {"text": "New"})
     hurry_until(desk, "the edit is found", lambda: found("Übersicht_2026-Q1.xlsx") == ["New"])
+
+
+def test_a_file_at_a_follower_without_telegram_waits_until_it_is_deleted(new_cluster, standin):
+    cluster = new_cluster(nodes=3, start=False, telegram=standin.url)
+    broken = cluster[3]
+    broken.configuration["telegram"] = {"apiURL": f"http://127.0.0.1:{free_ports(1)[0]}"}
+    broken.path.write_text(json.dumps(broken.configuration))
+    cluster.start()
+    lead(cluster, cluster[1])
+    desk = Desk(cluster, standin, ["Ana"], permissions=ALL)
+    user, session = begin(desk)
+    cluster.wait_level()
+    stuck = sends(desk, session, PNG, kind="photo", node=3, caption="stuck")
+    again = sends(desk, session, PNG, kind="photo", caption="again")
+    broken.wait_logged("message delivery will be retried")
+    place = path(session, wait_delivery(desk, session, stuck, "queued")["ordinal"])
+    assert from_bot(desk, user) == [] and broken.is_ready()
+
+    # A deletion is refused during an attempt.
+    wait_until("the deletion", lambda: desk.browser("Ana").attempt("DELETE", place).status < 300)
+    place = path(session, wait_delivery(desk, session, again, "sent", node=3)["ordinal"])
+    assert from_bot(desk, user) == [("photo", "again")]
+    assert desk.browser("Ana", 3).attempt("GET", f"{place}/file").status == 502
 
 
 # Nodes that hold files and die.
