@@ -12,6 +12,9 @@ public enum OutcomeLimits {
     public static let attributionDays: ClosedRange<Int64> = 1...365
     /// Outcomes of one session. Every message rewrites them with the session's row.
     public static let perSession = 200
+    /// The same for Telegram's payments and refunds, which nobody repeats after a refusal (level
+    /// 5). The row must stay within half of a log entry, so that it can be restored after eviction.
+    public static let perSessionWithPayments = 1_000
     /// Outcomes with one transaction ID, voided or not. Each new one reads all of their sessions.
     public static let perTransaction = 100
     /// The length of a transaction ID or a refund ID.

@@ -216,6 +216,21 @@ import Wire
         try shop.check()
     }
 
+    @Test(arguments: [FeatureLevel.fourth, .fifth])
+    func `From level 5, a full session still records payments and refunds`(level: FeatureLevel)
+        throws
+    {
+        var shop = Shop(at: level)
+        shop.world.write(shop.project, user: 1)
+        for _ in 0..<OutcomeLimits.perSession { shop.record() }
+        shop.pay(.paid(.usd(5), chargeID: "A"))
+        shop.pay(.refunded(.usd(5), chargeID: "A"))
+        let beyond = shop.outcomes.dropFirst(OutcomeLimits.perSession).map(\.revenueUnits)
+        if level == .fifth { #expect(beyond == [5, -5]) } else { #expect(beyond.isEmpty) }
+        #expect(shop.record() == .refused(.invalid("too many outcomes")))
+        try shop.check()
+    }
+
     @Test func `A replay has the holder of a customer who never wrote`() throws {
         var shop = Shop()
         var replay = shop.world

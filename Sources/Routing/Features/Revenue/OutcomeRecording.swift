@@ -83,7 +83,11 @@ extension RoutingState {
         guard types.type(entry.type) != nil else { return .refused(.invalid("the outcome type")) }
         var session: Session
         if let known, source == .agent || !needsHolder(after: known, in: slot) {
-            guard known.hasRoomForOutcome else { return .refused(.invalid("too many outcomes")) }
+            let hasRoom =
+                level >= .fifth && source == .telegram
+                ? known.outcomes.count < OutcomeLimits.perSessionWithPayments
+                : known.hasRoomForOutcome
+            guard hasRoom else { return .refused(.invalid("too many outcomes")) }
             session = known
         } else {
             session = newOutcomeHolder(chat, after: known, in: slot)
