@@ -6,8 +6,8 @@ package struct Arrival {
     package let verdict: Verdict?
     /// Telegram's number of the update.
     package let update: Int64
-    /// Whether it reports a payment to a bot program, which the flood limit does not count.
-    package let isPayment: Bool
+    /// Whether it reports a payment to a bot program, or takes the chat from one to a person.
+    package let skipsFloodLimit: Bool
     /// What it means to the project's menu.
     package let reading: MenuReading?
     /// The link that it came by.
@@ -20,11 +20,11 @@ package struct Arrival {
     package var stop: StopReceipt?
 
     package init(
-        message: InboundMessage, verdict: Verdict?, update: Int64, isPayment: Bool,
+        message: InboundMessage, verdict: Verdict?, update: Int64, skipsFloodLimit: Bool,
         reading: MenuReading?
     ) {
         (self.message, self.verdict, self.update) = (message, verdict, update)
-        (self.isPayment, self.reading) = (isPayment, reading)
+        (self.skipsFloodLimit, self.reading) = (skipsFloodLimit, reading)
     }
 }
 

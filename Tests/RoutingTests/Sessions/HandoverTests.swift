@@ -8,12 +8,13 @@ import Wire
 @Suite struct HandoverTests {
     /// Two online agents and a manager, in a project with a bot. Customer 7 writes.
     private struct Shop {
-        var world = World.newest
+        var world: World
         let (ana, ben, boss): (AgentID, AgentID, AgentID)
         let project: ProjectID
         var messageID: Int64 = 0
 
-        init(_ change: (inout ProjectSettings) -> Void = { _ in }) {
+        init(in start: World = .newest, _ change: (inout ProjectSettings) -> Void = { _ in }) {
+            world = start
             (ana, ben) = (world.agent("ana"), world.agent("ben"))
             boss = world.agent("boss", isAdmin: true)
             project = world.project([ana, ben]) {
@@ -317,13 +318,33 @@ import Wire
     @Test func `The flood limit and blocks hold for the bot too, and a payment is still recorded`()
     {
         var shop = Shop { $0.messagesPerMinute = 1 }
-        #expect([shop.write(), shop.write(), shop.write("/agent")] == [true, false, false])
+        #expect([shop.write(), shop.write()] == [true, false])
         #expect(shop.write("5 EUR", kind: "successful_payment") == true)
         #expect(shop.session.state == .bot && shop.session.last?.text == "5 EUR")
         shop.world.done(.bar(shop.chat.user, of: shop.project, by: shop.boss, true, version: nil))
         shop.world.pass(milliseconds: 61_000)
         #expect([shop.write(), shop.press(BotButton.agent)] == [false, false])
         #expect(shop.session.state == .completed && shop.session.isBotOnly)
+    }
+
+    @Test func `The flood limit spares the command that hands over, but no repetition`() throws {
+        var shop = Shop { $0.messagesPerMinute = 1 }
+        for text in ["hi", "hello?", "/agent first", "/agent second"] as [Text] { shop.write(text) }
+        #expect(shop.session.state == .assigned && shop.session.last?.text == "/agent first")
+        try shop.world.checkRestart()
+    }
+
+    @Test func `The flood limit discards a handover command at level 4, or if it is blocked`() {
+        var old = Shop(in: .level4) { $0.messagesPerMinute = 1 }
+        var blocked = Shop { $0.messagesPerMinute = 1 }
+        old.write()
+        blocked.write()
+        let block = Command.bar(
+            blocked.chat.user, of: blocked.project, by: blocked.boss, true, version: nil)
+        blocked.world.done(block)
+        old.write("/agent")
+        blocked.write("/agent")
+        #expect(old.session.state == .bot && blocked.session.last?.text == "hi")
     }
 
     @Test func `Nobody is handed a customer who blocked the bot`() {

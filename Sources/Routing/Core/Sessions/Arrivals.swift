@@ -3,7 +3,7 @@ import Wire
 // What customers do: write, press Start, edit, press buttons, block the bot.
 extension RoutingState {
     /// A Telegram update. Seen twice, it is applied once.
-    mutating func receive(_ update: InboundUpdate, isPayment: Bool = false) -> Outcome {
+    mutating func receive(_ update: InboundUpdate, skipsFloodLimit: Bool = false) -> Outcome {
         guard let slot = roomSlots[update.project] else { return .refused(.notFound) }
         if let refusal = rooms[slot].project.lifecycle.refusal { return .refused(refusal) }
         if level >= .fifth, let chat = update.chat, let refusal = refusal(ofCustomer: chat) {
@@ -24,7 +24,7 @@ extension RoutingState {
             if let outcome = featureTakes(message, of: update, in: slot) { return outcome }
             var arrival = Arrival(
                 message: message, verdict: update.verdict, update: update.updateID,
-                isPayment: isPayment, reading: update.reading)
+                skipsFloodLimit: skipsFloodLimit, reading: update.reading)
             arrival.repliedButton = update.repliedButton
             arrival.stop = stop
             if let payment = update.payment {
@@ -94,7 +94,9 @@ extension RoutingState {
             return offerToBot(arrival, chat, after: nil, isNew: true, in: slot)
                 ?? open(arrival, chat, after: nil, in: slot)
         }
-        if !arrival.isPayment, isFlooding(&session, arrival.message.extras, in: slot) { return id }
+        if !arrival.skipsFloodLimit, isFlooding(&session, arrival.message.extras, in: slot) {
+            return id
+        }
         if isBarred {
             take(arrival, opening: .none, nil, into: &session)
             store(session)
@@ -339,7 +341,7 @@ extension RoutingState {
         if level >= .fourth, message.isCorrection {
             let (outcome, isKept) = correct(message, edited, verdict, in: slot)
             var arrival = Arrival(
-                message: message, verdict: verdict, update: update.updateID, isPayment: false,
+                message: message, verdict: verdict, update: update.updateID, skipsFloodLimit: false,
                 reading: update.reading)
             // The text of an edit beyond the flood limit is stored nowhere.
             if !isKept { arrival.message.text = "" }

@@ -28,7 +28,7 @@ extension RoutingState {
             message.extras.context?.topic = topic
         }
         var arrival = Arrival(
-            message: message, verdict: nil, update: known?.lastUpdate ?? 0, isPayment: false,
+            message: message, verdict: nil, update: known?.lastUpdate ?? 0, skipsFloodLimit: false,
             reading: nil)
         arrival.choice = BroadcastChoice(broadcast: broadcast.id, step: button.step)
         let id = receive(&arrival, in: slot)

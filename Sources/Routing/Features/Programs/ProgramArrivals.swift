@@ -15,7 +15,9 @@ extension RoutingState {
         if isRatingComment(update, at: now.time) {
             return BotReceipt(outcome: receive(update), isForBot: false)
         }
-        let outcome = receive(update, isPayment: update.paymentKind != nil)
+        let skipsFloodLimit =
+            update.paymentKind != nil || (asks == .command && commandBeginsHandover(update))
+        let outcome = receive(update, skipsFloodLimit: skipsFloodLimit)
         let withheld = BotReceipt(outcome: outcome, isForBot: false)
         if level >= .fifth, outcome.isDone, asks == .button, let chat = update.chat {
             if isWithPerson(chat) {
@@ -54,7 +56,7 @@ extension RoutingState {
         case .message:
             let limit = rooms[slot].project.settings.messagesPerMinute
             let isFlooded = limit > 0 && session?.flood.count ?? 0 > limit
-            guard !isFlooded || update.paymentKind != nil else { return withheld }
+            guard !isFlooded || skipsFloodLimit else { return withheld }
             isForBot = true
         case .edit(let message):
             isForBot =
@@ -72,6 +74,15 @@ extension RoutingState {
         if let asks { handOver(chat, HandoverRequest(asks), presser: update.presser) }
         if asks == .command { noteHandoverCommand(in: update) }
         return BotReceipt(outcome: outcome, isForBot: isForBot && asks == nil)
+    }
+
+    /// Whether a handover command takes its chat from the program (level 5). Its repetitions do
+    /// not, so they are no way around the flood limit.
+    private func commandBeginsHandover(_ update: InboundUpdate) -> Bool {
+        guard level >= .fifth, let chat = update.chat, hasProgram(chat.project) else {
+            return false
+        }
+        return !isWithPerson(chat) && !isBarred(chat.user, of: chat.project)
     }
 
     /// Makes a customer known by their press, so that the program can ask for a person for them.
