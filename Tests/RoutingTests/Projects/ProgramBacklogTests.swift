@@ -118,6 +118,47 @@ import Wire
         try shop.check()
     }
 
+    @Test(arguments: [FeatureLevel.fourth, .fifth])
+    func `From level 5, a reply does not quote a withheld message`(level: FeatureLevel) throws {
+        var shop = Shop(level: level)
+        /// Returns the newest update in the backlog.
+        func write(_ id: Int64, quoting target: Int64, by author: Int = 1, isEdit: Bool = false)
+            -> String
+        {
+            var message = shop.world.message(1)
+            message.messageID = id
+            message.extras.replyTo = target
+            let kind = isEdit ? "edited_message" : "message"
+            let quoted = #"{"from":{"id":\#(author)},"text":"secret"}"#
+            let rest = #""text":"this","quote":{"text":"secret"}"#
+            let fields = #""\#(kind)":{\#(rest),"reply_to_message":\#(quoted)}"#
+            let update = ProgramUpdate(
+                kind: Text(kind), role: isEdit ? .change : .message, lane: 1, user: TelegramID(1),
+                fields: Array(fields.utf8))
+            shop.world.updateID += 1
+            let inbound = InboundUpdate(
+                project: shop.project, updateID: shop.world.updateID,
+                content: isEdit ? .edit(message) : .message(message))
+            shop.world.done(.program(.update(inbound, asks: nil, update)))
+            return shop.queued.last ?? ""
+        }
+        _ = write(10, quoting: 0)
+        let session = shop.handOver()
+        _ = write(12, quoting: 0)
+        let version = shop.world.version(session)
+        shop.world.done(.bot(.returnToBot(session, by: shop.admin, version: version)))
+        let replies = [
+            write(13, quoting: 12), write(13, quoting: 12, isEdit: true),
+            write(14, quoting: 13), write(15, quoting: 11, by: 99),
+        ]
+        let isOld = level == .fourth
+        let quotes: [Bool] = replies.map { $0.contains("secret") }
+        #expect(quotes == [isOld, isOld, true, true] && shop.queued.count == 4)
+        let emptied = #""message":{"text":"this","reply_to_message":{"from":{"id":1}}}"#
+        #expect(isOld || replies[0] == emptied)
+        try shop.check()
+    }
+
     @Test func `Blocks and rate limits discard messages, but no payment`() {
         var shop = Shop()
         shop.world.change(shop.project) { $0.messagesPerMinute = 1 }

@@ -73,7 +73,8 @@ struct UpdateRedaction {
         return message?.value["message_thread_id"]?.int ?? 0
     }
 
-    private static func parse(_ fields: [UInt8]) -> JSONValue? {
+    /// An update's `fields` as an object.
+    static func parse(_ fields: [UInt8]) -> JSONValue? {
         let json = [UInt8(ascii: "{")] + fields + [UInt8(ascii: "}")]
         // The ingress queues only valid JSON.
         return try? JSONValue.parse(json, depthLimit: depthLimit)
