@@ -352,6 +352,41 @@ import Wire
         #expect(report.asItWas.perAgent.map(\.assigned) == [1] && report.asAsked == report.asItWas)
     }
 
+    @Test(arguments: [true, false])
+    func `a what-if opens a session for a reply to an answered or failed prompt`(isAnswered: Bool)
+        throws
+    {
+        var team = Team()
+        let id = team.finished()
+        team.world.pass(milliseconds: 3 * Self.day)
+        var tape = try Tape(after: team.world)
+        let first = team.world.index
+        let data = ButtonPress(.rating, [id.rawValue, 1, 4]).data
+        let press = team.command(.callback(user: TelegramID(7), data: data))
+        team.world.done(press)
+        let queued = team.world.due()
+        let prompt = try #require(team.world.state.outbox(queued[0]))
+        let result: DeliveryResult =
+            isAnswered
+            ? .sent(messageID: prompt.id.rawValue) : .failed(reason: "", unreachable: nil)
+        var commands: [Command] = [
+            press, .startSending([prompt.id], epoch: 1),
+            .finishSending(prompt.id, epoch: 1, result),
+        ]
+        if isAnswered { commands.append(team.command(team.reply("Fine", to: prompt))) }
+        commands.append(team.command(team.reply("One more thing", to: prompt)))
+        let start = team.world.time
+        for (place, command) in commands.enumerated() {
+            let index = first + Int64(place) + 1
+            tape.entries.append(
+                JournalEntry(index: index, time: start, command: command.forJournal))
+        }
+        let report = tape.report(team.project, from: start, until: start.adding(milliseconds: 1)) {
+            $0.settings = { $0.openLimit = 5 }
+        }
+        #expect(report.asItWas.perAgent.map(\.assigned) == [1] && report.asAsked == report.asItWas)
+    }
+
     @Test func `reports count last scores by agent and link, also after retention`() throws {
         var team = Team()
         let link = team.world.link(team.project, "ad")

@@ -158,7 +158,7 @@ extension Command {
     }
 
     /// The customer's update in a command of the journal.
-    fileprivate var journalUpdate: InboundUpdate? {
+    var journalUpdate: InboundUpdate? {
         if case .receive(let update, _)? = of(BotCommand.self) { return update }
         return if case .update(let update) = self { update } else { nil }
     }

@@ -66,7 +66,7 @@ struct Rehearsal: Sendable {
         for chat in recording.postponed[entry.index] ?? [] { postpone(chat, at: entry.time) }
         state.draft.replayedAnswers = recording.answers.turns[entry.index] ?? []
         state.replay(recording.menus.deliveries[entry.index] ?? [])
-        let command = recording.menus.command(of: entry, in: state)
+        let command = recording.menus.command(of: entry, in: state).withoutCommentTarget
         switch recording.notes[entry.index] {
         case .deed(let chat):
             guard let due = dueOf[chat], due.place == entry.place else {
@@ -257,5 +257,20 @@ struct Rehearsal: Sendable {
         if place.time < clock.time { place.time = clock.time }
         if place.time != deed.place.time { place.index = .max }
         return place
+    }
+}
+
+extension Command {
+    /// The same with a customer's message that replies to nothing. The recording has already found
+    /// the comments on ratings. A rehearsal skips those and has no outbox, so it would find more at
+    /// prompts that were answered or never delivered.
+    fileprivate var withoutCommentTarget: Command {
+        guard var update = journalUpdate, case .message(var message) = update.content,
+            message.commentTarget != nil
+        else { return self }
+        message.extras.replyTo = 0
+        update.content = .message(message)
+        guard case .receive(_, let asks)? = of(BotCommand.self) else { return .update(update) }
+        return .bot(.receive(update, asks: asks))
     }
 }
