@@ -8,7 +8,8 @@ import pytest
 from company import Company, is_signed_in, refusal
 from driver.configuration import write_secret
 from driver.waiting import wait_until
-from markers import back_up, in_backups, on_disk, search
+from held_levels import outcome
+from markers import assert_removed, back_up, in_backups, new_marker, on_disk, search
 from node_control import follower, lose_leader, restart, start_nodes
 from setup_folders import roundhouse
 
@@ -133,3 +134,21 @@ def test_no_token_or_secret_is_in_a_log_a_data_file_or_a_backup(own):
     markers = {each: each for each in (*provider.issued, provider.client_secret[:24])}
     assert not on_disk(cluster, markers) | in_backups(cluster, markers)
     assert not search([cluster[1].log], markers)
+
+
+@pytest.mark.parametrize("removal", ["unlink", "replace", "delete"])
+def test_the_email_address_of_a_removed_link_leaves_every_file(new_cluster, removal):
+    with Company(new_cluster, limits={"erasureMinutes": 0}) as own:
+        markers = {"email": new_marker()}
+        ana = own.employee(own.person(email=f"{markers['email']}@acme.example"))
+        own.cluster.settle()
+        assert on_disk(own.cluster, markers)
+        path = f"/agents/{ana.id}"
+        if removal == "unlink":
+            assert outcome(own.admin, "DELETE", f"{path}/sso") == 204
+        elif removal == "replace":
+            own.browser().enter(own.person(), invitation=own.invite(ana))
+        else:
+            assert outcome(own.admin, "POST", f"{path}/archive", {}) == 200
+            assert outcome(own.admin, "DELETE", f"{path}?confirm=true") == 204
+        assert_removed(own.cluster, markers)

@@ -26,7 +26,11 @@ extension LifecycleCommand: CommandFamily {
         }
     }
 
-    var customerTraces: [CustomerTrace] { [] }
+    var customerTraces: [CustomerTrace] {
+        guard case .setLifecycle(.agent, _, .deleted, _) = self else { return [] }
+        return [.removedAgentData]
+    }
+
     func evictedSessions(in state: RoutingState) -> [SessionID] { [] }
     func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
 

@@ -13,6 +13,8 @@ public enum CustomerTrace: Hashable, Sendable {
     case forgottenClick(LinkID, at: LogTime)
     /// The tracking of an expired click, until the attribution window ends.
     case sparedTracking(ClickKey, at: LogTime)
+    /// The command deletes an agent's personal data, which earlier entries still hold.
+    case removedAgentData
     /// The command does not name its session.
     case unknown
 }
@@ -58,7 +60,7 @@ extension RoutingState {
         // An expired click needs no second compaction, unless its period was extended since.
         case .forgottenClick(let link, let at): hasExpired(clickOn: link, at: at, now: time)
         case .sparedTracking(let key, let at): sparesTracking(of: key, clickedAt: at, at: time)
-        case .unknown: false
+        case .removedAgentData, .unknown: false
         }
     }
 

@@ -46,7 +46,8 @@ extension StaffCommand: CommandFamily {
             [.customer(Chat(project: project, user: account.user))]
         case .removeColleague(let user, let project, _):
             [.customer(Chat(project: project, user: user))]
-        case .issueLink, .redeemLink, .unlink: []
+        case .unlink: [.removedAgentData]
+        case .issueLink, .redeemLink: []
         }
     }
 

@@ -64,7 +64,19 @@ extension SSOCommand: CommandFamily {
         }
     }
 
-    var customerTraces: [CustomerTrace] { [] }
+    /// Earlier entries hold the email address and refresh tokens of a removed or replaced link.
+    var customerTraces: [CustomerTrace] {
+        switch self {
+        case .unlink: return [.removedAgentData]
+        case .signIn(let request):
+            switch request.account {
+            case .own, .invited: return [.removedAgentData]
+            case .linked, .new: return []
+            }
+        case .configure, .renew, .suspend, .reportChecks: return []
+        }
+    }
+
     func evictedSessions(in state: RoutingState) -> [SessionID] { [] }
     func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self { self }
 
