@@ -147,3 +147,15 @@ def test_the_program_gets_a_limited_customer_within_the_limit_and_a_blocked_ones
     *earlier, paid = shop.program.poll()
     assert [list(update)[1] for update in earlier] == ["message"] + ["edited_message"] * 3
     assert paid["message"]["successful_payment"] == payment
+
+
+def test_a_password_in_the_login_field_is_not_logged(new_cluster):
+    cluster = new_cluster(nodes=1)
+    node = cluster[1]
+    node.wait_logged("created the first administrator")
+    for login in (f"admin{cluster.admin_password}", "admin"):
+        body = {"login": login, "password": "wrong password"}
+        assert Api(node.url).attempt("POST", f"{V1}/sign-in", body).status == 401
+    cluster.settle()
+    lines = [line for line in node.log.read_text().splitlines() if "sign-in rejected" in line]
+    assert [json.loads(line)["login"] for line in lines] == ["", "admin"]

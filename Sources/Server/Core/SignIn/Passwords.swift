@@ -178,7 +178,9 @@ final class Passwords: ContextUser {
                 now.passwordHash == agent.passwordHash
             else {
                 gate.end(attempt, isRight: false, now: loop.now)
-                return context.reject(exchange, of: claim.login, "sign-in rejected", claim.refusal)
+                // An unknown login may be a password that was typed into the wrong field.
+                let login = account(typed: claim.login) == nil ? "" : claim.login
+                return context.reject(exchange, of: login, "sign-in rejected", claim.refusal)
             }
             gate.end(attempt, isRight: true, now: loop.now)
             proceed(agent)
