@@ -104,6 +104,16 @@ def test_each_writer_of_a_business_chat_is_told_apart(desk):
     assert lines(desk, desk.session_of(ada)) == [("customer", "To the bot")]
 
 
+def test_a_customer_waits_again_when_the_answer_is_deleted_in_telegram(desk):
+    account, ada = business_account(desk), new_person(desk)
+    account.customer_writes(ada, "Is it in stock?")
+    first, last = (account.owner_writes(ada, text) for text in ("Hi Tom", "Lunch at one?"))
+    account.delete(ada, first)
+    assert not account.session(ada).get("unansweredSince")
+    account.delete(ada, last)
+    assert account.session(ada).get("unansweredSince")
+
+
 def test_manage_bot_opens_a_conversation_only_for_others(desk):
     owner, stranger = business_account(desk).owner, new_person(desk)
     for person in (owner, stranger):

@@ -213,6 +213,37 @@ import Wire
         #expect(try team.world.rebuilt() == team.world.state)
     }
 
+    @Test(arguments: [false, true])
+    func `The deletion of the last answer starts a wait and ends a snooze`(byOwner: Bool) throws {
+        var team = Team(.business) { $0.timers.completeMilliseconds = 100_000 }
+        team.write(1)
+        if byOwner { team.staff(2) } else { team.reply(.sent(messageID: 2)) }
+        let version = team.session.version
+        let until = team.world.time.adding(milliseconds: 60_000)
+        team.world.done(.snoozing(.snooze(team.id, by: team.ana, version: version, until: until)))
+        #expect(!team.world.state.deletesAnswer([1], to: team.chat))
+        #expect(team.world.state.deletesAnswer([2], to: team.chat))
+        team.world.done(.chat(.note(team.chat, .answerDeleted, updateID: 0)))
+        #expect(!team.world.state.deletesAnswer([2], to: team.chat))
+        #expect(!team.session.isSnoozed)
+        #expect(try team.world.rebuilt() == team.world.state)
+        team.world.pass(milliseconds: 100_000)
+        #expect(team.session.unansweredSince != nil)
+    }
+
+    @Test func `An agent's own deletion does not count again when Telegram reports it`() {
+        var team = Team(.business)
+        team.write(1)
+        team.reply(.sent(messageID: 2))
+        team.reply(.sent(messageID: 3))
+        let sent = SentMessage(ordinal: team.session.lastKey!, messageID: 3, at: team.world.time)
+        let id = OutboxID(team.world.done(.revise(team.id, by: team.ana, sent, .deletion, nil)))
+        team.world.done(.startSending([id], epoch: 1))
+        #expect(!team.world.state.deletesAnswer([3], to: team.chat))
+        team.world.done(.finishSending(id, epoch: 1, .sent(messageID: 3)))
+        #expect(team.session.isAnswered && !team.world.state.deletesAnswer([3], to: team.chat))
+    }
+
     @Test func `A deletion reaches an evicted session, which is restored only if needed`() {
         var team = Team(.business) { $0.reopenMilliseconds = 0 }
         team.write(1)

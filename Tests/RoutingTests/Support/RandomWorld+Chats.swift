@@ -15,6 +15,7 @@ extension RandomWorld {
         case 2:
             let facts: [CustomerFact] = [
                 .topicName("Billing"), .topic(.closed), .topic(.open), .paused(true),
+                .answerDeleted,
             ]
             return .chat(
                 .note(dice.pick(connectedCustomers).chat, dice.pick(facts), updateID: update))

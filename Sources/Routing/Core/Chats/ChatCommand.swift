@@ -8,6 +8,8 @@ public enum CustomerFact: Hashable, Sendable {
     case topic(ChatAddress.TopicState)
     /// Sets `ChatAddress.isPaused`.
     case paused(Bool)
+    /// The last answer in the open session was deleted in Telegram.
+    case answerDeleted
 }
 
 /// What a manager does with a connected chat.
@@ -148,6 +150,7 @@ extension CustomerFact: Coded {
         case .paused(let isPaused):
             writer.u8(2)
             writer.put(isPaused)
+        case .answerDeleted: writer.u8(3)
         }
     }
 
@@ -157,6 +160,7 @@ extension CustomerFact: Coded {
         case 0: self = .topicName(try reader.take())
         case 1: self = .topic(try reader.takeCase())
         case 2: self = .paused(try reader.take())
+        case 3: self = .answerDeleted
         default: throw reader.unknown(tag, at: start)
         }
     }

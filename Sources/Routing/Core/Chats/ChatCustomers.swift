@@ -60,6 +60,7 @@ extension RoutingState {
             address.topicState = state
             if updateID != 0 { address.topicUpdate = updateID }
         case .paused(let isPaused): address.isPaused = isPaused
+        case .answerDeleted: return noteDeletedAnswer(to: customer)
         }
         guard address != before else { return }
         store(address, of: customer)

@@ -1,8 +1,33 @@
 import Wire
 
 // Messages that were deleted in Telegram. Their items stay, and readers compare them with
-// `Session.deletedMessages`. A deletion affects no routing.
+// `Session.deletedMessages`. The routing journal omits deletions and message IDs, so a deletion's
+// effect on routing is a command of its own, with `CustomerFact.answerDeleted`.
 extension RoutingState {
+    /// Whether a deletion in Telegram removes the last answer of the customer's open session.
+    public func deletesAnswer(_ messageIDs: [Int64], to customer: Chat) -> Bool {
+        guard let id = openSession(of: customer), let session = sessions[id], session.isAnswered,
+            let last = session.last, last.from == .agent, messageIDs.contains(last.messageID)
+        else { return false }
+        // `followReplies` handles an agent's own deletion, which Telegram can report too.
+        return last.kind != Self.deletedKind
+            && !outgoing.messages(of: customer).contains { message in
+                guard case .delete(let target) = message.act else { return false }
+                return target.messageID == last.messageID && !message.state.isStuck
+            }
+    }
+
+    /// The customer may be left without an answer, so a new wait begins and a snooze ends.
+    mutating func noteDeletedAnswer(to customer: Chat) {
+        guard let id = openSession(of: customer), var session = sessions[id], session.isAnswered,
+            !session.isOfBot
+        else { return }
+        let slot = roomSlots[session.project]!
+        awaitNewAnswer(&session, in: slot)
+        wakeForCustomer(&session, by: .lostAnswer)
+        store(session)
+    }
+
     /// Marks the messages that either side of a Business chat has deleted, in each session that can
     /// hold one of them or an edit.
     mutating func receiveDeletion(of messageIDs: [Int64], in chat: Chat, _ slot: Int) -> Outcome {

@@ -45,7 +45,7 @@ struct ReplyChange: Sendable {
 
 extension RoutingState {
     /// The `kind` of a preview whose message was deleted or withdrawn.
-    private static let deletedKind: Text = "deleted"
+    static let deletedKind: Text = "deleted"
 
     /// An agent's message, written at a moment, ends the wait of an unanswered session.
     mutating func endWait(_ session: inout Session, by agent: AgentID, writtenAt: LogTime) {

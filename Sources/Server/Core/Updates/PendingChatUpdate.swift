@@ -74,6 +74,13 @@ struct PendingChatUpdate {
         if !hasNoted, let fact = fact(knowing: topicName) {
             return .submit(.note(customer, fact, updateID: id))
         }
+        if !hasNoted, case .deletion(_, _, let ids) = content {
+            // A node that lags may not have the answer yet.
+            guard isStateCurrent else { return .catchUp }
+            if state.deletesAnswer(ids, to: customer) {
+                return .submit(.note(customer, .answerDeleted, updateID: id))
+            }
+        }
         return conversion.content(of: content, for: user, topicName: topicName).map(Step.commit)
             ?? .ignore(isServed: true)
     }
