@@ -86,6 +86,7 @@ def test_a_manager_turns_both_kinds_on_and_approves_requests(office: Office) -> 
 
 def test_declining_revoking_and_turning_off(office: Office) -> None:
     kept = client_group(office, "Northwind Traders")
+    kept.write(new_person(office), "Hello")
     spam = client_group(office, "<b>Casino</b>", approve=False)
     page = tab(office)
     press(row(page, "Requests", "<b>Casino</b>"), "Decline")
@@ -99,7 +100,8 @@ def test_declining_revoking_and_turning_off(office: Office) -> None:
     expect(row(page, "Approved", "Northwind Traders")).to_contain_text("Turned off")
     press(row(page, "Approved", "Northwind Traders"), "Revoke")
     press(page.get_by_role("dialog"), "Revoke")
-    expect(row(page, "Declined", "Northwind Traders")).to_be_visible()
+    declined = row(page, "Declined", "Northwind Traders")
+    expect(declined.get_by_role("button")).to_have_text(["Approve"])
     assert kept.listed()["status"] == "declined"
 
 

@@ -79,7 +79,8 @@ function chatRow(project, chat, refresh) {
                 ? button('options', t('chats.options'), () => optionsDialog(project, chat, refresh))
                 : button('approve', t('chats.approve'),
                     () => approveDialog(project, chat, refresh)),
-            chat.status === 'declined' ? button('forget', t('chats.forget'), () => remove(path))
+            chat.status === 'declined'
+                ? chat.customers === 0 && button('forget', t('chats.forget'), () => remove(path))
                 : button('decline', t(isApproved ? 'chats.revoke' : 'chats.decline'), decline)));
 }
 
