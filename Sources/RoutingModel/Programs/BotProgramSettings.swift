@@ -117,6 +117,14 @@ extension ProjectSettings {
     }
 }
 
+extension InboundMessage {
+    /// Whether a message that begins with a command has anything else. No space need follow the
+    /// command, and in Chinese usually none does.
+    package var hasMoreThanCommand: Bool {
+        text.utf8.dropFirst().contains { !$0.isOfCommand && $0 != UInt8(ascii: "@") }
+    }
+}
+
 extension UInt8 {
     /// Whether the byte can be part of a command's name or of a username.
     var isOfCommand: Bool { isAlphanumeric || self == UInt8(ascii: "_") }

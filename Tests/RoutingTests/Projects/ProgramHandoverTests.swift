@@ -107,7 +107,10 @@ import Wire
         #expect(shop.objection(id) == (isKept ? .unseenRequest : nil))
     }
 
-    @Test(arguments: [("/agent", false), ("/agent my order is broken", true)])
+    @Test(arguments: [
+        ("/agent", false), ("/agent@shop_bot", false), ("/agent my order is broken", true),
+        ("/agent,refund", true), ("/agent退款", true), ("/agent\u{3000}退款", true),
+    ])
     func `So do the words after a handover command`(text: String, isKept: Bool) {
         var shop = shop()
         var message = shop.world.message(1)

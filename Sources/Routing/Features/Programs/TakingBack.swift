@@ -70,7 +70,7 @@ extension RoutingState {
     /// The program never gets a handover command, nor the words that follow it.
     mutating func noteHandoverCommand(in update: InboundUpdate) {
         guard level >= .fifth, case .message(let message) = update.content,
-            message.text.utf8.contains(where: { $0 <= UInt8(ascii: " ") }),
+            message.hasMoreThanCommand,
             var session = update.chat.flatMap({ latest[$0] }).flatMap({ sessions[$0] }),
             session.isSilentSinceHandover
         else { return }
