@@ -50,7 +50,7 @@ extension Workload {
             if case .callback = update.content, view?.state.level ?? .first >= .fifth {
                 update.presser = .customer(name: "Presser", username: "", language: "de")
             }
-            let asks = isPrivate ? settings.handoverCause(of: update) : nil
+            let asks = isPrivate ? view?.state.handoverCause(of: update) : nil
             return try submit(.program(.update(update, asks: asks, copy(of: update))), completion)
         }
         try submit(.update(update)) { [self] answer in

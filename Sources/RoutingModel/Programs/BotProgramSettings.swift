@@ -87,26 +87,23 @@ public enum BotButton {
 }
 
 extension ProjectSettings {
-    /// How an update asks for a person; nil if it does not. The ingress decides this, because the
-    /// routing journal keeps no text to decide it from.
-    public func handoverCause(of update: InboundUpdate) -> HandoverCause? {
-        switch update.content {
-        case .message(let message): isHandoverCommand(message) ? .command : nil
-        case .callback(_, let data): data == BotButton.agent ? .button : nil
-        case .edit, .blocked, .unsupported, .staff, .deletion: nil
-        }
-    }
-
-    private func isHandoverCommand(_ message: InboundMessage) -> Bool {
-        guard let command = command(in: message) else { return false }
+    /// Whether a message's text or caption begins with a handover command.
+    package func hasHandoverCommand(_ message: InboundMessage) -> Bool {
+        guard message.kind == "text" || !message.fileID.isEmpty,
+            let command = command(atStartOf: message.text)
+        else { return false }
         return botProgram.handoverCommands.contains { $0.lowercased == command }
     }
 
     /// `/agent` for both `/agent` and `/Agent@this_bot more words`; nil for a command that is meant
     /// for another bot, and for any other message.
     package func command(in message: InboundMessage) -> Text? {
-        let text = message.text.utf8
-        guard text.first == UInt8(ascii: "/"), message.kind == "text" else { return nil }
+        message.kind == "text" ? command(atStartOf: message.text) : nil
+    }
+
+    private func command(atStartOf words: Text) -> Text? {
+        let text = words.utf8
+        guard text.first == UInt8(ascii: "/") else { return nil }
         let name = text.dropFirst().prefix(while: \.isOfCommand)
         let rest = text[name.endIndex...]
         if rest.first == UInt8(ascii: "@") {
@@ -121,7 +118,8 @@ extension InboundMessage {
     /// Whether a message that begins with a command has anything else. No space need follow the
     /// command, and in Chinese usually none does.
     package var hasMoreThanCommand: Bool {
-        text.utf8.dropFirst().contains { !$0.isOfCommand && $0 != UInt8(ascii: "@") }
+        !fileID.isEmpty
+            || text.utf8.dropFirst().contains { !$0.isOfCommand && $0 != UInt8(ascii: "@") }
     }
 }
 

@@ -36,7 +36,7 @@ import Wire
         @discardableResult mutating func send(_ content: InboundUpdate.Content) -> Bool {
             world.updateID += 1
             let update = InboundUpdate(project: project, updateID: world.updateID, content: content)
-            let asks = world.state.project(project)!.settings.handoverCause(of: update)
+            let asks = world.state.handoverCause(of: update)
             var copy = world.state
             copy.now = Moment(index: world.index + 1, time: world.time)
             let isForBot = copy.receiveForBot(update, asks: asks).isForBot
@@ -110,6 +110,21 @@ import Wire
         var shop = Shop()
         #expect(shop.write(Text(text)) == !asks)
         #expect(shop.world.state.isWithPerson(shop.chat) == asks)
+    }
+
+    @Test(arguments: [false, true], [false, true])
+    func `From level 5, a caption or an edit can have the command`(isEdit: Bool, isOld: Bool) throws
+    {
+        var shop = Shop(in: isOld ? .level4 : .newest) { $0.claimOnly = true }
+        shop.write("/agnet refund")
+        var message = shop.world.message(7, "/agent refund")
+        message.messageID = isEdit ? 1 : 2
+        if !isEdit { (message.kind, message.fileID, message.text) = ("photo", "file", "/agent") }
+        let isForBot = shop.send(isEdit ? .edit(message) : .message(message))
+        #expect(isForBot == isOld)
+        #expect(shop.items.contains(.handover(Handover(.command))) == !isOld)
+        #expect(shop.session.hasMessageUnseenByProgram == !isOld)
+        try shop.world.checkRestart()
     }
 
     @Test func `A handover is routed like a new session, and the wait starts then`() throws {

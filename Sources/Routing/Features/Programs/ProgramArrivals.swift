@@ -10,7 +10,7 @@ struct BotReceipt {
 
 // Which of a customer's updates a program may see.
 extension RoutingState {
-    /// Applies an update in a project with a bot. `asks` is `ProjectSettings.handoverCause(of:)`.
+    /// Applies an update in a project with a bot. `asks` is `handoverCause(of:)`.
     mutating func receiveForBot(_ update: InboundUpdate, asks: HandoverCause?) -> BotReceipt {
         if isRatingComment(update, at: now.time) {
             return BotReceipt(outcome: receive(update), isForBot: false)

@@ -67,10 +67,14 @@ extension RoutingState {
             && now.time < queued.at.adding(milliseconds: Self.pollReportMilliseconds)
     }
 
-    /// The program never gets a handover command, nor the words that follow it.
+    /// The program never gets a handover command, nor the words or file that come with it.
     mutating func noteHandoverCommand(in update: InboundUpdate) {
-        guard level >= .fifth, case .message(let message) = update.content,
-            message.hasMoreThanCommand,
+        switch update.content {
+        case .message(let message), .edit(let message):
+            guard message.hasMoreThanCommand else { return }
+        case .callback, .blocked, .unsupported, .staff, .deletion: return
+        }
+        guard level >= .fifth,
             var session = update.chat.flatMap({ latest[$0] }).flatMap({ sessions[$0] }),
             session.isSilentSinceHandover
         else { return }

@@ -34,7 +34,7 @@ extension UpdateHandler {
         } else {
             inbound.presser = presser
         }
-        let asks = state.project(inbound.project)?.settings.handoverCause(of: inbound)
+        let asks = state.handoverCause(of: inbound)
         return .program(.update(inbound, asks: asks, update))
     }
 

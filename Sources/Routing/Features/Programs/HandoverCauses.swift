@@ -1,0 +1,24 @@
+import Wire
+
+// Which of a customer's updates take their chat from a program to a person.
+extension RoutingState {
+    /// Why an update needs a person; nil if it does not. The ingress decides this, because the
+    /// routing journal keeps no text to decide it from.
+    public func handoverCause(of update: InboundUpdate) -> HandoverCause? {
+        guard let slot = roomSlots[update.project] else { return nil }
+        switch update.content {
+        case .message(let message):
+            guard level >= .fifth || message.kind == "text" else { return nil }
+            return rooms[slot].project.settings.hasHandoverCommand(message) ? .command : nil
+        case .edit(let message):
+            // In any other session, an agent sees the edit.
+            guard level >= .fifth, message.isCorrection, let chat = update.chat,
+                let session = latest[chat].flatMap({ sessions[$0] }),
+                session.state == .bot || session.hadOnlyBotConversation
+            else { return nil }
+            return rooms[slot].project.settings.hasHandoverCommand(message) ? .command : nil
+        case .callback(_, let data): return data == BotButton.agent ? .button : nil
+        case .blocked, .unsupported, .staff, .deletion: return nil
+        }
+    }
+}
