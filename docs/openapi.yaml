@@ -9874,7 +9874,8 @@ components:
                 A menu has these causes:
                 - `menu`: The customer reached a handover step.
                 - `freeText`: The customer wrote where a button was expected, or reached an `end` step after a message that
-                  was not a command, a keyword or a valid answer.
+                  was not a command, a keyword or a valid answer. With a bot program, they edited a message from before
+                  the end of their last handover.
                 - `timeout`: The customer had written something, and then stayed silent for `timeoutSeconds`.
                 - `invalidAnswer`: The customer gave a second invalid answer.
                 - `undelivered`: Telegram rejected the step's message.

@@ -16,7 +16,7 @@ public enum HandoverCause: UInt8, Hashable, Sendable, CaseIterable {
     case disabled = 5
     /// The customer reached a handover step of the menu.
     case menu = 6
-    /// The customer wrote where the menu expected a button.
+    /// The customer wrote where the menu expected a button, or made an edit that no bot follows.
     case freeText = 7
     /// The customer had written something, and then stayed silent in the menu.
     case timeout = 8

@@ -305,9 +305,11 @@ def test_a_persons_conversation_is_withheld_except_for_payments_and_presses(node
     session = shop.session_of(user)
     shop.admin.post(
         f"/api/v1/sessions/{session['id']}/return-to-bot", {"version": session["version"]})
-    shop.send("edited_message", {**private, "text": "For the agent, corrected"})
     passed.append(shop.send("message", message(user, text="For the bot")))
     assert shop.program.poll() == passed
+    shop.send("edited_message", {**private, "text": "For the agent, corrected"})
+    assert shop.state_of(user) in ("unassigned", "assigned")
+    assert shop.program.poll() == []
 
 
 def test_a_mini_apps_order_passes_like_a_press(nodes, standin):

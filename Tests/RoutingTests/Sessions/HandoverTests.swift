@@ -52,6 +52,12 @@ import Wire
             return send(.message(message))
         }
 
+        /// Whether the bot would get an edit of a message. Nothing changes.
+        func passesEdit(_ number: Int64) -> Bool {
+            var copy = self
+            return copy.edit(number)
+        }
+
         mutating func edit(_ number: Int64) -> Bool {
             var message = world.message(7, "changed")
             message.messageID = number
@@ -271,7 +277,7 @@ import Wire
     func `The bot gets no edit of a message that was meant for a person`(isCompleted: Bool) {
         var shop = Shop()
         shop.write()
-        #expect(shop.edit(1) == true)
+        #expect(shop.passesEdit(1) == true)
         shop.write("/agent")
         shop.write("my card is 1234")
         shop.world.done(.reply(shop.id, by: shop.ana, text: "Thanks"))
@@ -280,9 +286,10 @@ import Wire
         } else {
             shop.returnToBot(by: shop.ana)
         }
-        #expect(shop.edit(3) == false)
+        #expect(shop.passesEdit(3) == false)
         shop.write()
-        #expect([shop.edit(2), shop.edit(3), shop.edit(4)] == [false, false, true])
+        #expect(
+            [shop.passesEdit(2), shop.passesEdit(3), shop.passesEdit(4)] == [false, false, true])
     }
 
     @Test(arguments: [false, true])
@@ -296,9 +303,9 @@ import Wire
         } else {
             shop.returnToBot(by: shop.ana)
         }
-        #expect(shop.edit(2) == false)
+        #expect(shop.passesEdit(2) == false)
         shop.write()
-        #expect([shop.edit(2), shop.edit(3)] == [false, true])
+        #expect([shop.passesEdit(2), shop.passesEdit(3)] == [false, true])
     }
 
     @Test func `The bot gets no edit of a message from while it was switched off`() {
@@ -309,7 +316,27 @@ import Wire
         shop.world.change(shop.project) { $0.botProgram.enabled = true }
         shop.returnToBot(by: shop.ana)
         shop.write()
-        #expect([shop.edit(2), shop.edit(3)] == [false, true])
+        #expect([shop.passesEdit(2), shop.passesEdit(3)] == [false, true])
+    }
+
+    @Test(arguments: ["returned", "completed", "idle"], [false, true])
+    func `From level 5, a withheld edit reaches a person`(way: String, isOld: Bool) throws {
+        var shop = Shop(in: isOld ? .level4 : .newest)
+        shop.write("/agent")
+        shop.write("Ship it to Graz")
+        shop.world.done(.reply(shop.id, by: shop.ana, text: "Done"))
+        if way == "returned" {
+            shop.returnToBot(by: shop.ana)
+        } else {
+            shop.world.done(.complete(shop.id, by: shop.ana, version: shop.session.version))
+        }
+        shop.write("Thanks")
+        if way == "idle" { shop.world.pass(milliseconds: 11_000) }
+        let id = shop.id
+        #expect(shop.edit(2) == false)
+        #expect(shop.id == id && shop.world.state.isWithPerson(shop.chat) == !isOld)
+        #expect(shop.items.contains(.handover(Handover(.freeText))) == !isOld)
+        try shop.world.checkRestart()
     }
 
     @Test func `The customer of an unreachable program is greeted like any other`() throws {

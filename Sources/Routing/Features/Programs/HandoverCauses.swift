@@ -3,7 +3,7 @@ import Wire
 // Which of a customer's updates take their chat from a program to a person.
 extension RoutingState {
     /// Why an update needs a person; nil if it does not. The ingress decides this, because the
-    /// routing journal keeps no text to decide it from.
+    /// routing journal keeps no text or message ID to decide it from.
     public func handoverCause(of update: InboundUpdate) -> HandoverCause? {
         guard let slot = roomSlots[update.project] else { return nil }
         switch update.content {
@@ -16,6 +16,8 @@ extension RoutingState {
                 let session = latest[chat].flatMap({ sessions[$0] }),
                 session.state == .bot || session.hadOnlyBotConversation
             else { return nil }
+            // The program does not get this edit, so nobody would read it.
+            if session.withholds(editOf: message.messageID) { return .freeText }
             return rooms[slot].project.settings.hasHandoverCommand(message) ? .command : nil
         case .callback(_, let data): return data == BotButton.agent ? .button : nil
         case .blocked, .unsupported, .staff, .deletion: return nil
