@@ -9243,7 +9243,9 @@ components:
               description: The customer's first link across this session and all earlier ones.
             lastSource:
               $ref: '#/components/schemas/Source'
-              description: The customer's last link across this session and all earlier ones.
+              description: >-
+                The customer's last link across this session and all earlier ones. From feature level 5, a new session
+                prefers the last earlier link that was clicked within the attribution window.
         source: {$ref: '#/components/schemas/Source', description: The last link that led to this session.}
         firstSource: {$ref: '#/components/schemas/Source', description: The first link that led to this session.}
         openedAt: {$ref: '#/components/schemas/Time'}

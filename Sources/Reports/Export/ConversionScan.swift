@@ -121,8 +121,8 @@ package struct ConversionScan: Sendable {
                 amount: outcome.amount, orderID: orderID)
         }
         guard destination.settings.name(of: .reachedPerson) != nil, session.assignedAt != nil,
-            session.openedAt < span.upperBound, let last = session.customersLastTouch,
-            last.clickedAt >= windowStart(before: span.lowerBound)
+            session.openedAt < span.upperBound,
+            session.lastUsedTouch(clickedSince: windowStart(before: span.lowerBound)) != nil
         else { return }
         walk = Walk(session: session, touch: session.earlier?.last)
     }
@@ -138,7 +138,7 @@ package struct ConversionScan: Sendable {
             guard let item = try? HistoryItem(value: row.value) else { continue }
             walk.facts.take(item)
             if case .inbound(let message) = item.what, let touch = message.touch,
-                touch.via != .foreignToken
+                touch.via != .foreignToken, touch.clickedAt >= windowStart(before: item.at)
             {
                 walk.touch = touch
             }

@@ -32,6 +32,13 @@ extension Session {
     /// The last link that led the customer to the project, in this session or one before.
     public var customersLastTouch: Touch? { lastTouch ?? earlier?.last }
 
+    /// The customer's last link that was clicked at `since` or later. A saved or forwarded Telegram
+    /// URL can bring an old click after a newer one.
+    package func lastUsedTouch(clickedSince since: LogTime) -> Touch? {
+        let carried: [Touch] = earlier.map { [$0.last] } ?? []
+        return (carried + leading).last { $0.clickedAt >= since }
+    }
+
     /// The touches that may be the first of their token: what counts a start, on its link and in
     /// reports. The last slot's is for attribution alone (see `attach`).
     public var startingTouches: [Touch] {

@@ -123,6 +123,28 @@ import Wire
         #expect(credits.allSatisfy { $0.agent == shop.ana })
     }
 
+    @Test(arguments: [FeatureLevel.fourth, .fifth])
+    func `From level 5, an old start token does not hide a recent click`(level: FeatureLevel) {
+        var shop = Shop(at: level)
+        let (old, ad) = (shop.world.link(shop.project, "old"), shop.world.link(shop.project, "ad"))
+        let saved = shop.world.click(old)
+        shop.world.pass(milliseconds: 35 * Self.day)
+        let recent = shop.world.click(ad)
+        let first = shop.world.write(shop.project, user: 1, start: recent)
+        shop.world.write(shop.project, user: 1, start: saved)
+        shop.record(id: "A")
+        shop.complete(first)
+        shop.world.pass(milliseconds: 10 * Self.day)
+        let second = shop.world.write(shop.project, user: 1)
+        shop.record(id: "B")
+        #expect(first != second)
+        let expected: LinkID? = level >= .fifth ? ad : nil
+        for id in [first, second] {
+            let outcomes = shop.world.state.session(id)?.outcomes ?? []
+            #expect(outcomes.map(\.credit.lastTouch?.link) == [expected])
+        }
+    }
+
     @Test func `The recorder or a manager corrects, and a retry still succeeds`() throws {
         var shop = Shop()
         let session = shop.world.write(shop.project, user: 1)

@@ -158,6 +158,15 @@ extension RoutingState {
         return touch
     }
 
+    /// The customer's last link, if it was clicked within the attribution window. From level 5, a
+    /// click from before the window does not hide one within it.
+    func lastTouchInWindow(of session: Session) -> Touch? {
+        guard let last = session.customersLastTouch else { return nil }
+        let since = now.time.adding(milliseconds: -attributionMilliseconds(in: session.project))
+        if last.clickedAt >= since { return last }
+        return level >= .fifth ? session.lastUsedTouch(clickedSince: since) : nil
+    }
+
     /// Attaches a touch to its session: the first ones and the latest are kept.
     ///
     /// The last slot is the latest touch's, for attribution alone: it takes no click for its own.

@@ -180,6 +180,10 @@ extension RoutingState {
             carryOver(from: previous, to: &session)
             if level >= .second {
                 session.earlier = previous.touchesForNext
+                if level >= .fifth, var last = lastTouchInWindow(of: previous) {
+                    last.isPending = false
+                    session.earlier?.last = last
+                }
                 session.previous = previous.id
             } else {
                 retention.link(session.id, to: previous.id)

@@ -24,11 +24,10 @@ extension RoutingState {
         guard !features.revenue.converting.isEmpty else { return }
         for id in features.revenue.converting {
             guard var session = sessions[id], session.state == .assigned,
-                let touch = session.customersLastTouch, touch.via == .own,
+                let touch = lastTouchInWindow(of: session), touch.via == .own,
                 session.reportedClickAt.map({ $0 < touch.clickedAt }) ?? true
             else { continue }
             let window = outcomeTypes(of: session.project).attributionMilliseconds
-            guard touch.clickedAt >= now.time.adding(milliseconds: -window) else { continue }
             let since = max(
                 now.time.adding(milliseconds: -window),
                 session.reportedClickAt?.adding(milliseconds: 1) ?? LogTime(milliseconds: 0))

@@ -144,7 +144,7 @@ extension RoutingState {
         }
         var credit = OutcomeCredit()
         credit.firstTouch = credited(session.customersFirstTouch)
-        credit.lastTouch = credited(session.customersLastTouch)
+        credit.lastTouch = credited(lastTouchInWindow(of: session))
         credit.agent = agent
         credit.broadcast = session.broadcastMark.receipt.flatMap {
             now.time <= $0.at.adding(milliseconds: types.attributionMilliseconds)
