@@ -88,6 +88,9 @@ public struct CustomerOutcome: Hashable, Sendable {
     package var revision: UInt32 = 0
     /// Level 5: digests of the destinations and names under which Meta has accepted it.
     package var reportMarks: [UInt64] = []
+    /// Level 5: the attribution window when it was recorded, so that its conversions keep their
+    /// click if the window changes.
+    package var attributionMilliseconds: Int64?
 
     package init(
         id: OutcomeID, at: LogTime, source: Source, type: UInt32, kind: OutcomeType.Kind,
@@ -140,7 +143,7 @@ extension CustomerOutcome: Coded {
         .init(4, \.credit, default: OutcomeCredit()), .init(5, \.isVoided, default: false),
         .init(6, \.original), .init(7, \.isNamedByTransaction, default: false),
         .init(8, \.refundID, default: ""), .init(9, \.revision, default: 0),
-        .init(12, \.reportMarks, default: []),
+        .init(12, \.reportMarks, default: []), .init(13, \.attributionMilliseconds),
     ])
 
     package func encode(into writer: inout ByteWriter) {

@@ -152,6 +152,23 @@ import Wire
         #expect(shop.journey.touches(for: shop.journey.orders[0]).isEmpty)
     }
 
+    @Test(arguments: [Int64(7), 90])
+    func `An order keeps its clicks when the window changes`(days: Int64) throws {
+        var shop = Shop(.postback)
+        for _ in 1...2 {
+            shop.world.pass(milliseconds: 20 * 86_400_000)
+            shop.click()
+        }
+        shop.record("sale", 100, order: "A")
+        let before = shop.journey.touches(for: shop.journey.orders[0])
+        #expect(Set(before.map(\.key)).count == 2)
+        shop.types.attributionDays = days
+        shop.world.done(.outcomes(.setTypes(shop.project, by: nil, shop.types)))
+        shop.record("refund", 100, order: "A")
+        #expect(shop.journey.touches(for: shop.journey.orders[0]) == before)
+        try shop.check()
+    }
+
     @Test func `Currencies are added or converted only with a rate`() throws {
         var shop = Shop(.postback)
         let stars = try #require(Money(units: 500, Currency("XTR")!))

@@ -93,6 +93,7 @@ public struct CustomerJourney: Sendable {
     }
 
     private func windowStart(of outcome: CustomerOutcome) -> LogTime {
-        outcome.at.adding(milliseconds: -types.attributionMilliseconds)
+        let window = outcome.attributionMilliseconds ?? types.attributionMilliseconds
+        return outcome.at.adding(milliseconds: -window)
     }
 }

@@ -96,6 +96,7 @@ extension RoutingState {
             id: OutcomeID(now.index), at: now.time, source: source, type: type.number,
             kind: type.kind, amount: entry.amount, transactionID: entry.transactionID,
             recordedBy: recorder)
+        if level >= .fifth { outcome.attributionMilliseconds = types.attributionMilliseconds }
         if level >= .fifth, !entry.transactionID.isEmpty {
             (outcome.isNamedByTransaction, outcome.refundID) = (true, entry.refundID)
             outcome.revision = related.nextRevision(of: type.kind, refundID: entry.refundID)
