@@ -74,6 +74,19 @@ import Wire
         #expect(shop.world.click(late.key) == late.withoutVisitor)
     }
 
+    @Test func `A click whose row is not written yet is awaited, also in a full session`() {
+        var shop = Shop()
+        for number in 1...UInt64(Touch.limit + 1) {
+            let click = shop.click(number, google)
+            shop.world.done(.clicks([click]))
+            let id = shop.start(click, user: 1)
+            let state = shop.world.state
+            let found = state.reportableClick(
+                of: state.session(id)?.lastTouch, in: id, stored: nil, at: shop.world.time)
+            #expect(found == .pending)
+        }
+    }
+
     @Test func `Click retention spares the IDs of a start for the attribution window`() throws {
         var shop = Shop()
         let (led, alone) = (shop.click(1, google), shop.click(2, google))

@@ -63,8 +63,12 @@ extension RoutingState {
         }
         guard stored == nil else { return .withheld(.notKept) }
         let hasArrived = touch.key.isOfStartValue || seenClicks.contains(touch.key)
-        // Session retention deletes a click with the last session that it started.
-        if hasArrived, holder == nil { return .withheld(.expired) }
+        // Session retention deletes a click with the last session that it started. A touch in a
+        // session's last slot never had a holder, so its row may just not be written yet.
+        let isInFullSession = sessions[session].map {
+            $0.touches.count == Touch.limit && touch.startedAt >= $0.openedAt
+        }
+        if hasArrived, holder == nil, isInFullSession != true { return .withheld(.expired) }
         let deadline = touch.startedAt.adding(milliseconds: ReportableClick.pendingMilliseconds)
         return time < deadline ? .pending : .withheld(.noClick)
     }
