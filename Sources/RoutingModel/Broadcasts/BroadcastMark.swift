@@ -41,6 +41,13 @@ extension Session {
         set { broadcastBox = newValue == BroadcastMark() ? .none : .some(newValue) }
     }
 
+    /// Whether a broadcast has arrived since the customer last did something in a menu. Only the
+    /// ingress may ask, because the routing journal has no broadcasts.
+    package var isStepOvertaken: Bool {
+        guard menuPlace != nil, let receipt = broadcastMark.receipt else { return false }
+        return !receipt.isAnswered && place < receipt.at
+    }
+
     /// Notes a press. Returns false, and changes nothing, if it repeats the last one at once.
     package mutating func noteBroadcastPress(_ data: Text, at time: LogTime) -> Bool {
         let mark = broadcastMark

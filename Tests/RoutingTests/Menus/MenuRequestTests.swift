@@ -15,6 +15,34 @@ import Wire
         }
     }
 
+    @Test func `An answer to a broadcast is not stored as the answer to a question`() throws {
+        var shop = Self.form(endingAt: "hours")
+        let (project, user) = (shop.project, shop.chat.user)
+        shop.write()
+        shop.deliver()
+        shop.world.pass(milliseconds: 1000)
+        let segment = SegmentID(
+            shop.world.done(
+                .segments(.save(nil, in: project, by: nil, name: "All", CustomerFilter()))))
+        let content = BroadcastContent(name: "Sale", segment: segment, text: "Sale")
+        let id = BroadcastID(shop.world.done(.broadcast(.save(nil, in: project, by: nil, content))))
+        shop.world.done(.broadcast(.start(id, by: nil)))
+        shop.world.done(.broadcast(.begin(id, recipients: 1)))
+        let next = try #require(shop.world.state.broadcast(id)).progress.next
+        shop.world.done(.broadcast(.queue(id, from: next, [user])))
+        let unsubscribe = shop.data("Unsubscribe")
+
+        shop.write("I want two")
+        #expect(shop.step == "name" && shop.answers.isEmpty)
+        shop.write("Ada")
+        shop.deliver()
+        shop.reply("3", toMessageWith: unsubscribe)
+        #expect(shop.step == "number" && shop.answers == ["Ada"])
+        shop.write("42")
+        #expect(shop.session.owner == shop.ana)
+        try shop.world.checkRestart()
+    }
+
     @Test func `An old button leads to its step, in the menu and after its end`() throws {
         var shop = MenuShop()
         shop.write()

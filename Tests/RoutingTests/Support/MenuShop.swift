@@ -90,9 +90,18 @@ struct MenuShop {
         receive(.edit(message))
     }
 
-    private mutating func receive(_ content: InboundUpdate.Content) {
+    /// The customer replies to the message that has this button.
+    mutating func reply(_ text: Text, toMessageWith button: Text) {
+        var message = world.message(7, text)
+        messageID += 1
+        message.messageID = messageID
+        receive(.message(message), repliedButton: button)
+    }
+
+    private mutating func receive(_ content: InboundUpdate.Content, repliedButton: Text? = nil) {
         world.updateID += 1
         var update = InboundUpdate(project: project, updateID: world.updateID, content: content)
+        update.repliedButton = repliedButton
         update.reading = world.state.menuReading(of: update)
         world.done(.update(update))
     }

@@ -16,6 +16,16 @@ extension RoutingState {
         guard let name = settings.command(in: message) else {
             if level >= .fifth {
                 var reading = reading(ofAnswer: message, menu, in: update.project)
+                let chat = Chat(project: update.project, user: message.user)
+                if update.repliedButton != nil {
+                    // A reply to a broadcast answers no question.
+                    reading.answers = []
+                    reading.details?.textSteps = []
+                    reading.details?.isAmbiguous = false
+                } else if latest[chat].flatMap({ sessions[$0] })?.isStepOvertaken == true {
+                    // Any text would be valid, including one that is about the broadcast.
+                    reading.answers.removeAll { $0 == .text }
+                }
                 // A text that moderation withholds is for a person.
                 if message.kind == "text", update.verdict?.action != .confirm {
                     readWords(of: message, menu, in: update.project, into: &reading.details!)

@@ -119,6 +119,9 @@ final class UpdateHandler {
         if moderation.mayModerate(project), let text = inbound.content.text {
             inbound.verdict = moderation.verdict(on: text, .inbound, in: project)
         }
+        if case .message(let message) = inbound.content, message.extras.replyTo != 0 {
+            inbound.repliedButton = broadcastButton(repliedToBy: update)
+        }
         if hasMenu(project) { inbound.reading = state.menuReading(of: inbound) }
         var asksForPerson = false
         switch inbound.content {
@@ -138,7 +141,6 @@ final class UpdateHandler {
                 }
             }
             guard message.extras.replyTo != 0 else { break }
-            inbound.repliedButton = broadcastButton(repliedToBy: update)
             state.detachOvertakenPrompt(from: &inbound)
         case .edit, .blocked, .unsupported, .staff, .deletion: break
         }
