@@ -55,6 +55,10 @@ struct CustomerColumns: Sendable {
     ]
     static let allNames = Set(idNames + otherNames.flatMap(\.names))
     private static let fieldPrefix = "fields."
+    /// The targets that several columns can have.
+    private static let repeatable: [Target] = [
+        .ignore, .part(.tags), .part(.unsubscribed), .part(.subscribed),
+    ]
 
     /// The project's fields, and then those that the import adds.
     private(set) var fields: [CustomerField]
@@ -96,7 +100,7 @@ struct CustomerColumns: Sendable {
     }
 
     private func isFree(_ target: Target) -> Bool {
-        target == .ignore || target == .part(.tags) || !claims.contains(target)
+        Self.repeatable.contains(target) || !claims.contains(target)
     }
 
     // MARK: A person's mapping

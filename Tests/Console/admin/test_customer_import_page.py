@@ -67,6 +67,16 @@ def test_a_manager_imports_a_list_into_an_empty_project(office: Office) -> None:
     expect(page.get_by_role("row", name="Marta Kowalska")).to_contain_text("Kraków")
 
 
+def test_several_columns_can_unsubscribe(office: Office) -> None:
+    page = import_page(office)
+    choose(page, b"ID,Left,Complained\n1,yes,no\n2,no,yes\n3,no,no\n")
+    page.get_by_label("Import Left as").select_option("unsubscribed")
+    expect_counts(page, 3, 0, 1, 0)
+    with page.expect_request(lambda request: request.url.count("unsubscribed") == 2):
+        page.get_by_label("Import Complained as").select_option("unsubscribed")
+    expect_counts(page, 3, 0, 2, 0)
+
+
 def test_unclear_files_are_explained_in_chinese_on_a_phone(office: Office) -> None:
     page = import_page(office, width=390, height=1500, locale="zh-CN")
     choose(page, "用户ID,姓名\n584123456,李雷\n".encode("gbk"))

@@ -122,6 +122,13 @@ import Wire
         #expect(file.preview.rejected.map(\.line) == [3, 4, 7, 9, 10])
     }
 
+    @Test func `Any of several columns unsubscribes a customer`() throws {
+        let file = try read(
+            "id,Unsubscribed,Do not contact,Subscribed,Opted in\n"
+                + "1,no,yes,yes,yes\n2,no,no,yes,no\n3,no,no,yes,yes")
+        #expect(customers(file).map(\.isUnsubscribed) == [true, true, false])
+    }
+
     @Test func `An export quotes tags only where they would be misread`() {
         let cells = [
             ["VIP", "new"]: "VIP, new", [#""Hot" lead"#, #""q""#]: #""Hot" lead, "q""#,

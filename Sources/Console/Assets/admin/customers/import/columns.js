@@ -40,7 +40,7 @@ export function columnEditor(schema, changed) {
     let rows = [];
 
     function choose(number, target) {
-        const isExclusive = target !== 'ignore' && target !== 'tags';
+        const isExclusive = !['ignore', 'tags', 'unsubscribed', 'subscribed'].includes(target);
         for (const [other, taken] of mapping) {
             if (isExclusive && taken === target) mapping.set(other, 'ignore');
         }
