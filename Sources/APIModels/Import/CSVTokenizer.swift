@@ -67,7 +67,9 @@ struct CSVTokenizer: Sendable {
                 records.append(CSVReader.Record(line: recordLine, cells: cells))
             }
             (cells, recordBytes, recordLine) = ([], 0, line)
-        case (.beforeCell, Self.space), (.afterQuote, Self.space): break
+        case (.beforeCell, Self.space): break
+        // `endCell` removes it unless more words follow.
+        case (.afterQuote, Self.space): cell.append(byte)
         case (.beforeCell, Self.quote): (place, quoteLine) = (.quoted, line)
         // A stray quote has swallowed the lines up to the next quoted cell.
         case (.afterQuote, _) where quoteLine < line: throw .unclosedQuote(line: quoteLine)

@@ -39,6 +39,11 @@ import Testing
         #expect(records.map(\.line) == [2, 4])
     }
 
+    @Test func `A space after a quoted word is kept`() throws {
+        let records = try read(Array("id,name\n\"1\" ,\"Joe\" Smith".utf8))
+        #expect(records.map(\.cells) == [["1", "Joe Smith"]])
+    }
+
     @Test func `Rows are returned before the file ends`() throws {
         var reader = CSVReader { $0.first == "id" }
         let row = "1," + String(repeating: "x", count: 1000) + "\n"
