@@ -379,6 +379,17 @@ def test_a_draft_is_translated_from_the_agents_language_and_back(inbox, fake):
     expect(panel).to_contain_text("The service returned the text unchanged.")
 
 
+def test_marking_code_discards_the_translation(inbox, fake):
+    chat = german_chat(inbox, fake)
+    send(chat.page, "Use the code WELCOME")
+    expect(preview(chat.page)).to_be_visible()
+    select(chat.field, "WELCOME")
+    button(chat.page, "Monospace").click()
+    button(chat.page.locator(".composer"), "Translate").click()
+    expect(preview(chat.page)).to_be_visible()
+    assert fake.texts()[-1] == "Use the code [1]"
+
+
 def test_a_chinese_agent_replies_on_a_phone(office, fake):
     configure(office, **fake.settings("openai"))
     office.add_agent("Ana")

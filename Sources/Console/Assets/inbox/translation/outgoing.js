@@ -7,7 +7,7 @@ import { isAmong, languageOptions, readLanguages } from '../../lib/languages.js'
 import { changed, itemsOf, state, translates } from '../../state/store.js';
 import { trimmed } from '../../lib/richtext/entities.js';
 import { isTranslating, isUndetected } from './incoming.js';
-import { hasLetters, openPreview, reviewedMessage, sourceOf } from './preview.js';
+import { hasLetters, isPreviewOf, openPreview, reviewedMessage } from './preview.js';
 import {
     OFF, automaticLanguage, chooseLanguage, chosenLanguage, detectedLanguage, isDetecting,
     replyLanguage,
@@ -30,7 +30,7 @@ const wordsOf = (one) => trimmed({ text: one.draft, entities: one.draftEntities 
  */
 function settleLanguage(one) {
     const chosen = chosenLanguage(one.id);
-    const isStale = one.preview && (one.preview.source !== sourceOf(wordsOf(one))
+    const isStale = one.preview && (!isPreviewOf(one.preview, wordsOf(one))
         || (chosen && chosen !== OFF && chosen !== one.preview.language));
     if (isStale) one.preview = null;
     const shown = shownLanguages.get(one);

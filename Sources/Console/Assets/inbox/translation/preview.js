@@ -25,7 +25,7 @@ let serial = 0;
 const keys = new WeakMap();
 
 /** The text to translate. Formatting does not survive, so each link's address follows its label. */
-export function sourceOf(words) {
+function sourceOf(words) {
     let { text } = words;
     const links = words.entities.filter((each) => each.type === 'text_link');
     for (const { offset, length, url } of links.sort((a, b) => b.offset - a.offset)) {
@@ -39,6 +39,10 @@ export function sourceOf(words) {
 /** The texts that are formatted as code, which must not be translated. */
 const codeOf = ({ text, entities }) => entities.filter(({ type }) => ['code', 'pre'].includes(type))
     .map(({ offset, length }) => text.slice(offset, offset + length));
+
+/** Whether a preview was made from this formatted text. Release 0.3.0 stored no `code`. */
+export const isPreviewOf = ({ source, code = [] }, words) => source === sourceOf(words)
+    && JSON.stringify(code) === JSON.stringify(codeOf(words));
 
 /** Numbers and emoji alone need no translation. */
 export const hasLetters = ({ text }) => /\p{L}/u.test(text);
