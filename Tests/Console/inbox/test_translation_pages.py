@@ -390,6 +390,25 @@ def test_marking_code_discards_the_translation(inbox, fake):
     assert fake.texts()[-1] == "Use the code [1]"
 
 
+def test_code_stays_untranslated_in_an_edit(inbox, fake):
+    chat = german_chat(inbox, fake)
+    page, dialog = chat.page, chat.page.get_by_role("dialog")
+    chat.field.fill("Use SALE for WHOLESALE")
+    select(chat.field, "SALE")
+    button(page, "Monospace").click()
+    button(page.locator(".composer"), "Translate").click()
+    preview(page).press("Enter")
+    expect(page.locator(".message.ours:not(.pending) .delivery")).to_have_text("Sent")
+    expect(page.locator(".message.ours code")).to_have_text(["SALE"])
+    chat.field.press("ArrowUp")
+    select(dialog.locator("rich-text"), "Use")
+    page.keyboard.type("Enter")
+    button(dialog, "Translate").click()
+    button(dialog, "Save").click()
+    wait_until("the edit arrives", lambda: "Enter" in chat.received(1)[0]["text"])
+    assert fake.texts()[-1] == "Enter [1] for WHOLESALE"
+
+
 def test_a_chinese_agent_replies_on_a_phone(office, fake):
     configure(office, **fake.settings("openai"))
     office.add_agent("Ana")

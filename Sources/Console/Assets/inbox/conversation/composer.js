@@ -306,10 +306,11 @@ export function openComposer({ onSent }) {
 
 const draftOf = (id) => ({ text: talk(id).draft, entities: talk(id).draftEntities });
 
-function fitsCaption({ text, original }) {
+function fitsCaption({ text, entities, original }) {
     if (Array.from(text).length > CAPTION) return false;
     if (!original) return true;
-    const query = new URLSearchParams({ text, original: JSON.stringify(original) });
+    const query = new URLSearchParams(
+        { text, entities: JSON.stringify(entities), original: JSON.stringify(original) });
     return String(query).length <= CAPTION_QUERY;
 }
 

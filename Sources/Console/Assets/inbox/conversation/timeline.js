@@ -3,7 +3,7 @@
 import { h, set } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { clock, day } from '../../lib/format.js';
-import { joined } from '../../lib/richtext/entities.js';
+import { joined, withCodeOf } from '../../lib/richtext/entities.js';
 import { withHiding } from './hiding.js';
 import { renderItem } from './kinds.js';
 import { canDelete, canSend, isBeforeUpgrade } from './obstacles.js';
@@ -148,8 +148,8 @@ function pendingBubble({ pending, id }) {
     const edit = async () => {
         if (!await discard(id, pending)) return;
         const one = talk(id);
-        const draft = joined(
-            { text: (pending.original ?? pending).text, entities: pending.entities ?? [] },
+        const sent = { text: pending.text, entities: pending.entities ?? [] };
+        const draft = joined(pending.original ? withCodeOf(sent, pending.original.text) : sent,
             { text: one.draft, entities: one.draftEntities });
         Object.assign(one, { draft: draft.text, draftEntities: draft.entities });
         changed();

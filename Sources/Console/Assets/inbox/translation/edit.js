@@ -2,6 +2,7 @@
 
 import { h } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
+import { withCodeOf } from '../../lib/richtext/entities.js';
 import { talk, watch } from '../../state/store.js';
 import { hasLetters, openPreview, reviewedMessage } from './preview.js';
 import { replyLanguage } from './replylanguage.js';
@@ -45,7 +46,7 @@ export function editTranslation(id, current, { submit, setVerb }) {
     const unwatch = watch(() => (preview.node.isConnected ? draw() : unwatch()));
     queueMicrotask(draw);
     return {
-        node: preview.node, words: { text: current.original.text },
+        node: preview.node, words: withCodeOf(current, current.original.text),
         edited(words) {
             [holder.preview, isUntranslated, shown] = [null, !hasLetters(words), undefined];
             draw();

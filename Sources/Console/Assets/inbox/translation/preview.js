@@ -8,7 +8,7 @@ import { loadTexts, t } from '../../lib/i18n.js';
 import { languageCode, readLanguages } from '../../lib/languages.js';
 import { explain } from '../../lib/notice.js';
 import { changed, isWritable, state } from '../../state/store.js';
-import { trimmed } from '../../lib/richtext/entities.js';
+import { trimmed, withCodeOf } from '../../lib/richtext/entities.js';
 import { submitOnSendKey } from '../conversation/sendkey.js';
 import { backTranslation } from './back.js';
 import { TIMEOUT } from './incoming.js';
@@ -24,7 +24,7 @@ let serial = 0;
 /** Identifies each preview, so that its text field is kept for as long as it is shown. */
 const keys = new WeakMap();
 
-/** The text to translate. Formatting does not survive, so each link's address follows its label. */
+/** The text to translate. Links do not survive, so each one's address follows its label. */
 function sourceOf(words) {
     let { text } = words;
     const links = words.entities.filter((each) => each.type === 'text_link');
@@ -47,9 +47,9 @@ export const isPreviewOf = ({ source, code = [] }, words) => source === sourceOf
 /** Numbers and emoji alone need no translation. */
 export const hasLetters = ({ text }) => /\p{L}/u.test(text);
 
-/** The message for a preview: { text, entities, original }. */
-function messageOf({ source, sourceLanguage, text }) {
-    const sent = trimmed({ text, entities: [] });
+/** The message for a preview of `words`: { text, entities, original }. */
+function messageOf({ source, sourceLanguage, text }, words) {
+    const sent = trimmed(withCodeOf(words, text));
     const language = languageCode(sourceLanguage) ?? readLanguages()[0];
     return { ...sent, original: sent.text === source ? undefined : { text: source, language } };
 }
@@ -164,7 +164,7 @@ export function reviewedMessage(holder, id, words, language) {
         });
     }
     if (preview?.state !== 'ready') return null;
-    if (preview.text.trim()) return messageOf(preview);
+    if (preview.text.trim()) return messageOf(preview, words);
     const problem = new Problem(0, { title: t('translation.preview.empty') });
     holder.preview = { ...preview, state: 'failed', problem };
     changed();

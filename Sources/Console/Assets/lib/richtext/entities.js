@@ -44,6 +44,24 @@ export function styled(value, range, style) {
     return { text, entities: merged([...entities, placed(style, ...range)]) };
 }
 
+/** Formats another version of a text, such as its translation, where it has the same code. */
+export function withCodeOf({ text: source, entities = [] }, text) {
+    const splitsWord = (at) => at > 0 && /^[\p{LC}\p{Nd}]{2}$/u.test(text.slice(at - 1, at + 1));
+    let value = { text, entities: [] };
+    const spans = entities.filter(({ type }) => MONOSPACE.includes(type));
+    // A block replaces the shorter code that it contains.
+    for (const span of spans.sort((a, b) => a.length - b.length)) {
+        const code = source.slice(span.offset, endOf(span)).trim();
+        let start = code ? text.indexOf(code) : -1;
+        while (start >= 0 && value.entities.length < ENTITY_LIMIT) {
+            const range = [start, start + code.length];
+            if (!range.some(splitsWord)) value = styled(value, range, span);
+            start = text.indexOf(code, range[1]);
+        }
+    }
+    return value;
+}
+
 /** The entities that text typed over a range inherits. A style continues at its end; a link not. */
 export function inherited({ entities }, [start, end]) {
     return entities.filter((each) => {
