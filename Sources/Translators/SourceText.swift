@@ -9,15 +9,18 @@ package struct SourceText: Sendable {
 
     package init(_ text: Text, keeping kept: [Text] = []) { (self.text, self.kept) = (text, kept) }
 
-    /// A formatted text, whose code is kept.
+    /// A formatted text, whose code is kept. If it has no other words, it may be prose in
+    /// monospace, so only single ASCII words are kept.
     package init(_ text: Text, entities: [TextEntity]) {
         let code = entities.filter { $0.kind == .code || $0.kind == .pre }
         let units = code.isEmpty ? [] : Array(text.string.utf16)
-        self.init(
-            text,
-            keeping: code.map {
-                let span = units.dropFirst(Int($0.offset)).prefix(Int($0.length))
-                return Text(String(decoding: span, as: UTF16.self))
-            })
+        var phrases = code.map { entity -> Text in
+            let span = units.dropFirst(Int(entity.offset)).prefix(Int(entity.length))
+            return Text(String(decoding: span, as: UTF16.self))
+        }
+        if !phrases.isEmpty, !MaskedText(text, keeping: phrases).hasWords {
+            phrases.removeAll { phrase in phrase.utf8.contains { $0 <= 0x20 || $0 >= 0x80 } }
+        }
+        self.init(text, keeping: phrases)
     }
 }

@@ -66,6 +66,14 @@ import Wire
         #expect(SourceText("👍 Use SALE", entities: entities).kept == ["SALE", ""])
     }
 
+    @Test func translatesProseThatIsAllMonospace() {
+        let entities = [TextEntity(.pre, 0, 6)]
+        #expect(Translator.needsTranslation(SourceText("No va.", entities: entities)))
+        #expect(Translator.needsTranslation(SourceText("我的订单在哪", entities: entities)))
+        #expect(!Translator.needsTranslation(SourceText("SUMMER", entities: entities)))
+        #expect(SourceText("git rm falla", entities: entities).kept == ["git rm"])
+    }
+
     @Test func findsLiteralsBetweenChineseWords() {
         let masked = MaskedText(Text("请转500元到\(Self.tron)或看https://a.example/x谢谢"))
         #expect(masked.plain == "请转[1]元到[2]或看[3]谢谢")
