@@ -86,6 +86,9 @@ extension Workload {
             case (.edit, nil): .edit(message)
             case (.write, nil): .message(message)
             }
+        if post.act == .delete, view?.state.deletesAnswer([post.messageID], to: customer) == true {
+            try submit(.chat(.note(customer, .answerDeleted, updateID: post.updateID)))
+        }
         if cluster.faults.ingressBug == .dropsMessages, post.updateID.isMultiple(of: 10) {
             content = .unsupported(kind: "message")
         }

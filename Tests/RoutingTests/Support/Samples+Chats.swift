@@ -26,6 +26,7 @@ extension Samples {
             .note(customer, .topicName("t"), updateID: 3),
             .note(customer, .topic(.closed), updateID: 3),
             .note(customer, .paused(true), updateID: 0),
+            .note(customer, .answerDeleted, updateID: 3),
             .decide(chat, by: agent, .approve(options)),
             .decide(chat, by: agent, .configure(ChatOptions())),
             .decide(chat, by: agent, .decline), .decide(chat, by: agent, .forget),
