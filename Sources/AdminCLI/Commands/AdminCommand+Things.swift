@@ -144,14 +144,17 @@ extension AdminCommand {
         let agent = try find(login, in: "/api/v1/agents", by: ["login"])
         let (password, isMade) = try newPassword()
         var body: [JSONValue.Member] = [.init("password", .text(Text(password)))]
-        if let current = client.password,
-            try client.hasSentCode || client.get("/api/v1/me")["sso"] != nil
-        {
+        // Earlier releases lack this route, and have no company sign-in.
+        let methods = try? client.get("/api/v1/sign-in/methods")
+        if let current = client.password, client.hasSentCode || methods?["sso"]?.isNull == false {
             body.append(.init("currentPassword", .text(Text(current))))
         }
         let changed = try client.send(
             .put, "/api/v1/agents/\(agent["id"]?.string ?? "")", .object(body))
         tellPassword("password of \(login) changed", isMade ? password : nil, changed)
+        if methods?["passwords"] == false {
+            Terminal.complain("passwords are off, so only emergency administrators can use one")
+        }
     }
 
     /// The password in the file that an option names, or a new one.

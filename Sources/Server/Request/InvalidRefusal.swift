@@ -113,8 +113,8 @@ enum InvalidRefusal {
             hint: "Make another account an administrator first."),
         "the last emergency administrator": Problem(
             409, "last_emergency_admin", "Last emergency administrator",
-            detail: "While passwords are off, the last emergency administrator cannot be demoted "
-                + "or archived.",
+            detail: "While passwords are off, the last emergency administrator cannot be demoted, "
+                + "archived or left without a password.",
             hint: "Name another one in the company sign-in settings first."),
         "emergencyAdmins": .invalidField(
             "emergencyAdmins", .reference,

@@ -38,6 +38,7 @@ def test_administrators_cannot_lock_themselves_out(own):
     wei.put(f"{API}/sso", {"passwords": False, "emergencyAdmins": [chief.id]})
     path = f"/agents/{chief.id}"
     assert {outcome(wei, "POST", f"{path}/archive"), outcome(wei, "PUT", path, {"isAdmin": False}),
+            outcome(wei, "POST", f"{path}/invitation"),
             outcome(wei, "PUT", path, {"isActive": False})} == {"last_emergency_admin"}
 
 

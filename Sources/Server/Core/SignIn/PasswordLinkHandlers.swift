@@ -31,6 +31,8 @@ struct PasswordLinkHandlers: Handlers {
         var hasTwoFactor: Bool?
         /// Whether the account may not use a password; absent unless true.
         var ssoOnly: Bool?
+        /// Whether the account must choose a password; absent unless true.
+        var passwordOnly: Bool?
     }
     private struct Redemption: Decodable {
         var token: String
@@ -58,6 +60,11 @@ struct PasswordLinkHandlers: Handlers {
         guard agent.isActive else {
             throw .invalid(
                 "The account is deactivated.", .state, hint: "Activate the account first.")
+        }
+        let sso = state.ssoSettings
+        let withPassword = sso.emergencyAdmins.filter { state.agent($0)?.hasChosenPassword == true }
+        guard sso.allowsPasswords || withPassword != [id] else {
+            throw call.problem(SSOCommand.lastEmergencyAdmin)
         }
         var change = AgentChange()
         change.passwordHash = Text(configuration.limits.scrypt.decoy(isProvisional: true))
@@ -107,9 +114,13 @@ struct PasswordLinkHandlers: Handlers {
         withLink(try exchange.body(Check.self).token, exchange) { link in
             let login = link.account?.login ?? PasswordLink.defaultLogin
             let factor = link.account.flatMap { state.twoFactor(of: $0.id) }
+            let isForEmergencies = state.ssoSettings.emergencyAdmins.contains {
+                $0 == link.account?.id
+            }
             let view = Checked(
                 login: login.string, name: (link.account?.name ?? login).string,
-                hasTwoFactor: factor == nil ? nil : true, ssoOnly: isSSOOnly(link) ? true : nil)
+                hasTwoFactor: factor == nil ? nil : true, ssoOnly: isSSOOnly(link) ? true : nil,
+                passwordOnly: isForEmergencies ? true : nil)
             context.send(.json(view), to: exchange)
         }
     }

@@ -13,7 +13,7 @@ extension Problem {
                 Problem(
                     502, "sso_unreachable", "Sign-in provider unreachable", detail: detail,
                     hint: "Try again in a few minutes. A provider in a private network needs the "
-                        + "node setting sso.allowPrivate.")
+                        + "node setting sso.allowPrivate, and one with a private CA hooks.caFile.")
             case .misconfigured:
                 Problem(
                     502, "sso_misconfigured", "Company sign-in is not set up correctly",
@@ -93,8 +93,8 @@ extension Problem {
     }
 
     private static let linkingHint =
-        "Sign in with your password and link your company account on the Account page, or ask an "
-        + "administrator for an invitation."
+        "Ask an administrator for an invitation, and to restore your account if it is archived. If "
+        + "you can sign in with a password, link your company account on the Account page."
 }
 
 extension Claims {

@@ -43,7 +43,9 @@ struct SSOSignInHandlers: Handlers {
 
     private func showMethods(_ exchange: Exchange) {
         let settings = state.ssoSettings
-        let button = settings.provider.map { _ in Methods.Button(name: settings.name.string) }
+        // A rehearsal cannot reach the provider.
+        let provider = loop.isIsolated ? nil : settings.provider
+        let button = provider.map { _ in Methods.Button(name: settings.name.string) }
         context.send(.json(Methods(sso: button, passwords: settings.allowsPasswords)), to: exchange)
     }
 
