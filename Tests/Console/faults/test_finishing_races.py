@@ -64,6 +64,34 @@ def test_no_other_session_opens_while_the_agent_types(office):
     expect(reply_box(page)).to_have_js_property("value", "For the second")
 
 
+def test_a_late_claim_leaves_the_focus_in_a_note_or_a_search(office):
+    office.add_agent("Ana", newPerMinute=0)
+    page = office.desk_of("Ana")
+    page.get_by_role("switch", name="Available").click()
+    expect(page.locator(".belief")).not_to_have_attribute("data-seen", "receiving")
+    note, search = page.get_by_label("About this session"), page.get_by_role("searchbox")
+    for verb, width, key, field in [
+            ("claim", 1440, "Alt+n", note), ("reply", 1440, "Alt+n", note),
+            ("claim", 1000, "Alt+n", note), ("claim", 1440, "Alt+s", search)]:
+        page.set_viewport_size({"width": width, "height": 900})
+        name = f"Marta {verb} {width} {key}"
+        session = office.session_of(office.customer_writes(name, "Hello"))["id"]
+        page.evaluate("location.hash = '#/waiting'")
+        read_session(page, name)
+        let_go = hold(page, f"**/{session}/{verb}")
+        with page.expect_request(f"**/{verb}"):
+            if verb == "reply":
+                send(page, "One moment")
+            else:
+                page.keyboard.press("Alt+c")
+        page.keyboard.press(key)
+        page.keyboard.type("owes ")
+        let_go()
+        expect(page.locator(".backlink")).to_have_attribute("href", "#/mine")
+        page.keyboard.type("money")
+        expect(field).to_have_value("owes money")
+
+
 def test_no_other_session_opens_once_the_address_has_changed(office):
     page = TwoSessions(office).page
     let_go = hold(page, "**/complete")

@@ -46,13 +46,14 @@ export function openDesk(main) {
     let rest = null;
     /** Set while the composer or the note field is to get the focus. See `writeAt`. */
     let writing = null;
+    let shownID = null;
     let isClosed = false;
     root.dataset.panel = choice('panel');
     main.replaceChildren(root);
 
     function addRest([{ openConversation }, { openPanel }, { act }]) {
         if (isClosed) return;
-        rest = { talk: openConversation({ togglePanel }), panel: openPanel(drawRest), act };
+        rest = { talk: openConversation(commands), panel: openPanel(drawRest), act };
         rest.panel.onClose(() => { root.dataset.drawer = 'no'; });
         placeholder.replaceWith(rest.talk.node, rest.panel.node);
         rest.talk.routed();
@@ -113,7 +114,10 @@ export function openDesk(main) {
     function routed() {
         const { id } = state.route;
         root.dataset.open = id ? 'yes' : 'no';
-        root.dataset.drawer = 'no';
+        // A claim moves the open session to another list, perhaps in the middle of a note.
+        if (!id || id !== shownID) root.dataset.drawer = 'no';
+        else if (writing?.isNote) writing.address = location.hash;
+        shownID = id;
         list.routed();
         rest?.talk.routed();
         drawRest();

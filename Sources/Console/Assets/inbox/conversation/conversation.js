@@ -49,7 +49,7 @@ addEventListener('shownewest', () => current?.jump());
 document.addEventListener('visibilitychange', () => current?.look({ isSideEffect: true }));
 
 /** Builds the conversation; gives { node, draw, routed, focusComposer }. */
-export function openConversation({ togglePanel }) {
+export function openConversation({ togglePanel, isAwaitingNote }) {
     const head = h('header.head');
     const older = h('button.quiet.older', {
         type: 'button', onclick: () => further(state.route.id),
@@ -123,8 +123,12 @@ export function openConversation({ togglePanel }) {
         composer.focus();
     }
 
-    /** Focuses the composer, except on touch screens, where that would raise the keyboard. */
-    function invite() {
+    /**
+     * Focuses the composer, except on touch screens, where that would raise the keyboard. Other
+     * `fields` keep the focus, or the rest of a note or a search would go to the customer.
+     */
+    function invite(fields = 'input, textarea') {
+        if (document.activeElement.matches(fields) || isAwaitingNote()) return;
         if (!matchMedia('(pointer: coarse)').matches) composer.focus();
     }
 
@@ -258,7 +262,10 @@ export function openConversation({ togglePanel }) {
             const ordinal = takeLinkedItem();
             if (ordinal) position.want({ id: shownID, ordinal });
             draw();
-            if (shownID && isMoved && !document.activeElement.matches('input')) invite();
+            if (!shownID) return;
+            // The note field belongs to the previous session.
+            if (isOther) invite('input');
+            else if (isMoved) invite();
         },
     };
 }
