@@ -92,6 +92,25 @@ def test_a_late_claim_leaves_the_focus_in_a_note_or_a_search(office):
         expect(field).to_have_value("owes money")
 
 
+def test_no_other_session_opens_under_a_note_or_the_file_picker(office):
+    desk = TwoSessions(office)
+    page = desk.page
+    for way in desk.cases("key", "click", "picker"):
+        let_go = hold(page, "**/complete")
+        with page.expect_request("**/complete"):
+            page.keyboard.press("Alt+e")
+        if way == "key":
+            page.keyboard.press("Alt+n")
+        elif way == "click":
+            page.get_by_label("About this session").click()
+        else:
+            with page.expect_file_chooser():
+                button(page, "Attach files").click()
+        let_go()
+        expect(notices(page, "Completed: First One")).to_be_visible()
+        assert page.evaluate("location.hash") == f"#/mine/{desk.session()['id']}"
+
+
 def test_no_other_session_opens_once_the_address_has_changed(office):
     page = TwoSessions(office).page
     let_go = hold(page, "**/complete")

@@ -12,6 +12,7 @@ import { whenUnrelayed } from '../state/guest.js';
 import { reloadPage } from '../state/move.js';
 import { session, state, watch } from '../state/store.js';
 import { choice, choose } from '../lib/theme.js';
+import { countInput } from '../state/unsent.js';
 
 let loading = null;
 
@@ -95,6 +96,7 @@ export function openDesk(main) {
     }
 
     function writeNote() {
+        countInput();
         if (root.dataset[hasDrawer() ? 'drawer' : 'panel'] !== 'yes') togglePanel();
         // While the panel loads, the note's first letters must not go into the reply.
         document.activeElement.blur();

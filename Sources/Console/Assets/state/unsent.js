@@ -25,9 +25,17 @@ addEventListener('compositionend', () => { composing = null; }, true);
 /** Counts the edits in all fields of the page. */
 let inputs = 0;
 
-for (const type of ['beforeinput', 'input', 'compositionstart']) {
-    addEventListener(type, () => { inputs += 1; }, true);
+/** Going to the note field or the file picker counts too, because input is about to follow. */
+export function countInput() {
+    inputs += 1;
 }
+
+for (const type of ['beforeinput', 'input', 'compositionstart']) {
+    addEventListener(type, countInput, true);
+}
+addEventListener('click', ({ target }) => {
+    if (target.matches?.('input, textarea')) countInput();
+}, true);
 
 /**
  * Returns a function that tells whether the agent has typed in any field since this call. Opening
