@@ -214,3 +214,19 @@ def test_what_one_agent_asked_for_is_not_shown_to_the_next(desk, office, session
         route.fulfill(response=response)
     expect(desk.locator(".belief")).to_have_text("Online")
     expect(desk.locator(".session")).to_have_count(0)
+
+
+def test_a_late_moderation_question_does_not_interrupt_another_reply(office, desk):
+    office.admin.put(f"/api/v1/projects/{office.project}/moderation", {"rules": [
+        {"text": "refund", "match": "word", "direction": "out", "action": "confirm"}]})
+    let_go = hold(desk, "**/reply")
+    with desk.expect_request("**/reply"):
+        send(desk, "Your refund")
+    open_session(desk, "Second One")
+    let_go()
+    expect(desk.locator(".notice", has_text="not sent")).to_contain_text("First One")
+    expect(reply_box(desk)).to_be_focused()
+    open_session(desk, "First One")
+    expect(reply_box(desk)).to_have_js_property("value", "Your refund")
+    reply_box(desk).press("Enter")
+    expect(desk.get_by_role("dialog", name="Send this message?")).to_be_visible()

@@ -132,7 +132,7 @@ export function openComposer({ onSent }) {
         redraft(to, EMPTY);
         let { problem, isCaptionSent } = await afterReplies(to)
             .then(() => attachments.send(to, message), (failure) => ({ problem: failure }));
-        if (problem?.code === 'confirm_text' && await isSureOf(problem)) {
+        if (problem?.code === 'confirm_text' && await isSureOf(to, problem)) {
             ({ problem, isCaptionSent } = await attachments.send(to, message, true));
         }
         sending.delete(to);
@@ -195,6 +195,7 @@ export function openComposer({ onSent }) {
             takeOff(to, problem);
             talk(to).replyTo ??= replyTo;
             restore(to, draft);
+            if (to !== state.route.id) alert(problem, t('composer.notSent'));
             return;
         }
         if (!problem) follow(to);

@@ -17,8 +17,11 @@ export function ruleWarning(problem) {
     return t('composer.rule.text', { rule: ruleName(problem.body.moderation?.rule) });
 }
 
-/** Asks whether to send a text that matches a moderation rule. */
-export const isSureOf = (problem) => ask(
+/**
+ * Asks whether to send a text that matches a moderation rule, if its session is still open. In
+ * another conversation, the question would seem to be about the reply that is being typed there.
+ */
+export const isSureOf = async (id, problem) => id === state.route.id && ask(
     t('composer.rule.title'), ruleWarning(problem), t('composer.rule.send'));
 
 /**
@@ -58,7 +61,7 @@ async function reply(id, text, { key: oldKey, ...more } = {}) {
 /** Sends a reply; returns the final problem, or null. */
 export async function answer(id, text, more) {
     const problem = await reply(id, text, more);
-    if (problem?.code !== 'confirm_text' || !await isSureOf(problem)) return problem;
+    if (problem?.code !== 'confirm_text' || !await isSureOf(id, problem)) return problem;
     takeOff(id, problem);
     return reply(id, text, { ...more, key: undefined, confirm: true });
 }
