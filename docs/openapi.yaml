@@ -142,6 +142,9 @@ paths:
                   ssoOnly:
                     type: boolean
                     description: Present and true if the account may not use a password. Use `POST /api/v1/sign-in/sso`.
+                  passwordOnly:
+                    type: boolean
+                    description: Present and true for an emergency administrator, who must choose a password.
         '400': {$ref: '#/components/responses/Malformed'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '410': {$ref: '#/components/responses/InvalidLink'}
@@ -6767,7 +6770,8 @@ paths:
       description: >-
         Returns a link with which the agent chooses a password. The link works once and expires after 7 days. The
         agent's current password, sign-ins and earlier links end at once. The account must be active and must not be
-        the caller's own. Requires an administrator and feature level 2.
+        the caller's own. Requires an administrator and feature level 2. While passwords are off, fails with 409
+        `last_emergency_admin` for the last emergency administrator who has a password.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}

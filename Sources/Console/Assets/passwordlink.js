@@ -30,7 +30,8 @@ export async function openPasswordLink(page) {
     const kind = name.toLowerCase();
     try {
         const { data } = await post('/sign-in/link/check', { token });
-        showForm(page, kind, token, data, kind === 'invite' && await companySignIn());
+        const mayLink = kind === 'invite' && !data.passwordOnly;
+        showForm(page, kind, token, data, mayLink && await companySignIn());
     } catch (problem) {
         if (problem.code === 'invalid_link') showInvalid(page, kind);
         else {

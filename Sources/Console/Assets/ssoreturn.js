@@ -4,6 +4,7 @@ import { post } from './lib/api.js';
 import { h } from './lib/dom.js';
 import { t } from './lib/i18n.js';
 import { restoreReferrer } from './lib/luggage.js';
+import { credentials, nodeURL } from './lib/node.js';
 import { explain, tell } from './lib/notice.js';
 import { keep, take, withAdvice } from './lib/sso.js';
 
@@ -12,6 +13,11 @@ const RETRY_FOR = 20_000;
 const RETRY_PAUSE = 1_000;
 
 const isTemporary = (problem) => problem.status === 503 || problem.isUncertain;
+
+/** Bypasses lib/api.js, which would report a 401 as the end of a sign-in. */
+const isSignedIn = () => fetch(nodeURL('/api/v1/me'),
+    { cache: 'no-store', headers: credentials(), signal: AbortSignal.timeout(RETRY_FOR) })
+    .then(({ ok }) => ok, () => false);
 
 async function finish(query) {
     const value = (name) => query.get(name) ?? undefined;
@@ -56,7 +62,12 @@ export function openReturn(page, query, open) {
         goTo(purpose === 'invitation' ? '' : address ?? returnTo);
     }
 
-    function refused(problem) {
+    async function refused(problem) {
+        // After the browser's Back button, the provider repeats an attempt that has succeeded.
+        if (purpose === 'signIn' && problem.code === 'sso_expired' && await isSignedIn()) {
+            goTo(address);
+            return;
+        }
         if (purpose === 'test' && !isTemporary(problem)) {
             keep('outcome', { refusal: { status: problem.status, body: problem.body } });
             goTo(address);

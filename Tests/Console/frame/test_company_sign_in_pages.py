@@ -76,6 +76,7 @@ def test_an_administrator_tests_the_provider_and_turns_it_on(office, provider):
     page.get_by_role("link", name="Agents").click()
     page.get_by_role("link", name="Set up company sign-in").click()
     expect(page.get_by_label("Redirect URI", exact=True)).to_have_value(provider.redirect_uris[0])
+    expect(page.get_by_label("Client secret")).to_have_attribute("placeholder", "")
     page.get_by_label("Issuer URL").fill(provider.issuer)
     page.get_by_label("Client ID").fill(provider.client_id)
     page.get_by_label("Client secret").fill("mistyped")
@@ -247,3 +248,105 @@ def test_a_draft_from_another_node_survives_a_sign_in_during_an_election(new_off
     assert page.url == f"{office.cluster[2].url}/"
     expect(box).to_have_text("Half a sentence")
     expect(page).to_have_url(address)
+
+
+def fail_as_unreachable(page, path):
+    page.route(f"**{API}{path}", lambda route: route.fulfill(
+        status=502, json={"code": "sso_unreachable", "detail": "Connection refused."}))
+
+
+def test_another_issuer_keeps_only_edited_settings(office, provider):
+    admin = register(office.cluster, provider)
+    admin.put(f"{API}/sso", {"proof": admin.test_provider(parameters="prompt=login")["proof"]})
+    page = office.desk_of_admin(at="#/admin/sso")
+    press(page, "Edit and test")
+    issuer, scopes, parameters = map(page.get_by_label, ["Issuer URL", "Scopes", "parameters"])
+    issuer.fill(f"{provider.issuer}/other")
+    expect(scopes).to_have_value("")
+    expect(parameters).to_have_value("")
+    scopes.fill("openid groups")
+    issuer.fill(provider.issuer)
+    expect(scopes).to_have_value("openid groups")
+    expect(parameters).to_have_value("prompt=login")
+
+
+def test_only_the_test_shows_why_the_provider_is_unreachable(office, provider):
+    set_up(office.cluster, provider)
+    page = office.desk_of_admin(at="#/admin/sso")
+    fail_as_unreachable(page, "/sso/test")
+    press(page, "Edit and test", "Test sign-in")
+    expect(page.get_by_text("Connection refused")).to_contain_text("hooks.caFile")
+    page = office.page(locale="zh-CN")
+    fail_as_unreachable(page, "/sign-in/sso")
+    press(page, "使用 Acme 登录")
+    expect(page.locator("#said")).to_have_text(re.compile("^无法连接身份提供方。 请几分钟后重试"))
+
+
+def test_a_repeated_return_opens_the_console_only_if_signed_in(office, provider):
+    set_up(office.cluster, provider)
+    add_linked_ana(office, provider)
+    page = office.page(at="#/sso?state=old&code=old")
+    expect(page.get_by_role("heading", name="This attempt has expired")).to_be_visible()
+    press(page, "Back to sign-in", BUTTON, "ana")
+    expect(page.locator(".belief")).to_be_visible()
+    page.go_back()
+    press(page, "ana")
+    expect(page.locator(".belief")).to_be_visible()
+
+
+def test_created_and_refused_accounts_on_a_phone(office, provider):
+    ida, login = office.add_agent("Ida", isAdmin=True), "roberta.kowalska@acme.example"
+    set_up(office.cluster, provider, emergencyAdmins=[ida], claim="groups", rules=[
+        {"value": "support", "project": office.project, "permissions": ["reply"]}])
+    people = [provider.add(each, groups=["support"]) for each in ("ida", "roberta", "namesake")]
+    for person in people[1:]:
+        person.claims.update(name="Roberta", preferred_username=login, email=login)
+    Browser(provider, office.url, office.admin.seen, office.api_of("Ida").cookie).link(
+        people[0], f"{office.agents['Ida']}-password")
+    Browser(provider, office.url).enter(people[1])
+    page = office.page()
+    press(page, BUTTON, "namesake")
+    expect(page.get_by_text(re.compile("^Ask an administrator to restore your"))).to_be_visible()
+
+    for person in people:
+        person.is_enabled = False
+    office.cluster.advance(360)
+    wait_until("both refusals", lambda: [
+        line["act"] for line in office.admin.get(f"{API}/audit")["items"]
+    ].count("suspendedAgent") == 2)
+    page = office.desk_of_admin(at="#/admin/agents?status=suspended", **PHONE)
+    expect(page.get_by_text("Company account linked")).to_be_visible()
+    assert page.get_by_text(login).bounding_box()["height"] < 25
+    check(page, "agents-phone")
+    page.goto(f"{office.url}/#/admin/audit")
+    expect(page.get_by_text("Created an account for Roberta")).to_be_visible()
+    expect(page.get_by_text("Changed company sign-in for Ida")).to_be_visible()
+    expect(page.get_by_text("Suspended Roberta")).to_be_visible()
+    expect(page.get_by_text("Signed out Ida")).to_contain_text("archive the account by hand")
+
+
+def test_an_invited_emergency_administrator_needs_a_password(office, provider):
+    ida = office.add_agent("Ida", isAdmin=True)
+    admin = set_up(office.cluster, provider, emergencyAdmins=[ida])
+    link = admin.post(f"{API}/agents/{ida}/invitation", {})["url"]
+    page = office.desk_of_admin(at="#/admin/sso")
+    press(page.get_by_role("form", name="Sign-in page"), "Save")
+    expect(page.get_by_text("Ida has a pending invitation")).to_be_visible()
+    page = office.blank_page()
+    page.route("**/sign-in/link/check", lambda route: route.fulfill(
+        json={"login": "ida", "name": "Ida", "passwordOnly": True}))
+    page.goto(link)
+    expect(page.locator("[type=password]")).to_have_count(2)
+    expect(page.get_by_role("button", name=BUTTON)).to_have_count(0)
+
+
+def test_an_invitation_asks_for_a_missing_code(office, provider):
+    admin = set_up(office.cluster, provider)
+    agent, ana = office.add_agent("Ana"), office.api_of("Ana")
+    secret = ana.post(f"{API}/me/two-factor/secret", {})["secret"]
+    ana.post(f"{API}/me/two-factor", {"secret": secret, "code": code_at(secret, current_step()),
+                                      "password": f"{office.agents['Ana']}-password"})
+    link = admin.post(f"{API}/agents/{agent}/invitation", {})["url"]
+    page = office.page(at=link[link.index("#"):])
+    press(page, BUTTON)
+    expect(page.get_by_text("Two-factor code required. Enter a code from")).to_be_visible()

@@ -158,7 +158,7 @@ function row(view, { onEdit, onMore }) {
     const login = view.isAdmin ? t('agents.adminLogin', { login: view.login }) : view.login;
     return h('tr',
         h('td', h('div.agents-who', face(name, view.id), h('div', name, h('p.hint', login),
-            view.hasTwoFactor && twoFactorMark(), view.sso && companyMark(view.sso),
+            view.hasTwoFactor && twoFactorMark(), view.sso && companyMark(view.sso, view.login),
             view.isAdmin && view.isTokenManaged && h('p.hint', t('agents.tokenManaged'))))),
         h('td', pill(...view.status)),
         h('td.agents-wide', view.projects || h('span.hint', t('agents.noProject'))),

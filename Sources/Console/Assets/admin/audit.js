@@ -46,6 +46,14 @@ export async function openAudit(page) {
     await entries.reload();
 }
 
+/** Says what happened. Two acts of company sign-in have outcomes that only their changes show. */
+function summary(act, changes, values) {
+    const changed = (name) => changes.some((change) => change.field === name);
+    if (act === 'suspendedAgent' && !changed('isActive')) return t('audit.ssoSignedOut', values);
+    if (act === 'changedSSOAccount' && changed('login')) return t('audit.ssoCreated', values);
+    return textOr(`audit.act.${act}`, `${act} ${values.name}`, values);
+}
+
 function row({ at, actor, token, act, subject, changes, more }, names) {
     const name = labelled(subject);
     const list = changeList({ act, changes, more }, names);
@@ -53,7 +61,7 @@ function row({ at, actor, token, act, subject, changes, more }, names) {
         h('time.recordtime', { datetime: at }, zoned(at)),
         [actor ? labelled(actor) : t('audit.system'),
             token && h('p.hint', t('audit.viaToken', { name: token.name }))],
-        textOr(`audit.act.${act}`, `${act} ${name}`, { ...subject, name }),
+        summary(act, changes, { ...subject, name }),
         changes.length <= SHOWN_FIELDS ? list
             : h('details', h('summary', t('audit.fields', { count: changes.length + more })), list),
     ];

@@ -39,9 +39,13 @@ export async function visitProvider(purpose, body = {}) {
     location.assign(data.url);
 }
 
-/** A problem with a hint for the person who is signing in. */
-export const withAdvice = (problem) => Object.assign(problem,
-    { hint: textOr(`sso.advice.${problem.code}`, problem.hint) });
+/** A problem with advice for the person who is signing in, in place of the technical detail. */
+export function withAdvice(problem) {
+    const hint = textOr(`sso.advice.${problem.code}`, '');
+    if (!hint) return problem;
+    const namesRightAddress = problem.code === 'sso_wrong_address';
+    return Object.assign(problem, namesRightAddress ? { hint } : { hint, detail: '' });
+}
 
 /** The label of the sign-in button. */
 export const buttonLabel = (name) => (name ? t('sso.signInWith', { name }) : t('sso.signIn'));

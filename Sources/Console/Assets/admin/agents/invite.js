@@ -3,7 +3,7 @@
 import {
     AGENT_PERMISSIONS, createAgent, isLocal, issueLink, setMember,
 } from './accounts.js';
-import { arePasswordsOff } from '../sso/agents.js';
+import { arePasswordsOff, mayLinkByInvitation } from '../sso/agents.js';
 import { field, formDialog, secretDialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { full } from '../../lib/format.js';
@@ -21,7 +21,7 @@ export async function showNewLink(agent) {
     try {
         const { url, expires } = await issueLink(agent);
         secretDialog(t('agents.link.title', { name: agent.name }), [
-            t(state.me.sso ? 'agents.sso.linkText' : 'agents.link.text',
+            t(mayLinkByInvitation(agent) ? 'agents.sso.linkText' : 'agents.link.text',
                 { name: agent.name, expires: full(expires) }),
             isLocal(url) && h('span.agents-local', t('agents.link.local')),
         ], t('agents.link.label'), url);

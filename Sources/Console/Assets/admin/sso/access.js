@@ -44,12 +44,19 @@ function objection(emergencyAdmins) {
     return keepsAccess ? '' : t('ssoSetup.wouldLockOut');
 }
 
-/** Asks before a change that takes passwords away. */
+/** Checks the emergency administrators, and asks before a change that takes passwords away. */
 async function approvePasswords(before, { passwords, emergencyAdmins }, said) {
+    const agents = await listAll('/agents');
+    const invited = agents.find((each) => (
+        emergencyAdmins.includes(each.id) && !each.hasChosenPassword));
+    if (invited) {
+        said.textContent = t('ssoSetup.emergencyInvited', { name: invited.name });
+        return false;
+    }
     if (passwords) return true;
     said.textContent = objection(emergencyAdmins);
     if (said.textContent) return false;
-    const losing = (await listAll('/agents')).filter(({ id, isActive }) => isActive
+    const losing = agents.filter(({ id, isActive }) => isActive
         && !emergencyAdmins.includes(id)
         && (before.passwords || before.emergencyAdmins.includes(id)));
     if (!before.passwords && !losing.length) return true;

@@ -17,10 +17,16 @@ let settings = null;
 export const arePasswordsOff = () => Boolean(state.me.sso)
     && !(state.me.sso.mayUsePassword && settings?.passwords !== false);
 
-/** Marks a linked account. */
-export function companyMark({ label, subject, status }) {
+/** Whether an account's invitation offers company sign-in. */
+export const mayLinkByInvitation = ({ id }) => Boolean(state.me.sso)
+    && !settings?.emergencyAdmins.includes(id);
+
+/** Marks a linked account, without repeating its login. */
+export function companyMark({ label, subject, status }, login) {
+    const person = label || subject;
     return [
-        h('p.hint', t('agents.sso.mark', { label: label || subject })),
+        h('p.hint', person.toLowerCase() === login.toLowerCase()
+            ? t('agents.sso.linked') : t('agents.sso.mark', { label: person })),
         status === 'unchecked' && h('p.hint', t('agents.sso.unchecked')),
         status === 'suspended' && h('p.hint', t('agents.sso.suspended')),
     ];

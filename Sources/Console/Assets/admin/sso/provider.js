@@ -34,6 +34,19 @@ function redirectRow(value) {
         h('button', { type: 'button', onclick: () => copy(text) }, icon('copy'), t('common.copy')));
 }
 
+/** Empties the saved provider's scopes and parameters for another issuer, unless edited. */
+function tieToIssuer(inputs, provider) {
+    const isSameIssuer = () => inputs.issuer.value.trim() === provider.issuer;
+    for (const name of ['scopes', 'parameters']) {
+        const inherited = () => (isSameIssuer() ? provider[name] ?? '' : '');
+        let isEdited = inputs[name].value !== inherited();
+        inputs[name].addEventListener('input', () => { isEdited = true; });
+        inputs.issuer.addEventListener('input', () => {
+            if (!isEdited) inputs[name].value = inherited();
+        });
+    }
+}
+
 /** The form. `typed` and `refusal` are the fields and the failure of the last test, if any. */
 export function providerForm({ settings, reload }, typed, refusal) {
     const { provider, redirectUris } = settings;
@@ -41,6 +54,7 @@ export function providerForm({ settings, reload }, typed, refusal) {
         [name, literalInput({ value: (typed ?? provider)?.[name] ?? '' })])));
     Object.assign(inputs.issuer, { required: true, type: 'url' });
     inputs.clientId.required = true;
+    if (provider) tieToIssuer(inputs, provider);
     const secret = h('input', { type: 'password', autocomplete: 'new-password' });
     const values = () => Object.fromEntries(
         PUBLIC_FIELDS.map((name) => [name, inputs[name].value.trim() || undefined]));
@@ -49,7 +63,7 @@ export function providerForm({ settings, reload }, typed, refusal) {
         explain(withAdvice(new Problem(refusal.status, refusal.body))));
 
     function drawSecret() {
-        secret.required = !isSameClient(values(), provider);
+        secret.required = !provider || !isSameClient(values(), provider);
         secret.placeholder = secret.required ? '' : t('ssoSetup.secretKept');
     }
 
