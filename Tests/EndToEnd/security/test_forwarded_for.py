@@ -25,6 +25,7 @@ def open_node(module_cluster):
 
 def address_seen(node, lines, login):
     """The address that a node sees a request come from, as its log tells of a refused sign-in."""
+    earlier = node.log.read_text().count("\n")
     host, port = node.public.split(":")
     connection = http.client.HTTPConnection(host, int(port), timeout=30)
     body = json.dumps({"login": login, "password": "wrong"}).encode()
@@ -41,9 +42,9 @@ def address_seen(node, lines, login):
     assert answer.status == 401
 
     def logged():
-        for line in node.log.read_text().splitlines():
+        for line in node.log.read_text().splitlines()[earlier:]:
             fields = json.loads(line) if line.startswith("{") else {}
-            if fields.get("login") == login and "address" in fields:
+            if "sign-in rejected" in line and "address" in fields:
                 return fields["address"]
         return None
 

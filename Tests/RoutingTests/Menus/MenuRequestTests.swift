@@ -30,7 +30,8 @@ import Wire
         shop.world.done(.broadcast(.begin(id, recipients: 1)))
         let next = try #require(shop.world.state.broadcast(id)).progress.next
         shop.world.done(.broadcast(.queue(id, from: next, [user])))
-        let unsubscribe = shop.data("Unsubscribe")
+        let unsubscribe = try #require(shop.buttons.last).data
+        #expect(ButtonPress(data: unsubscribe)?.feature == .subscription)
 
         shop.write("I want two")
         #expect(shop.step == "name" && shop.answers.isEmpty)
