@@ -161,7 +161,7 @@ import Testing
         let runs = try (0..<8).map { try Run.run(seed: $0, faults: .botProgram(seed: $0)).program }
         #expect(
             Set(runs.flatMap(\.causes)) == [
-                .command, .button, .program, .unreachable, .agent, .disabled,
+                .command, .button, .program, .unreachable, .agent, .disabled, .freeText,
             ])
         #expect(runs.map(\.confirmed).reduce(0, +) > 100 && runs.map(\.withheld).reduce(0, +) > 20)
     }

@@ -45,12 +45,14 @@ extension Workload {
             update.reading = view?.state.menuReading(of: update)
         }
         guard cluster.oracle.program != nil else { return try submit(.update(update), completion) }
-        if let settings = view?.state.project(update.project)?.settings, settings.botProgram.enabled
+        // Each `view` is another node's, but one node receives the update.
+        if let state = view?.state,
+            state.project(update.project)?.settings.botProgram.enabled == true
         {
-            if case .callback = update.content, view?.state.level ?? .first >= .fifth {
+            if case .callback = update.content, state.level >= .fifth {
                 update.presser = .customer(name: "Presser", username: "", language: "de")
             }
-            let asks = isPrivate ? view?.state.handoverCause(of: update) : nil
+            let asks = isPrivate ? state.handoverCause(of: update) : nil
             return try submit(.program(.update(update, asks: asks, copy(of: update))), completion)
         }
         try submit(.update(update)) { [self] answer in
