@@ -62,7 +62,7 @@ public struct ReplicatedState: Sendable, Equatable {
     }
 
     /// Applies a committed command outside a node, for the simulator's checks. `time` is the log
-    /// time so far.
+    /// time so far. A repeated request changes nothing, so its outcome here is `.duplicate`.
     package mutating func replay(
         _ entry: Entry, time: inout LogTime, into applied: inout Applied
     ) throws(WireError) -> (command: Command, outcome: Outcome) {
@@ -71,7 +71,8 @@ public struct ReplicatedState: Sendable, Equatable {
         let command = try Command.decode(&reader)
         let isReset = command == .resetTime && command.isTaken(at: routing.level)
         time = isReset ? payload.time : max(time, payload.time)
-        return (command, apply(command, payload, at: entry.index, time: time, into: &applied))
+        let outcome = apply(command, payload, at: entry.index, time: time, into: &applied)
+        return (command, routing.lastAppliedIndex == entry.index.rawValue ? outcome : .duplicate)
     }
 
     /// Applies a request that no node repeats, unless its client does.

@@ -79,7 +79,7 @@ import Testing
 
     /// The checks of phones and broadcasts took a repeated request for a new one, and that of
     /// notifications expected one for a blocked customer.
-    @Test(arguments: [174_786_908, 843_788_932, 843_790_865] as [UInt64])
+    @Test(arguments: [174_786_908, 843_788_932, 843_790_865, 907_092_328] as [UInt64])
     func `Seeds that misled a check stay`(seed: UInt64) throws {
         try run((.swarm, seed, 30, false))
     }

@@ -104,7 +104,6 @@ struct ChatWatch {
         _ command: Command, result: Int64, at index: LogIndex, _ rows: [RowChange],
         _ state: RoutingState
     ) throws(Violation) {
-        // A repeated request gets its earlier outcome and writes nothing.
         let changed = rows.filter { $0.table == .connectedChat }
         guard !changed.isEmpty else { return }
         let id = ConnectedChatID(result)

@@ -68,10 +68,7 @@ struct PhoneWatch {
         if case .done = outcome { phone = command.asPhone }
         // Deadlines fire before the command, when the earlier period still holds.
         let earlierEnds = chosenEnds
-        // A repeated request gets its earlier outcome, but writes no row.
-        if case .setAvailable(let agent, let seconds)? = phone,
-            applied.rows.contains(where: { $0.table == .phone && $0.major == agent.rawValue })
-        {
+        if case .setAvailable(let agent, let seconds)? = phone {
             chosenEnds[agent] = time.adding(milliseconds: Int64(seconds) * 1000)
         }
         for (session, item) in newDecisions(in: applied, at: entry.index) {

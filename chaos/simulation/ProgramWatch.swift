@@ -75,7 +75,6 @@ struct ProgramWatch {
             try followHandovers(people, isTold: wasTold, at: entry.index)
             return try compare(at: entry.index)
         }
-        // A repeated request gets its earlier outcome and changes nothing.
         if let chat = command.erasedChat, result == entry.index.rawValue {
             owed.removeAll { $0.update.user == chat.user }
             erased = chat.user

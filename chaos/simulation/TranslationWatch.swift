@@ -33,7 +33,6 @@ struct TranslationWatch {
         } catch {
             throw Violation("entry \(entry.index) is unreadable: \(error)")
         }
-        // The repetition of a request gets its first outcome, and writes no claim or history.
         guard let command = command.of(TranslationCommand.self), case .done(let id) = outcome,
             applied.rows.contains(where: {
                 [.translationClaim, .translationUsage].contains($0.table)

@@ -84,6 +84,8 @@ public struct RoutingState: Sendable {
 
     /// The entry being applied.
     var now = Moment()
+    /// The index of the last entry that reached `apply`. A repeated request does not.
+    package var lastAppliedIndex: Int64 { now.index }
     /// What the entry has changed so far; empty between entries.
     var draft = Draft()
     /// While loading: rows whose owners may not have been loaded yet.
