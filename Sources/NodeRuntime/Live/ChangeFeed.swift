@@ -88,12 +88,16 @@ final class ChangeFeed {
 
     /// Records the changes of applied entries. Returns the agents whose permissions changed.
     func record(_ effects: Replica.Effects) -> Set<AgentID> {
+        // Most questions to `node.state` copy it, so it is copied once for all entries.
+        record(effects, in: node.state)
+    }
+
+    @inline(never)
+    private func record(_ effects: Replica.Effects, in state: RoutingState) -> Set<AgentID> {
         if period.events > Limits.periodEvents || period.bytes > Limits.periodBytes {
             beginPeriod()
         }
         period.events += effects.events.count
-        // Most questions to `node.state` copy it, so it is copied once for all entries.
-        let state = node.state
         var left: [SessionID: SightWatch.Audience] = [:]
         for each in departures(in: effects.events, state) { left[each.session] = each.from }
         let projectChanges = projects.look(at: effects.events, in: state)

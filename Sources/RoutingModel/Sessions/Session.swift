@@ -220,14 +220,14 @@ public struct Session: Hashable, Sendable {
         lastOwner: AgentID? = nil, version: UInt64 = 1, openedAt: LogTime, place: LogTime,
         unread: UInt32 = 0, pool: PoolID? = nil, isAlerted: Bool = false,
         previous: SessionID? = nil, wokeAt: LogTime? = nil, editedAt: LogTime? = nil,
-        undelivered: UndeliveredReplies? = nil
+        undelivered: UndeliveredReplies? = nil, chatKind: ChatKind = .bot
     ) {
         (self.id, self.project, self.user, self.name) = (id, project, user, name)
         (self.username, self.language, self.state, self.owner) = (username, language, state, owner)
         (self.lastOwner, self.version, self.openedAt) = (lastOwner, version, openedAt)
         (self.place, self.unread, self.pool, self.isAlerted) = (place, unread, pool, isAlerted)
         (self.previous, self.wokeAt, self.editedAt) = (previous, wokeAt, editedAt)
-        self.undelivered = undelivered
+        (self.undelivered, self.chatKind) = (undelivered, chatKind)
     }
 
     /// The language to be spoken with the customer, in lower case; fixed when it opened.
@@ -368,11 +368,9 @@ extension Session {
     package static func opened(by message: borrowing InboundMessage, in chat: Chat, at now: Moment)
         -> Session
     {
-        var session = Session(
+        Session(
             id: SessionID(now.index), project: chat.project, user: chat.user, name: message.name,
             username: message.username, language: message.language, openedAt: now.time,
-            place: now.time)
-        session.chatKind = message.extras.chatKind
-        return session
+            place: now.time, chatKind: message.extras.chatKind)
     }
 }

@@ -18,7 +18,8 @@ extension RoutingState {
         guard let slot = roomSlots[project], let desk = deskSlots[agent],
             desks[desk].account.isActive
         else { return [] }
-        let own = rooms[slot].project.member(agent)?.permissions ?? []
+        // `Project.member` would copy the whole project here.
+        let own = rooms[slot].project.members.first { $0.agent == agent }?.permissions ?? []
         return desks[desk].account.isAdmin ? own.union([.view, .manage]) : own
     }
 

@@ -67,7 +67,7 @@ extension RoutingState {
             session.undelivered = nil
         }
         // A failure can itself end the session, before `followUndelivered` has marked it.
-        let pending = draft.replyChanges.map(\.message).filter(needsDecision).map(\.id)
+        let pending = draft.replyChanges.map(\.message).filter { needsDecision($0) }.map(\.id)
         forgetUndelivered(in: session, except: (session.undelivered?.messages ?? []) + pending)
         session.undelivered?.index = now.index
         notifyOfUndelivered(in: session)
