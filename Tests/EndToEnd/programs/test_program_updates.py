@@ -312,6 +312,20 @@ def test_a_persons_conversation_is_withheld_except_for_payments_and_presses(node
     assert shop.program.poll() == []
 
 
+@pytest.mark.parametrize("text", ["Ship it to Linz", "/agent"])
+def test_an_edit_reaches_a_person_after_a_chat_that_was_taken_back_has_ended(nodes, standin, text):
+    shop, user = Shop(nodes, standin, idleSeconds=1), new_user()
+    original = shop.send("message", message(user, text="/agent"))["message"]
+    shop.program.call("takeBackChat", chat_id=user)
+    if text == "/agent":
+        original = shop.send("message", message(user, text="/agnet"))["message"]
+    hurry_until(shop, "the conversation ends", lambda: shop.state_of(user) == "completed")
+    shop.wait_known()
+    shop.send("edited_message", {**original, "text": text})
+    assert shop.state_of(user) == "unassigned"
+    assert shop.program.poll() == []
+
+
 def test_a_mini_apps_order_passes_like_a_press(nodes, standin):
     shop, user = Shop(nodes, standin), new_user()
     shop.admin.put(f"{shop.url}/moderation", {

@@ -11,13 +11,13 @@ extension RoutingState {
             guard level >= .fifth || message.kind == "text" else { return nil }
             return rooms[slot].project.settings.hasHandoverCommand(message) ? .command : nil
         case .edit(let message):
-            // In any other session, an agent sees the edit.
             guard level >= .fifth, message.isCorrection, let chat = update.chat,
                 let session = latest[chat].flatMap({ sessions[$0] }),
-                session.state == .bot || session.hadOnlyBotConversation
+                !isWithPerson(chat)
             else { return nil }
-            // The program does not get this edit, so nobody would read it.
-            if session.withholds(editOf: message.messageID) { return .freeText }
+            // A completed session's last agent is notified of the edit.
+            let reachesAgent = session.state == .completed && session.lastOwner != nil
+            if !reachesAgent, session.withholds(editOf: message.messageID) { return .freeText }
             return rooms[slot].project.settings.hasHandoverCommand(message) ? .command : nil
         case .callback(_, let data): return data == BotButton.agent ? .button : nil
         case .blocked, .unsupported, .staff, .deletion: return nil
