@@ -12,6 +12,8 @@ public struct RawUpdate: Hashable, Sendable {
     public private(set) var isPayment = false
     /// Whether it concerns a message that was sent through inline mode, which can be in any chat.
     public private(set) var isInline = false
+    /// Whether it happened in a Business chat, which has the ID of the person's chat with the bot.
+    public private(set) var isInBusinessChat = false
     /// The members of the JSON object except `update_id`, without the braces.
     public private(set) var fields: [UInt8] = []
     /// Where the values of the content's `text` and `entities` are in `fields`.
@@ -92,6 +94,9 @@ public struct RawUpdate: Hashable, Sendable {
         while try json.nextKey() {
             if json.keyIs("chat") {
                 chat = try Self.id(&json)
+            } else if json.keyIs("business_connection_id") {
+                isInBusinessChat = true
+                try json.skipValue()
             } else if isNested {
                 try json.skipValue()
             } else if json.keyIs("from") || json.keyIs("user") {

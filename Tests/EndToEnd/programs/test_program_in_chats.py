@@ -97,3 +97,21 @@ def test_a_customer_number_is_no_chat(desk, program):
         refused = program.attempt(method, chat_id=number, text="Hi")
         assert refused.json()["description"] == "Bad Request: chat not found"
     assert desk.standin.calls(desk.bot) == []
+
+
+@pytest.mark.parametrize("approve", [True, False])
+@pytest.mark.parametrize("data", ["buy", "roundhouse:agent"])
+def test_a_press_in_a_business_chat_stays_out_of_the_chat_with_the_bot(
+        desk, program, approve, data):
+    account, ada = business_account(desk, approve=approve, answeredBy="both"), new_person(desk)
+    account.customer_writes(ada, "Hello")
+    menu = program.call(
+        "sendMessage", chat_id=ada, business_connection_id=account.connection_id, text="Menu",
+        reply_markup={"inline_keyboard": [[{"text": "Go", "callback_data": data}]]})
+    program.poll()
+    account.relay({"callback_query": {
+        "id": "1", "from": {"id": ada, "is_bot": False, "first_name": "Ada"}, "message": menu,
+        "chat_instance": "1", "data": data}})
+    pressed = [each["callback_query"]["data"] for each in program.poll()]
+    assert pressed == (["buy"] if data == "buy" else [])
+    assert len(desk.exported()) == (1 if approve else 0)

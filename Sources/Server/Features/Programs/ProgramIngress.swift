@@ -28,14 +28,19 @@ extension UpdateHandler {
             return .program(.update(state.storedPart(of: inbound), asks: nil, order))
         }
         var inbound = inbound
-        // A press in a group or on an inline message is not part of the private conversation.
-        if case .callback = inbound.content, let raw, raw.isInline || raw.chat ?? 0 < 0 {
+        if case .callback = inbound.content, let raw, isOutsidePrivateChat(raw) {
             inbound.content = .unsupported(kind: raw.kind)
         } else {
             inbound.presser = presser
         }
         let asks = state.handoverCause(of: inbound)
         return .program(.update(inbound, asks: asks, update))
+    }
+
+    /// Whether a button was pressed on an inline message, in a group or in a Business chat.
+    private func isOutsidePrivateChat(_ press: RawUpdate) -> Bool {
+        if press.isInBusinessChat, node.level >= .fifth { return true }
+        return press.isInline || (press.chat ?? 0) < 0
     }
 
     /// Nil for a press of one of Roundhouse's buttons.
@@ -52,7 +57,7 @@ extension UpdateHandler {
         case .edit(let message): (update.role, update.lane) = (.change, message.user.rawValue)
         case .callback(let user, let data):
             guard !BotButton.isReserved(data) else { return nil }
-            if raw.chat == user.rawValue { update.role = .press }
+            if raw.chat == user.rawValue, !isOutsidePrivateChat(raw) { update.role = .press }
         case .blocked, .unsupported, .staff, .deletion: break
         }
         if raw.isPayment { update.role = .payment }
