@@ -110,6 +110,9 @@ extension Session {
         if case .inbound(let message) = what { return deletedMessages.contains(message.messageID) }
         if case .outbound(let reply) = what { return isDeleted(reply) }
         if case .revised(let reply, _, false) = what { return isDeleted(reply) }
+        if case .bot(let message) = item.what {
+            return chatKind == .business && deletedMessages.contains(message.messageID)
+        }
         guard case .edited(let edited) = what else { return false }
         return edited.kind != HistoryItem.Edited.reactionKind
             && deletedMessages.contains(edited.messageID)

@@ -115,3 +115,18 @@ def test_a_press_in_a_business_chat_stays_out_of_the_chat_with_the_bot(
     pressed = [each["callback_query"]["data"] for each in program.poll()]
     assert pressed == (["buy"] if data == "buy" else [])
     assert len(desk.exported()) == (1 if approve else 0)
+
+
+def test_a_programs_message_that_is_deleted_in_telegram_is_marked(desk, program):
+    account, ada = business_account(desk, answeredBy="both"), new_person(desk)
+    account.customer_writes(ada, "How much?")
+    session = account.session(ada)
+    address = {"chat_id": ada, "business_connection_id": account.connection_id}
+    wrong = program.call("sendMessage", text="Costs nothing", **address)
+    program.call("sendMessage", text="Costs ten", **address)
+    wait_until("the history has both", lambda: len(bot_texts(desk, session)) == 2)
+    account.delete(ada, wrong["message_id"])
+    history = desk.admin.history(session["id"])
+    assert [item["text"] for item in history if item.get("deleted")] == ["Costs nothing"]
+    desk.cluster.settle()
+    assert desk.admin.get("/api/v1/search", text="nothing", project=desk.id)["items"] == []
