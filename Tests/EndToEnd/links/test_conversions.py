@@ -243,6 +243,35 @@ def test_the_manuals_trackers_net_refunds_and_voids(shop, platform):
     assert revenue() == (0, 0, "rejected")
 
 
+@pytest.mark.parametrize("is_refunded_first", [True, False])
+def test_the_refund_of_a_deleted_sale_lowers_no_later_click(
+        new_cluster, standin, platform, is_refunded_first):
+    platform.answer = lambda target: (200, {})
+    cluster = new_cluster(nodes=1, telegram=standin.url, changes=platform.settings)
+    shop = Shop(cluster, standin, platform)
+    path = shop.add(shop.postback("id={click_id}&net={click_net_amount}"))
+    shop.admin.put(shop.project, {"reopenSeconds": 0})
+    user = new_user()
+    shop.sell(user, "100", transactionId="A")
+    shop.visit(user=user, subid="later")
+    assert len(shop.desk.exported()) == 2
+
+    def refund():
+        outcomes.record(shop.admin, shop.desk.id, user, "refund", amount="30", currency="USD",
+                        transactionId="A")
+
+    def delete_sale():
+        shop.admin.put(shop.project, {"sessionRetentionSeconds": 1})
+        cluster.advance_until("one session", lambda: len(shop.desk.exported()) == 1)
+
+    for step in (refund, delete_sale) if is_refunded_first else (delete_sale, refund):
+        shop.drain(path)
+        step()
+    shop.sell(user, "50", transactionId="B")
+    shop.drain(path)
+    assert [call.query["net"] for call in platform.received(shop.prefix)] == ["50.00"]
+
+
 def test_a_resent_postback_has_the_current_net_amount(shop, platform):
     path = shop.add(shop.postback("id={click_id}&net={click_net_amount}{click_net_currency}"))
     user, _ = shop.visit(subid="c1")

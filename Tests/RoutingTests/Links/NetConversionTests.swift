@@ -129,15 +129,16 @@ import Wire
         #expect(shop.net == "rejected 0 USD")
     }
 
-    @Test func `An order stays with the click for which its early refund was reported`() {
+    @Test func `An early refund is reported only with its sale, for the click of the sale`() {
         var shop = Shop(.postback)
         shop.world.pass(milliseconds: 1000)
         shop.record("refund", 30, order: "A")
-        let reported = shop.journey.touches(for: shop.journey.orders[0]).first?.key
+        #expect(shop.journey.touches(for: shop.journey.orders[0]).isEmpty)
         shop.click()
         shop.record("sale", 100, order: "A")
-        #expect(reported != nil && reported != shop.journey.touches[0].key)
-        #expect(shop.journey.touches(for: shop.journey.orders[0]).first?.key == reported)
+        let reported = shop.journey.touches(for: shop.journey.orders[0]).first?.key
+        #expect(reported == shop.journey.touches[0].key)
+        #expect(shop.net == "sale 70 USD")
     }
 
     @Test(arguments: [false, true])

@@ -67,19 +67,17 @@ public struct CustomerJourney: Sendable {
         ownTouches(for: outcome.kind == .refund ? order(of: outcome).sale ?? outcome : outcome)
     }
 
-    /// The touches for which a whole order can be reported. Its first amount decides, so that a
+    /// The touches for which a whole order can be reported. Its first sale decides, so that a
     /// tracker gets every later change for the click under which it stores the order.
     func touches(for order: Order) -> [Touch] {
-        func isSale(_ outcome: CustomerOutcome) -> Bool {
-            outcome.kind == .sale || outcome.asRecorded.kind == .sale
+        let sales = order.outcomes.filter { $0.kind == .sale || $0.asRecorded.kind == .sale }
+        guard sales.isEmpty else { return sales.flatMap(ownTouches) }
+        // The refund's sale is yet to come or was deleted, so its click is unknown. The customer's
+        // last click may have nothing to do with it.
+        let lacksSale = order.outcomes.contains {
+            $0.kind == .refund && $0.asRecorded.kind == .refund && !$0.transactionID.isEmpty
         }
-        let priced = order.outcomes.filter { isSale($0) || $0.asRecorded.kind != .lead }
-        guard let sale = priced.firstIndex(where: isSale) else {
-            return (priced.isEmpty ? order.outcomes : priced).flatMap(ownTouches)
-        }
-        // A refund that came first was reported before it took its sale's credit. A later one must
-        // not tie the order to a click after the sale.
-        return priced[..<sale].flatMap(touchesBefore) + priced.filter(isSale).flatMap(ownTouches)
+        return lacksSale ? [] : order.outcomes.flatMap(ownTouches)
     }
 
     private func ownTouches(for outcome: CustomerOutcome) -> [Touch] {
