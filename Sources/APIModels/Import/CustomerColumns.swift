@@ -25,6 +25,10 @@ struct CustomerColumns: Sendable {
         "idtelegram", "电报id", "telegram用户id", "tg用户id", "userid", "chatid", "用户id", "聊天id",
         "idпользователя", "subscriberid", "customerid", "客户id", "uid", "id",
     ]
+    private static let userIDNames = ["userid", "用户id"]
+    private static let chatIDNames = ["chatid", "聊天id"]
+    /// How many rows decide between a user ID and a chat ID.
+    private static let comparedRows = 1000
     private static let otherNames: [(part: Part, names: [String])] = [
         (
             .name,
@@ -69,7 +73,9 @@ struct CustomerColumns: Sendable {
     private var claims: [Target?]
 
     /// `mapping` has a target for some headers or column numbers such as `#3`.
-    init(header: [String], fields: [CustomerField], mapping: [String: String]) throws(Problem) {
+    init(_ table: CustomerTable, fields: [CustomerField], mapping: [String: String]) throws(Problem)
+    {
+        let header = table.header.cells
         (self.header, self.fields, existingFields) = (header, fields, fields.count)
         keys = header.map { CSVReader.key(ofColumn: $0) }
         claims = header.map { _ in nil }
@@ -82,7 +88,7 @@ struct CustomerColumns: Sendable {
             }
             claims[column] = target
         }
-        mapRemainingColumns()
+        mapRemainingColumns(of: table)
     }
 
     /// The target of each column.
@@ -154,7 +160,7 @@ struct CustomerColumns: Sendable {
     // MARK: Automatic mapping
 
     /// A part's own name comes before a field's key or label, and that before a part's synonyms.
-    private mutating func mapRemainingColumns() {
+    private mutating func mapRemainingColumns(of table: CustomerTable) {
         for column in header.indices
         where claims[column] == nil && header[column].hasPrefix(Self.fieldPrefix) {
             let key = Text(String(header[column].dropFirst(Self.fieldPrefix.count)))
@@ -162,7 +168,8 @@ struct CustomerColumns: Sendable {
             let found = try? target(named: Self.fieldPrefix + key.string, label: "")
             if let found, isFree(found) { claims[column] = found }
         }
-        claim(.part(.telegramId), Self.idNames)
+        let skipped: [String] = hasOwnUserNumbers(table) ? Self.userIDNames : []
+        claim(.part(.telegramId), Self.idNames.filter { !skipped.contains($0) })
         for (part, names) in Self.otherNames where part != .firstName && part != .lastName {
             claim(.part(part), [names[0]])
         }
@@ -171,6 +178,26 @@ struct CustomerColumns: Sendable {
             claim(.field(place), (names + ["fields" + names[0]]).map(CSVReader.key))
         }
         for (part, names) in Self.otherNames { claim(.part(part), names) }
+    }
+
+    /// Whether the user IDs are another program's row numbers. A private chat has the ID of its
+    /// user, so if the two differ, the smaller number is not Telegram's.
+    private func hasOwnUserNumbers(_ table: CustomerTable) -> Bool {
+        let free = keys.indices.filter { claims[$0] == nil }
+        guard let userColumn = free.first(where: { Self.userIDNames.contains(keys[$0]) }),
+            let chatColumn = free.first(where: { Self.chatIDNames.contains(keys[$0]) })
+        else { return false }
+        var table = table
+        // The faults that are discarded here are reported when the rows are checked.
+        for _ in 0..<Self.comparedRows {
+            guard let record = try? table.next() else { break }
+            if let user = try? CustomerCells.telegramID(record[userColumn]),
+                let chat = try? CustomerCells.telegramID(record[chatColumn])
+            {
+                return user.rawValue < chat.rawValue
+            }
+        }
+        return false
     }
 
     private mutating func claim(_ target: Target, _ names: [String]) {

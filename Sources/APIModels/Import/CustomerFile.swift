@@ -78,8 +78,7 @@ package struct CustomerFile: Sendable {
     package init(_ bytes: [UInt8], schema: CustomerSchema, _ options: Options) throws(Problem) {
         let idNames = options.mapping.filter { $1 == CustomerColumns.Part.telegramId.rawValue }.keys
         table = try CustomerTable(bytes, idNames: idNames.filter { !$0.hasPrefix("#") })
-        let columns = try CustomerColumns(
-            header: table.header.cells, fields: schema.fields, mapping: options.mapping)
+        let columns = try CustomerColumns(table, fields: schema.fields, mapping: options.mapping)
         reader = try CustomerRowReader(table, columns, tags: schema.tags, options)
         (self.schema, fields) = (schema, columns.fields)
         preview.columns = zip(table.header.cells, columns.targets).enumerated().map {

@@ -102,6 +102,18 @@ def test_a_list_is_previewed_imported_and_repeated(shop: Shop) -> None:
     assert shop.admin.get(f"{shop.path}/customers/11/profile") == profile
 
 
+def test_row_numbers_beside_a_chat_id_are_not_taken_for_telegram_ids(shop: Shop) -> None:
+    def ids(file: str, **query: str) -> list[str]:
+        preview = shop.attempt(file.encode(), preview=1, **query).json()
+        return [row["telegramId"] for row in preview["sample"]]
+
+    assert ids("user_id,chat_id\n1,584123456\n", mapping='{"user_id":"telegramId"}') == ["1"]
+    for file in ("chat_id,user_id\n-100123,584123456\n", "chat_id,user_id\n7,584123456\n",
+                 "user_id,chat_id,telegram_id\n1,2,584123456\n",
+                 "user_id,chat_id\n1,\n2,584123456\n", "用户ID,聊天ID\n1,584123456\n"):
+        assert ids(file) == ["584123456"], file
+
+
 def test_an_import_is_in_no_inbox_and_no_report(shop: Shop) -> None:
     now = datetime.now(UTC)
     period = {"from": (now - timedelta(1)).isoformat(), "to": (now + timedelta(1)).isoformat()}
