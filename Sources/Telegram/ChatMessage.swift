@@ -38,7 +38,7 @@ public struct ChatMessage: Hashable, Sendable {
     public var isFromBusinessBot: Bool
     /// Who first wrote the message that this one replies to; 0 if unknown.
     public var repliedSender: Int64
-    /// Who first wrote a forwarded message; 0 if unknown.
+    /// Who first wrote a forwarded message or story; 0 if unknown.
     public var forwardedSender: Int64
     /// Whether a field was longer than `UpdateLimits` allow.
     public var isTruncated = false
@@ -84,7 +84,9 @@ public struct ChatMessage: Hashable, Sendable {
             Self.senderID(of: object["external_reply"]["origin"])
             ?? ChatParty(object["reply_to_story"]["chat"])?.id
             ?? Self.senderID(of: replied["forward_origin"]) ?? repliedSender?.id ?? 0
-        forwardedSender = Self.senderID(of: object["forward_origin"]) ?? 0
+        forwardedSender =
+            Self.senderID(of: object["forward_origin"])
+            ?? ChatParty(object["story"]["chat"])?.id ?? 0
         if let event = Self.event(in: object, of: chat) {
             content = event
             return

@@ -338,6 +338,15 @@ def forward(member, marker):
     member.group.write(member.other, "See this part", reply_to=forwarded, quote=marker)
 
 
+def forwarded_story(member, marker):
+    member.is_named(marker)
+    member.writes("Hi")
+    member.sends(
+        sender={"id": member.other, "first_name": "Bob"},
+        chat={"id": member.group.chat_id, "type": "supergroup", "title": "Acme", "is_forum": True},
+        story={"id": 1, "chat": {"id": member.user, "type": "private", "first_name": marker}})
+
+
 def shared_contact(member, marker):
     card = {"phone_number": marker, "first_name": marker, "user_id": member.user}
     for sender in (member.user, member.other):
@@ -380,6 +389,7 @@ IN_CHATS = {
     "another member's quote": lambda c, m: c.group.write(
         c.other, "I agree", reply_to=c.writes(m), quote=m),
     "another member's forward, and a quote of it": forward,
+    "another member's forward of a story": forwarded_story,
     "contact, also from another member": shared_contact,
     "author's name, and a forward under it": hidden_forward,
     "author's username, and a mention": mention,
