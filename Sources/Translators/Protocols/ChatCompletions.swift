@@ -98,7 +98,7 @@ struct ChatCompletions: ServiceProtocol {
         return ChatCompletions(endpoint: endpoint, model: model, key: key, form: next)
     }
 
-    /// Whether the output limit was spent before the model began its result.
+    /// Whether the output limit was reached, and reasoning took a part of it.
     private static func endsWhileReasoning(_ body: JSONValue) -> Bool {
         guard let choice = body["choices"]?[0], choice["finish_reason"] == "length" else {
             return false
@@ -106,6 +106,19 @@ struct ChatCompletions: ServiceProtocol {
         let output = ModelOutput(choice["message"]?["content"])
         let reasoning = choice["message"]?["reasoning_content"] ?? choice["message"]?["reasoning"]
         return output.isOnlyReasoning || reasoning?.text?.isEmpty == false
+            || countsReasoning(body["usage"] ?? JSONValue.null)
+    }
+
+    /// Hidden reasoning shows only in the token counts: by name or as a surplus in the total.
+    private static func countsReasoning(_ usage: JSONValue) -> Bool {
+        if let named = usage["completion_tokens_details"]?["reasoning_tokens"]?.int, named > 0 {
+            return true
+        }
+        guard let total = usage["total_tokens"]?.double,
+            let prompt = usage["prompt_tokens"]?.double,
+            let completion = usage["completion_tokens"]?.double
+        else { return false }
+        return total > prompt + completion
     }
 
     func translations(in body: JSONValue) throws(TranslationFailure) -> [RawTranslation] {

@@ -1,5 +1,6 @@
 """A node's requests to each kind of translation service. The service is the stand-in's fake one."""
 
+import json
 import types
 
 import pytest
@@ -74,6 +75,23 @@ def test_an_openai_request_equals_the_packages(shop):
             max_tokens=body["max_tokens"])
     ours, theirs = fake.requests()
     assert ours == theirs
+
+
+def completion(content, ending="stop", **fields):
+    choice = {"finish_reason": ending, "message": {"content": content}}
+    return json.dumps({"choices": [choice], **fields})
+
+
+@pytest.mark.parametrize(("usage", "requests"), [
+    ({"completion_tokens": 160, "completion_tokens_details": {"reasoning_tokens": 150}}, 2),
+    ({"completion_tokens": 10}, 2),
+    ({"completion_tokens": 160}, 1)])
+def test_hidden_reasoning_gets_a_wider_limit(shop, usage, requests):
+    fake = shop.use("openai")
+    fake.fault(body=completion('{"language": "en", "transl', "length",
+                               usage={"prompt_tokens": 100, "total_tokens": 260, **usage}))
+    assert shop.draft().status == 502
+    assert len(fake.requests()) == requests
 
 
 def test_a_libretranslate_request_has_the_fields_that_its_server_reads(shop):
