@@ -27,6 +27,13 @@ package struct LanguageTag: Hashable, Sendable {
         return aliases[primary] ?? primary
     }
 
+    /// The code for a language's English name, which a model can give instead; nil if unknown.
+    static func code(named name: String) -> String? {
+        let wanted = name.lowercased()
+        if wanted == "chinese" || wanted == "traditional chinese" { return "zh" }
+        return names.first(where: { $0.value.lowercased() == wanted })?.key
+    }
+
     /// Deprecated codes, and those of LibreTranslate's models.
     private static let aliases = ["iw": "he", "in": "id", "zt": "zh", "pb": "pt"]
 

@@ -52,7 +52,9 @@ struct ModelOutput {
             // Braces that enclose no JSON belong to a remark.
             guard let object = try? JSONValue.parse(json), let text = object["translation"]?.string
             else { return nil }
-            return (RawTranslation(text: text, language: object["language"]?.string), index + 1)
+            let language = object["language"]?.string
+            let code = LanguageTag.code(named: language ?? "") ?? language
+            return (RawTranslation(text: text, language: code), index + 1)
         }
         return nil
     }

@@ -94,6 +94,13 @@ def test_hidden_reasoning_gets_a_wider_limit(shop, usage, requests):
     assert len(fake.requests()) == requests
 
 
+@pytest.mark.parametrize(("name", "code"), [
+    ("Russian", "ru"), ("chinese", "zh"), ("Traditional Chinese", "zh"), ("unknown", None)])
+def test_a_model_may_name_the_language_in_words(shop, name, code):
+    shop.use("openai").fault(body=completion(json.dumps({"language": name, "translation": "Ja"})))
+    assert shop.draft("Yes").json()["sourceLanguage"] == code
+
+
 def test_a_libretranslate_request_has_the_fields_that_its_server_reads(shop):
     fake = shop.use("libretranslate")
     assert shop.draft("Glad to help!", "zh-hans").json()["text"] == "很高兴为您服务！"
