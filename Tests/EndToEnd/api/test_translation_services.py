@@ -154,8 +154,9 @@ def test_a_rate_limit_pauses_requests_and_is_counted(shop):
     fake, before = shop.use("deepl"), counts()
     fake.fault(status=429, retry_after=60)
     assert [shop.draft().json()["code"] for _ in range(4)] == ["translation_busy"] * 4
+    assert "limiting requests" in shop.draft().json()["detail"]
     assert len(fake.requests()) == 1
     fake.fault()
     assert (shop.test().status, shop.draft().status) == (200, 200)
     # Delivered, failed and skipped.
-    assert [now - then for now, then in zip(counts(), before, strict=True)] == [2, 1, 3]
+    assert [now - then for now, then in zip(counts(), before, strict=True)] == [2, 1, 4]

@@ -35,5 +35,6 @@ extension Problem {
     init(_ failure: TranslationFailure, for caller: Caller) {
         let reason = caller.isAdmin ? failure.detail : failure.summary
         self = failure.isBusy ? .translationBusy : .translationFailed(reason)
+        if failure.kind == .rateLimited { detail = "The text was not translated: \(reason)." }
     }
 }
