@@ -6,7 +6,7 @@ import Routing
 import Wire
 
 /// On the leader, uses each linked account's refresh token regularly, and suspends the accounts
-/// whose token the provider refuses. No other failure changes an account.
+/// whose token the provider refuses. No other failure suspends an account.
 ///
 /// Many providers replace a refresh token when it is used, and refuse the old one from then on. A
 /// lost response would thus look like a disabled person, so few tokens are ever in flight.
@@ -110,7 +110,11 @@ final class SSOChecks: Job {
     ) {
         let (generation, login) = (identity.generation, node.state.agent(id)?.login.string ?? "")
         guard let token = node.secrets.open(identity.sealedToken, for: .refreshToken) else {
-            return completion("account \(login): the refresh token has another cluster key")
+            // This node has just decrypted the client secret, so the token's key was lost. Without
+            // the token, the account is shown as unchecked until its next sign-in.
+            node.log.warning(
+                "discarding a refresh token that has a lost cluster key", ["login": .text(login)])
+            return store(.renew(id, generation: generation, sealedToken: [])) { completion(nil) }
         }
         let uri = SSOProvider.redirectURI(at: node.configuration.publicListener.baseURL)
         client.refresh(token.string, at: registration, redirectURI: uri) { [self] result in

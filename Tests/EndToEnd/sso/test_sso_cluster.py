@@ -83,11 +83,11 @@ def test_attempts_the_secret_and_refresh_tokens_survive_key_rotations(own):
     own.check_passes(ana)
 
 
-def restore(company, backup, option):
+def restore(company, backup, *options):
     node = company.cluster[1]
     node.kill()
     shutil.rmtree(node.data)
-    roundhouse("restore", backup, "--config", node.path, option)
+    roundhouse("restore", backup, "--config", node.path, *options)
     start_nodes(company.cluster)
     company.admin.seen.index = 0
 
@@ -107,6 +107,21 @@ def test_a_restore_keeps_the_settings_and_links(own, keeps_tokens):
     else:
         own.check("the used token is refused", lambda: not is_signed_in(ana))
     assert own.employee(ana.person).id == ana.id
+
+
+def test_accounts_are_unchecked_once_a_lost_key_is_replaced(own):
+    ana, node = own.employee(), own.cluster[1]
+    own.cluster.settle()
+    backup = back_up(node)
+    write_secret(node.path.with_name("cluster.key"), secrets.token_hex(32))
+    restore(own, backup, "--force-new-cluster", "--adopt-key")
+    own.check("the secret is unreadable", lambda: own.settings()["checkFailure"])
+    assert own.settings()["unchecked"] == 0, "a node with a wrong key must discard nothing"
+    own.change(proof=own.admin.test_provider()["proof"])
+    own.check("Ana is unchecked", lambda: own.account(ana)["sso"]["status"] == "unchecked")
+    wait_until("the alert ends", lambda: not own.settings()["checkFailure"])
+    assert is_signed_in(ana)
+    own.check_signs_out(own.employee(ana.person))
 
 
 def test_a_rehearsal_does_not_use_up_the_refresh_tokens(own):
