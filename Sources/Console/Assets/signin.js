@@ -35,6 +35,8 @@ export function openSignIn(page, { onDone, message, problem, retry }) {
         if (!form.isConnected) return;
         try {
             const { data } = await get('/sign-in/methods');
+            // A rehearsal offers no company sign-in, even if passwords are off.
+            if (!data.passwords) wrongPassword = t('signin.emergencyOnly');
             if (!data.sso) return;
             const { extendSignIn } = await queued(() => import('./lib/sso.js'));
             wrongPassword = extendSignIn(data, { said, login, credentials, submit: button });

@@ -350,3 +350,15 @@ def test_an_invitation_asks_for_a_missing_code(office, provider):
     page = office.page(at=link[link.index("#"):])
     press(page, BUTTON)
     expect(page.get_by_text("Two-factor code required. Enter a code from")).to_be_visible()
+
+
+def test_a_rehearsal_with_passwords_off_asks_for_an_emergency_administrator(office):
+    page = office.blank_page()
+    page.route("**/sign-in/methods", lambda route: route.fulfill(
+        json={"sso": None, "passwords": False}))
+    with page.expect_response("**/sign-in/methods"):
+        page.goto(office.url)
+    page.locator("#login").fill("ana")
+    page.locator("#password").fill("a refused password")
+    press(page, "Sign in")
+    expect(page.locator("#said")).to_contain_text("emergency administrator")
