@@ -5,12 +5,18 @@ from datetime import UTC, datetime, timedelta
 
 from accessibility import violations
 from playwright.sync_api import expect
-from steps import open_session, send, wait_connected
+from steps import open_session, send, shows, wait_connected
 
 
 def snooze_dialog(page):
     page.get_by_role("button", name="Snooze", exact=True).click()
     return page.get_by_role("dialog")
+
+
+def was_snoozed(office, user):
+    """Even a short snooze counts, because the connection may be lost before it is undone."""
+    history = office.admin.history(office.session_of(user)["id"])
+    return any(item["kind"] == "snoozed" for item in history)
 
 
 def test_a_snoozed_session_is_listed_apart_until_it_wakes(office):
@@ -62,7 +68,7 @@ def test_a_snooze_buries_no_message_and_ends_by_hand(inbox):
     inbox.customer_writes("Marta Kowalska", "It is urgent", user=marta)
     dialog.get_by_role("button", name="Tomorrow").click()
     expect(page.locator(".notice")).to_contain_text("Session not snoozed")
-    expect(page.locator(".log")).to_contain_text("Woken by you")
+    assert not was_snoozed(inbox, marta)
     expect(dialog).to_have_count(0)
 
     page.keyboard.press("Alt+z")
@@ -90,4 +96,14 @@ def test_a_snooze_buries_no_edit(inbox):
     chat.act("edit", message_id=chat.first, text="Main Street 7")
     expect(chat.page.locator(".session")).to_contain_text("Main Street 7")
     dialog.get_by_role("button", name="Tomorrow").click()
-    expect(chat.page.locator(".log")).to_contain_text("Woken by you")
+    expect(chat.page.locator(".notice")).to_contain_text("Session not snoozed")
+
+
+def test_below_level_5_a_snooze_that_buried_a_message_is_undone(new_office):
+    office = new_office(newestLevel=4)
+    page = shows(office, "Hello")
+    dialog = snooze_dialog(page)
+    expect(dialog).to_be_visible()
+    office.customer_writes("Marta Kowalska", "It is urgent", user=77)
+    dialog.get_by_role("button", name="Tomorrow").click()
+    expect(page.locator(".log")).to_contain_text("Woken by you")

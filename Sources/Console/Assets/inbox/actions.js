@@ -261,17 +261,17 @@ async function snooze(session) {
         .catch(alertNotLoaded) ?? {};
     if (!openSnooze || document.querySelector('dialog[open]')) return;
     const { name } = session.customer;
-    const { hasNews } = noteSeen(session);
+    const { seen, hasNews } = noteSeen(session);
     openSnooze(session, async (until, dialog) => {
         if (!await isStillWanted(session, dialog)) return;
         const moveOn = moveOnFrom(session);
-        const snoozed = await carryOut(session, 'snooze', { until }).catch((problem) => {
-            if (problem.code !== 'version_conflict') throw problem;
+        const snoozed = await carryOut(session, 'snooze', { until, seen }).catch((problem) => {
+            if (!['version_conflict', 'customer_wrote'].includes(problem.code)) throw problem;
             refused(problem, 'snooze', session);
         });
         if (!snoozed) return;
         const undo = () => wake(snoozed).catch((problem) => refused(problem, 'wake', session));
-        // A message that arrived while the dialog was open has not been read.
+        // Below feature level 5, the cluster ignores `seen`.
         if (hasNews(snoozed)) {
             refused(newMessage(), 'snooze', session);
             return undo();
