@@ -13264,7 +13264,10 @@ components:
         programUpdates:
           type: array
           items: {type: string}
-          description: The JSON of the customer's updates in the bot program's backlog. Only on the last page, if any wait.
+          description: >-
+            The JSON of the customer's updates in the bot program's backlog. Only on the last page, if any wait.
+            A nested message that somebody else wrote outside the customer's own chat has at most `message_id`, `date`
+            and `chat`, and its `quote` is omitted.
         sessions:
           type: array
           items:

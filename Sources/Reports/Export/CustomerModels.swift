@@ -190,7 +190,8 @@ extension API.CustomerData {
         let shown = schema.values(of: stored).map(\.field.number)
         let removed = stored.values.filter { !shown.contains($0.field) }
         if !removed.isEmpty { removedValues = removed.map(\.text.string) }
-        if whole, !queued.isEmpty { programUpdates = queued.map { Text($0.json).string } }
+        let updates: [String] = whole ? queued.compactMap { $0.exported(for: scan.user) } : []
+        if !updates.isEmpty { programUpdates = updates }
     }
 }
 

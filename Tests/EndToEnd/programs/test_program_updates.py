@@ -573,6 +573,25 @@ def test_export_and_erasure_cover_a_person_without_a_session(nodes, standin):
     assert_removed(nodes, {"group message": marker})
 
 
+def test_an_export_omits_other_peoples_nested_messages(nodes, standin):
+    shop, user = Shop(nodes, standin), new_user()
+    other, quote = {"id": new_user(), "first_name": "secret"}, {"text": "secret"}
+    theirs = {**message(user, chat=-100, text="secret"), "from": other}
+    for fields in [
+            {"reply_to_message": theirs, "quote": quote}, {"pinned_message": theirs},
+            {"external_reply": {"origin": {"sender_user": other}}, "quote": quote},
+            {"reply_to_message": message(user, chat=-100, quote=quote)},
+            {"reply_to_story": {"chat": other, "id": 1}}]:
+        shop.send("message", message(user, chat=-100, text="Mine", **fields))
+    own = shop.send("message", message(
+        user, chat=-100, text="Mine", quote={"text": "Hi"},
+        reply_to_message=message(user, chat=-100, text="Hi")))
+    updates = shop.admin.get(f"{shop.url}/customers/{user}", fresh=1)["programUpdates"]
+    assert texts(map(json.loads, updates)) == ["Mine"] * 6
+    assert json.loads(updates[-1]) == own
+    assert "secret" not in str(updates)
+
+
 def test_a_failover_loses_no_update_and_hands_nobody_over(nodes, standin):
     polled, user = Shop(nodes, standin, unreachableSeconds=4), new_user()
     posted, is_up = Shop(nodes, standin), threading.Event()
