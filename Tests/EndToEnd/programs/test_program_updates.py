@@ -592,6 +592,19 @@ def test_an_export_omits_other_peoples_nested_messages(nodes, standin):
     assert "secret" not in str(updates)
 
 
+def test_erasure_removes_quotes_whose_author_is_not_named(nodes, standin):
+    shop, user, other = Shop(nodes, standin), new_user(), new_user()
+    shop.send("message", message(user, chat=-100, text="secret"))
+    reply = message(other, chat=-100, text="Really?", quote={"text": "secret"})
+    shop.send("message", message(other, chat=-100, pinned_message=reply))
+    shop.send("message", message(other, chat=-100, reply_to_message=reply, quote={"text": "Real"}))
+    assert shop.admin.attempt("DELETE", f"{shop.url}/customers/{new_user()}").status == 404
+    assert shop.admin.attempt("DELETE", f"{shop.url}/customers/{user}").status == 202
+    pin, answer = (each["message"] for each in shop.program.poll())
+    assert (pin["pinned_message"]["text"], answer["quote"]) == ("Really?", {"text": "Real"})
+    assert "secret" not in str([pin, answer])
+
+
 def test_a_failover_loses_no_update_and_hands_nobody_over(nodes, standin):
     polled, user = Shop(nodes, standin, unreachableSeconds=4), new_user()
     posted, is_up = Shop(nodes, standin), threading.Event()

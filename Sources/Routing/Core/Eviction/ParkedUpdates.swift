@@ -80,7 +80,8 @@ extension RoutingState {
     /// Removes an erased customer's parked updates, and the customer from those of others.
     /// `session` is the customer's latest.
     mutating func eraseFromParkedUpdates(_ chat: Chat, _ session: Session?) {
-        let redaction = UpdateRedaction(of: chat.user, session)
+        var redaction = UpdateRedaction(of: chat.user, session)
+        redaction.removesUnattributedQuotes = true
         let (open, close) = (UInt8(ascii: "{"), UInt8(ascii: "}"))
         for (id, update) in parkedUpdates where update.chat.project == chat.project {
             var fields: [UInt8] = []

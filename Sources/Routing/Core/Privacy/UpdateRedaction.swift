@@ -11,6 +11,7 @@ struct UpdateRedaction {
     private static let minDigits = 5
     /// The most names, and the most usernames, that are searched for.
     private static let maxNames = 8
+    private static let quoteKey: [UInt8] = Array(#""quote""#.utf8)
     private static let name: JSONValue = "Deleted Account"
     /// The members that remain of a message that the person wrote.
     private static let envelope: Set<Text> = [
@@ -26,6 +27,9 @@ struct UpdateRedaction {
     private var usernames: [[UInt8]] = []
     /// The names under which a forward can hide its sender's account.
     private(set) var fullNames: [Text] = []
+    /// Whether to remove quotes that could be anybody's. Telegram omits `reply_to_message` from a
+    /// nested message, but keeps its `quote`.
+    var removesUnattributedQuotes = false
 
     /// The person's names are those of their latest session, and those in any of the updates.
     init(of user: TelegramID, _ session: Session?, seenIn updates: [[UInt8]] = []) {
@@ -82,7 +86,7 @@ struct UpdateRedaction {
 
     /// Spares most updates the parsing.
     private func mayName(_ fields: [UInt8]) -> Bool {
-        ([digits, Array("sender_user_name".utf8)] + usernames).contains {
+        ([digits, Array("sender_user_name".utf8), Self.quoteKey] + usernames).contains {
             !Self.places(of: $0, in: fields).isEmpty
         }
     }
@@ -145,7 +149,12 @@ struct UpdateRedaction {
             return value["origin"]?.members == nil ? rest + [.init("text", "[erased]")] : rest
         }
         var members = members
-        if isWritten(value["reply_to_message"]) || isWritten(value["external_reply"]) {
+        let sources = members.filter {
+            $0.name == "reply_to_message" || $0.name == "external_reply"
+        }
+        if sources.isEmpty
+            ? removesUnattributedQuotes : sources.contains(where: { isWritten($0.value) })
+        {
             members.removeAll { $0.name == "quote" }
         }
         for place in members.indices {

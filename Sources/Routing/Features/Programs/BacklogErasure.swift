@@ -26,7 +26,8 @@ extension RoutingState {
                     && UpdateRedaction.topic(in: $0.fields) == address.topic
             }
         }
-        let redaction = UpdateRedaction(of: chat.user, session, seenIn: before.map(\.update.fields))
+        var redaction = UpdateRedaction(of: chat.user, session, seenIn: before.map(\.update.fields))
+        redaction.removesUnattributedQuotes = true
         for var queued in features.programs.all[chat.project]?.backlog.page() ?? [] {
             guard let fields = redaction.redacted(queued.update.fields) else { continue }
             queued.update.fields = fields
