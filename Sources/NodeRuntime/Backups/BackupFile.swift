@@ -63,8 +63,24 @@ package enum BackupFile {
     package static func load(
         _ file: String, newestLevel: FeatureLevel, _ progress: BackupProgress
     ) throws -> FeatureLevel {
-        var state = ReplicatedState()
         let tables = RowTable.allCases.filter(\.isLoadedAtStart)
+        var state = try loadRows(of: tables, in: file, newestLevel: newestLevel, progress)
+        try state.finishLoading(from: file)
+        return state.routing.level
+    }
+
+    /// Throws if the feature level is above `newestLevel`. Reads only the table that has the level.
+    package static func checkLevel(
+        of file: String, newestLevel: FeatureLevel, _ progress: BackupProgress
+    ) throws {
+        _ = try loadRows(of: [.scalar], in: file, newestLevel: newestLevel, progress)
+    }
+
+    private static func loadRows(
+        of tables: [RowTable], in file: String, newestLevel: FeatureLevel,
+        _ progress: BackupProgress
+    ) throws -> ReplicatedState {
+        var state = ReplicatedState()
         for (place, table) in tables.enumerated() {
             try progress.step("Loading the state", Int64(place), of: Int64(tables.count))
             var problem: String?
@@ -84,8 +100,7 @@ package enum BackupFile {
             }
             if let problem { throw StorageError(.corrupt, file: file, problem) }
         }
-        try state.finishLoading(from: file)
-        return state.routing.level
+        return state
     }
 
     private static func hash(

@@ -143,6 +143,9 @@ public enum Backup {
         try reporting {
             let isHashed = try showingProgress { try BackupFile.compareChecksum(of: file, $0) }
             let mark = try StateBackup.examine(file)
+            try showingProgress {
+                try BackupFile.checkLevel(of: file, newestLevel: configuration.newestLevel, $0)
+            }
             guard let meta = Replica.Mark.Meta(mark.meta), let members = meta.members else {
                 throw withoutMembers(file)
             }

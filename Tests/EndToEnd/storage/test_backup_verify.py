@@ -70,6 +70,14 @@ def test_the_configuration_must_fit(node, backup, tmp_path):
         assert reason in roundhouse("backup", "verify", backup, "--config", path, code=code).stderr
 
 
+@pytest.mark.parametrize("flags", [[], ["--force-new-cluster"], ["--rehearsal"]])
+def test_restore_refuses_a_level_that_the_node_cannot_run(node, backup, tmp_path, flags):
+    data = tmp_path / "data"
+    path = changed(node, tmp_path / "node.json", newestLevel=2, dataDirectory=str(data))
+    refusal = roundhouse("restore", backup, "--config", path, *flags, code=os.EX_PROTOCOL)
+    assert "feature level" in refusal.stderr and not data.exists()
+
+
 def test_damage_is_found_even_without_the_checksum_file(node, backup, tmp_path):
     def refuse(content, reason):
         backup.write_bytes(content)
