@@ -605,6 +605,22 @@ def test_erasure_removes_quotes_whose_author_is_not_named(nodes, standin):
     assert "secret" not in str([pin, answer])
 
 
+def test_a_handovers_message_is_not_quoted_indirectly(nodes, standin):
+    shop, user, quote = Shop(nodes, standin), new_user(), {"text": "secret"}
+    shop.send("message", message(user, text="/agent"))
+    shop.program.call("takeBackChat", chat_id=user)
+    for origin in {"sender_user": {"id": user}}, {"sender_user_name": "Customer"}:
+        shop.send("message", message(user, text="This", quote=quote, external_reply={
+            "origin": origin, "document": {"file_id": "secret"}}))
+    shop.send("message", message(
+        user, text="This", reply_to_message=message(user, text="That", quote=quote)))
+    public = shop.send("message", message(user, text="This", quote={"text": "Hi"}, external_reply={
+        "origin": {"sender_user": {"id": user}}, "chat": {"id": -100}, "message_id": 1}))
+    updates = shop.program.poll()
+    assert texts(updates) == ["This"] * 4 and updates[-1] == public
+    assert "secret" not in str(updates)
+
+
 def test_a_failover_loses_no_update_and_hands_nobody_over(nodes, standin):
     polled, user = Shop(nodes, standin, unreachableSeconds=4), new_user()
     posted, is_up = Shop(nodes, standin), threading.Event()

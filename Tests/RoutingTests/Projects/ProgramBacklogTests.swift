@@ -127,9 +127,10 @@ import Wire
         {
             var message = shop.world.message(1)
             message.messageID = id
-            message.extras.replyTo = target
+            // The ingress clears `replyTo` after an overtaken comment prompt.
+            message.extras.replyTo = isEdit ? target : 0
             let kind = isEdit ? "edited_message" : "message"
-            let quoted = #"{"from":{"id":\#(author)},"text":"secret"}"#
+            let quoted = #"{"message_id":\#(target),"from":{"id":\#(author)},"text":"secret"}"#
             let rest = #""text":"this","quote":{"text":"secret"}"#
             let fields = #""\#(kind)":{\#(rest),"reply_to_message":\#(quoted)}"#
             let update = ProgramUpdate(
@@ -154,7 +155,8 @@ import Wire
         let isOld = level == .fourth
         let quotes: [Bool] = replies.map { $0.contains("secret") }
         #expect(quotes == [isOld, isOld, true, true] && shop.queued.count == 4)
-        let emptied = #""message":{"text":"this","reply_to_message":{"from":{"id":1}}}"#
+        let emptied =
+            #""message":{"text":"this","reply_to_message":{"message_id":12,"from":{"id":1}}}"#
         #expect(isOld || replies[0] == emptied)
         try shop.check()
     }
