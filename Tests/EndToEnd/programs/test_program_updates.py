@@ -621,6 +621,18 @@ def test_a_handovers_message_is_not_quoted_indirectly(nodes, standin):
     assert "secret" not in str(updates)
 
 
+def test_without_the_program_a_press_elsewhere_stays_out_of_the_private_chat(nodes, standin):
+    shop, user = Shop(nodes, standin, enabled=False), new_user()
+    shop.write(user, "Hello")
+    for place in ({"message": message(user, chat=-100)}, {"inline_message_id": "AgA"},
+                  {"message": message(user, business_connection_id="b")}):
+        shop.send("callback_query", {"id": "1", "from": {"id": user}, "data": "elsewhere", **place})
+    shop.press(user, "in-private")
+    history = str(shop.admin.history(shop.session_of(user)["id"]))
+    assert "in-private" in history
+    assert "elsewhere" not in history
+
+
 def test_a_failover_loses_no_update_and_hands_nobody_over(nodes, standin):
     polled, user = Shop(nodes, standin, unreachableSeconds=4), new_user()
     posted, is_up = Shop(nodes, standin), threading.Event()

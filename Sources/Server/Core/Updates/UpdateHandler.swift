@@ -116,6 +116,13 @@ final class UpdateHandler {
         }
         var inbound = InboundUpdate(
             project: project, updateID: update.id, content: content(of: update, in: project))
+        // A program's buttons stay in other chats after it is turned off.
+        if case .callback(_, let data) = inbound.content, !BotButton.isReserved(data),
+            node.level >= .fifth, !self.hasProgram(project), let raw = RawUpdate(body),
+            isOutsidePrivateChat(raw)
+        {
+            inbound.content = .unsupported(kind: raw.kind)
+        }
         if moderation.mayModerate(project), let text = inbound.content.text {
             inbound.verdict = moderation.verdict(on: text, .inbound, in: project)
         }

@@ -38,7 +38,7 @@ extension UpdateHandler {
     }
 
     /// Whether a button was pressed on an inline message, in a group or in a Business chat.
-    private func isOutsidePrivateChat(_ press: RawUpdate) -> Bool {
+    func isOutsidePrivateChat(_ press: RawUpdate) -> Bool {
         if press.isInBusinessChat, node.level >= .fifth { return true }
         return press.isInline || (press.chat ?? 0) < 0
     }
