@@ -349,6 +349,14 @@ def test_request_agent_routes_the_chat_and_a_late_answer_is_refused(cluster, sta
     assert program.session(user)["unansweredSince"] == session["unansweredSince"] is not None
 
 
+def test_a_refused_live_photo_is_recorded_as_a_photo(cluster, standin):
+    program = Program(cluster, standin, duringHandover="refuse")
+    api, user = program.api(), program.customer()
+    api.call("requestAgent", chat_id=user)
+    assert_error(api.attempt("sendLivePhoto", chat_id=user, live_photo="BAAC", photo="AgAC"), 400)
+    assert [item["messageKind"] for item in program.bot_items(user, 1)] == ["photo"]
+
+
 def test_the_history_shows_each_refused_call_once(cluster, standin):
     program = Program(cluster, standin, duringHandover="refuse")
     api, user = program.api(), program.customer()

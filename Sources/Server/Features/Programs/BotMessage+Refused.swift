@@ -34,8 +34,10 @@ extension BotMessage {
     /// and of an upload only the name is kept. Nil for a draft, which the final message repeats.
     init?(refused method: ProgramMethod, _ arguments: BotArguments) {
         guard method.sends || method.edits else { return nil }
+        // The history shows a live photo as its still image.
+        let methodName: String = method.name == "sendlivephoto" ? "sendphoto" : method.name
         let fileKind = Self.fileKinds.first {
-            "send" + $0.string.filter { $0 != "_" } == method.name
+            "send" + $0.string.filter { $0 != "_" } == methodName
         }
         let named = method.name.hasPrefix("send") ? Text(String(method.name.dropFirst(4))) : nil
         let kind = fileKind ?? Self.otherKinds[method.name] ?? named ?? Self.copyKind
