@@ -2,7 +2,8 @@
 
     make build venv && .venv/bin/python Tests/EndToEnd/support/make_fixture.py
 
-To be run once, with the last build before a level is released; test_levels.py opens what is there.
+Run it with the last build before a level is released. It replaces an earlier recording, unless
+cluster/releases.txt lists the level. test_levels.py opens what is there.
 """
 
 import json
@@ -13,8 +14,10 @@ import tempfile
 import time
 
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path[:0] = [str(HERE), str(HERE.parents[2] / "cluster")]
+ROOT = HERE.parents[2]
+sys.path[:0] = [str(HERE), *(str(ROOT / name) for name in ("Tests", "cluster", "chaos"))]
 
+from clusters import LocalCluster  # noqa: E402
 from desk import Desk  # noqa: E402
 from driver import telegram  # noqa: E402
 from driver.authenticator import Authenticator  # noqa: E402
@@ -24,11 +27,12 @@ from driver.standin import StandIn  # noqa: E402
 from driver.waiting import free_ports, wait_until  # noqa: E402
 from fixture_corner_cases import add_corner_cases  # noqa: E402
 from fixture_level_4 import facts_since_level_4, use_level_4  # noqa: E402
+from fixture_level_5 import facts_since_level_5, use_level_5  # noqa: E402
 
 # The cluster's key of every fixture.
 KEY = "6c6576656c2d312d666978747572652d6f662d74686520726f757465722121ab"
 FILES = ["log.db", "members", "spool.db", "state.db"]
-SETTINGS = {"limits": {"diskReserveMiB": 16, "passwordCost": 10}}
+SETTINGS = {"limits": {"diskReserveMiB": 16, "passwordCost": 10, "signInsPerMinute": 600}}
 ALL = ("view", "reply", "transfer", "manage")
 
 
@@ -140,21 +144,26 @@ def facts_since_level_3(admin):
 
 
 def run_with_standin(directory, ports, has_corner_cases):
-    """Runs the node while Telegram responds, and returns what `use_level_4` made."""
+    """Runs the node while Telegram responds, and returns the IDs made for levels 4 and 5."""
     [port] = free_ports(1)
     with StandIn(port, directory / "standin.log") as standin:
         make_cluster(directory, ports, name="fixture", telegram=standin.url,
                      changes={**SETTINGS, "hooks": {"allowPrivate": True}})
-        cluster = Cluster(directory, bound=True)
+        cluster = LocalCluster(directory)
         try:
             cluster.start()
             if has_corner_cases:
                 add_corner_cases(cluster, standin)
-            made = use_level_4(cluster, standin)
+            made = use_level_4(cluster, standin), use_level_5(cluster, standin, has_corner_cases)
             cluster.stop()
             return made
         finally:
             cluster.kill()
+
+
+def is_released(level):
+    lines = (ROOT / "cluster/releases.txt").read_text().splitlines()
+    return any(level <= int(line.split()[2]) for line in lines if line[:1].isdigit())
 
 
 def make(base, has_corner_cases=True):
@@ -164,7 +173,7 @@ def make(base, has_corner_cases=True):
         write_secret(directory / "cluster.key", KEY)
         write_secret(directory / "admin.password", "password of admin")
         ports = [tuple(free_ports(3))]
-        made = run_with_standin(directory, ports, has_corner_cases)
+        made4, made5 = run_with_standin(directory, ports, has_corner_cases)
         # Telegram is unreachable from here on, so replies stay in the outbox.
         make_cluster(directory, ports, name="fixture", changes=SETTINGS)
         cluster = Cluster(directory, bound=True)
@@ -178,13 +187,14 @@ def make(base, has_corner_cases=True):
             level = node.status()["level"]
             kept = {"level": level, "project": desk.id, "facts": facts_of(desk.admin, desk.id)}
             kept["since3"] = facts_since_level_3(desk.admin)
-            kept["made4"], kept["since4"] = made, facts_since_level_4(desk.admin, made)
+            kept["made4"], kept["since4"] = made4, facts_since_level_4(desk.admin, made4)
+            kept["made5"], kept["since5"] = made5, facts_since_level_5(desk.admin, made5)
             node.stop()
             kept["time"] = int(time.time()) + 1
             target = base / f"level-{level}"
-            if target.exists():
+            if target.exists() and is_released(level):
                 sys.exit(f"{target} is there already; what is released is never made anew")
-            target.mkdir()
+            target.mkdir(exist_ok=True)
             for file in FILES:
                 left = node.data / f"{file}-wal"
                 if left.exists() and left.stat().st_size:
