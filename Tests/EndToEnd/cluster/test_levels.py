@@ -7,13 +7,14 @@ import time
 
 import pytest
 from desk import Desk, new_update_id, new_user
-from driver import telegram
+from driver import outcomes, telegram
 from driver.api import Api, ApiError, request
 from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.processes import binary
 from driver.seeding import SECRET
 from driver.waiting import wait_until
 from fixture_level_4 import evicted_sessions, facts_since_level_4
+from fixture_level_5 import facts_since_level_5
 from held_levels import NEWEST
 from make_fixture import cluster_over, facts_of, facts_since_level_3, make
 from node_control import new_joiner
@@ -29,6 +30,7 @@ BEFORE_ALL_RECORDINGS = 1_767_225_600
 FIXTURES = pathlib.Path(__file__).resolve().parents[2] / "Fixtures"
 LATER = sorted(FIXTURES.glob("level-[2-9]"))
 SINCE_LEVEL_4 = sorted(FIXTURES.glob("level-[4-9]"))
+SINCE_LEVEL_5 = sorted(FIXTURES.glob("level-[5-9]"))
 # `level-2` was written before release 0.1.0, which added fields to its rows.
 REPLAYED = sorted(FIXTURES.glob("level-[13-9]"))
 # The level that is not released yet: what this build writes it must open.
@@ -206,9 +208,31 @@ def start_when_recorded(node):
     return kept, admin
 
 
+def post_update(node, project, kind, content):
+    answer = request(
+        node.url, "POST", f"/telegram/{project['id']}",
+        {"Content-Type": "application/json", telegram.SECRET_HEADER: SECRET},
+        telegram.update(new_update_id() + NEW, kind, content))
+    assert answer.status == 200
+
+
+def customer_acts(node, project, role, date, button=None, **message):
+    """A customer of a recorded project presses a button or writes."""
+    user, number = project["customers"][role], new_update_id() + NEW
+    sender = {"id": user, "is_bot": False, "first_name": "Customer"}
+    common = {"chat": {"id": user, "type": "private"}, "date": date}
+    if button:
+        post_update(node, project, "callback_query", {
+            "id": str(number), "from": sender, "data": button["data"],
+            "message": {"message_id": button["message_id"], **common}})
+    else:
+        post_update(
+            node, project, "message", {"message_id": number, "from": sender, **common, **message})
+
+
 @pytest.mark.parametrize("old_cluster", [*SINCE_LEVEL_4, UNRELEASED], ids=name_of, indirect=True)
 @pytest.mark.parametrize("rows", ["its rows", "its log alone"])
-def test_the_features_of_level_4_are_found_before_and_after_the_raise(old_node, rows):
+def test_the_features_since_level_4_are_found_before_and_after_the_raise(old_node, rows):
     if rows == "its log alone":
         (old_node.data / "state.db").unlink()
     kept, admin = start_when_recorded(old_node)
@@ -216,6 +240,10 @@ def test_the_features_of_level_4_are_found_before_and_after_the_raise(old_node, 
     for _ in range(2):
         found = facts_since_level_4(admin, kept["made4"])
         assert without_new_fields(found, kept["since4"]) == kept["since4"]
+        if "since5" in kept:
+            old_node.wait_settled(int(old_node.status()["commit"]))
+            found = facts_since_level_5(admin, kept["made5"])
+            assert without_new_fields(found, kept["since5"]) == kept["since5"]
         assert level(old_node, "raise").returncode == 0
 
 
@@ -229,20 +257,7 @@ def test_conversations_in_progress_go_on(old_node, raised):
 
     def act(name, role, button=None, **message):
         """A customer presses a button or writes. Returns the facts about the customer."""
-        user, number = made[name]["customers"][role], new_update_id() + NEW
-        sender = {"id": user, "is_bot": False, "first_name": "Customer"}
-        common = {"chat": {"id": user, "type": "private"}, "date": kept["time"]}
-        if button:
-            body = telegram.update(number, "callback_query", {
-                "id": str(number), "from": sender, "data": button["data"],
-                "message": {"message_id": button["message_id"], **common}})
-        else:
-            body = telegram.update(
-                number, "message", {"message_id": number, "from": sender, **common, **message})
-        answer = request(
-            old_node.url, "POST", f"/telegram/{made[name]['id']}",
-            {"Content-Type": "application/json", telegram.SECRET_HEADER: SECRET}, body)
-        assert answer.status == 200
+        customer_acts(old_node, made[name], role, kept["time"], button, **message)
         return facts_since_level_4(admin, made)[name]["customers"][role]
 
     def ratings(customer):
@@ -267,6 +282,62 @@ def test_conversations_in_progress_go_on(old_node, raised):
     assert [each["callback_query"]["data"] for each in updates if "callback_query" in each] == [
         "large"]
     assert act("program", "with the program", text="/agent")["owner"] == "Pat"
+
+
+@pytest.mark.parametrize("old_cluster", SINCE_LEVEL_5, ids=name_of, indirect=True)
+@pytest.mark.parametrize("raised", [False, True], ids=["at its level", "raised"])
+def test_the_work_of_level_5_goes_on(old_node, raised):
+    kept, admin = start_when_recorded(old_node)
+    made = kept["made5"]["projects"]
+    if raised:
+        assert level(old_node, "raise").returncode == 0
+
+    def facts(name):
+        return facts_since_level_5(admin, kept["made5"])[name]
+
+    def act(name, role, button=None, **message):
+        customer_acts(old_node, made[name], role, kept["time"], button, **message)
+        return facts(name)["customers"][role]
+
+    chats = made["chats"]
+    for role, kind in [("account", "business_message"), ("topic", "message")]:
+        post_update(old_node, chats, kind, {
+            **chats["updates"][role][kind], "message_id": NEW, "text": "Any news?"})
+        customer = facts("chats")["customers"][role]
+        assert customer["id"] == kept["since5"]["chats"]["customers"][role]["id"]
+        assert customer["history"][-1]["text"] == "Any news?"
+    assert admin.post(f"{chats['pending']}/approve", {})["status"] == "approved"
+    agent = new_user() + NEW
+    customer_acts(
+        old_node, {**chats, "customers": {"Cho": agent}}, "Cho", kept["time"], text=chats["link"])
+    assert str(agent) in [each["telegramId"] for each in facts("chats")["colleagues"]["items"]]
+
+    assert act("customers", "imported", made["customers"]["button"])["owner"] == "Cleo"
+    assert admin.get(made["customers"]["broadcast"])["presses"] == [2]
+
+    customer = act("menu", "at the number", made["menu"]["button"])
+    assert (customer["profile"], customer["history"][-1]["text"]) == ({}, "Phone?")
+    customer = act("menu", "at the phone", text="+12025550100")
+    assert (customer["profile"]["phone"], customer["owner"]) == ("+12025550100", "Mia")
+
+    # The fixture already has the sale and the first refund.
+    for refund, count in [("r1", 2), ("r2", 3)]:
+        outcomes.record(admin, made["revenue"]["id"], made["revenue"]["customers"]["buyer"],
+                        "refund", amount="5", currency="USD", transactionId="t1", refundId=refund)
+        history = facts("revenue")["customers"]["buyer"]["history"]
+        assert [item["kind"] for item in history].count("outcome") == count
+
+    assert "undelivered" in facts("inbox")["customers"]["undelivered"]
+    ivy = Api(old_node.url)
+    ivy.sign_in(made["inbox"]["login"], "password of Ivy")
+    ivy.post(f"/api/v1/outbox/{made['inbox']['outbox']}/dismiss")
+    assert "undelivered" not in facts("inbox")["customers"]["undelivered"]
+
+    assert act("program", "taken back", text="Hello")["state"] == "bot"
+
+    eve = Api(old_node.url, cookie=kept["made5"]["cookie"])
+    assert [each["id"] for each in eve.get("/api/v1/me")["projects"]] == [made["inbox"]["id"]]
+    assert admin.get("/api/v1/sso")["checkFailure"]
 
 
 def test_a_cluster_is_upgraded_node_by_node_and_then_raised(new_cluster):

@@ -109,7 +109,7 @@ def test_a_transaction_keeps_its_event_id(new_cluster, standin, tmp_path):
     assert again == lost and other["id"] != lost["id"]
 
 
-@pytest.mark.parametrize("level", [1, 4])
+@pytest.mark.parametrize("level", [1, 4, 5])
 def test_a_released_backup_keeps_its_level_and_reaches_a_new_member(new_cluster, tmp_path, level):
     cluster = cluster_over(FIXTURES / f"level-{level}", new_cluster)
     cluster.start()
@@ -122,7 +122,7 @@ def test_a_released_backup_keeps_its_level_and_reaches_a_new_member(new_cluster,
     assert two.status()["level"] == level and two.status()["applied"] > 2**34
     admin = Api(two.url)
     admin.sign_in("admin", "password of admin")
-    if level == 4:
+    if level >= 4:
         unfinished = [
             each for project in admin.get("/api/v1/projects")["items"]
             for each in admin.get(f"/api/v1/projects/{project['id']}/broadcasts")["items"]
