@@ -174,6 +174,18 @@ private struct Shift {
         try shift.check()
     }
 
+    @Test func `A request for a person in an answered session is pushed`() throws {
+        var shift = Shift()
+        let session = shift.seenSession()
+        shift.world.done(.reply(session, by: shift.ana, text: "Hello"))
+        shift.world.change(shift.project) { $0.botProgram.enabled = true }
+        shift.world.hide(shift.ana)
+        let chat = Chat(project: shift.project, user: TelegramID(1))
+        shift.world.done(.bot(.handOver(chat, HandoverRequest(.program))))
+        #expect(shift.due == [.message])
+        try shift.check()
+    }
+
     @Test func `An edit after Complete replaces the assignment that still waits`() {
         var shift = Shift()
         let session = shift.world.write(shift.project, user: 1)

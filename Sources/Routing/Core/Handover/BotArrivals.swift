@@ -11,6 +11,7 @@ extension RoutingState {
         let slot = roomSlots[chat.project]!
         // A program that repeats its call can still take the chat back.
         let staysSilent = byBot && session.isSilentSinceHandover && !session.isAnswered
+        let isNews = session.isAnswered || session.isSnoozed
         noteWriting(in: &session)
         session.isSilentSinceHandover = staysSilent
         if recordsPress, !isFloodingAside(&session, writtenAt: nil, in: slot) {
@@ -18,6 +19,7 @@ extension RoutingState {
         }
         awaitNewAnswer(&session, in: slot)
         wakeForCustomer(&session)
+        if isNews, let owner = session.owner { notify(owner, of: .message, in: session) }
         store(session)
     }
 
