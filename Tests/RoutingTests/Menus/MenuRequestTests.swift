@@ -249,6 +249,20 @@ import Wire
         #expect(shop.session.owner == shop.ana)
     }
 
+    @Test func `An edit reaches a person after a session that no agent had`() throws {
+        var shop = MenuShop()
+        let chief = shop.world.agent("chief", isAdmin: true)
+        shop.write()
+        shop.close()
+        shop.world.done(.bot(.handOver(shop.chat, HandoverRequest(.program))))
+        let waiting = shop.session
+        #expect(waiting.state == .unassigned)
+        shop.world.done(.complete(waiting.id, by: chief, version: waiting.version))
+        _ = shop.world.update(shop.project, .edit(shop.world.message(7, "Please call me")))
+        #expect(shop.session.state == .unassigned && shop.causes.last == .freeText)
+        try shop.world.checkRestart()
+    }
+
     @Test(arguments: [true, false])
     func `A late edit reopens the session that has it`(isPublished: Bool) throws {
         var shop = Self.form(endingAt: "hours")

@@ -18,7 +18,11 @@ extension RoutingState {
             // Any text is a valid text answer, including one with a new request.
             if last.type != .text, edit.reading?.details?.hasFile == false { return }
         }
-        guard session.state == .bot || session.hadOnlyBotConversation else { return }
+        // A session that ended while it waited has no last agent to notify of the edit.
+        let lacksAgent =
+            hasMenu(chat.project) && session.state == .completed && !session.isBotOnly
+            && session.lastOwner == nil
+        guard session.state == .bot || session.hadOnlyBotConversation || lacksAgent else { return }
         guard var run = menuRun(of: session), run.place.delivery != .failed else {
             handOver(chat, HandoverRequest(.freeText))
             return
