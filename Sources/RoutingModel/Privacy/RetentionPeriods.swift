@@ -32,8 +32,17 @@ extension ProjectSettings {
 }
 
 extension Session {
-    /// When the retention period begins: a later change of the profile or outcome restarts it.
+    /// When the retention period begins: a later change of the profile restarts it.
     package func retainedFrom(_ completedAt: LogTime) -> LogTime {
-        max(completedAt, profile.changedAt ?? completedAt, outcomes.last?.at ?? completedAt)
+        max(conversationRetainedFrom(completedAt), profile.changedAt ?? completedAt)
+    }
+
+    /// Like `retainedFrom`, without the profile. A later outcome restarts the period, and so does
+    /// what staff write in a connected chat, because that joins a session without reopening it.
+    public func conversationRetainedFrom(_ completedAt: LogTime) -> LogTime {
+        let start = max(completedAt, outcomes.last?.at ?? completedAt)
+        guard chatKind != .bot, let last else { return start }
+        // A customer's edit replaces the preview, and must not shorten the period again.
+        return max(start, last.from == .agent ? last.at : (editedAt ?? start))
     }
 }

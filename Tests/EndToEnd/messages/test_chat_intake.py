@@ -114,6 +114,25 @@ def test_a_customer_waits_again_when_the_answer_is_deleted_in_telegram(desk):
     assert account.session(ada).get("unansweredSince")
 
 
+def test_retention_counts_from_what_the_owner_wrote_last(new_cluster, new_desk):
+    limits = {"evictionSeconds": 1, "clickSweepSeconds": 1, "erasureMinutes": 0}
+    cluster = new_cluster(own_telegram=True, changes={"limits": limits})
+    desk = new_desk("Ana", on=cluster, project={"sessionRetentionSeconds": 60})
+    account, offered, greeted = business_account(desk), new_person(desk), new_person(desk)
+    for person in (offered, greeted):
+        account.customer_writes(person, "Any news?")
+        session = account.session(person)
+        desk.admin.post(
+            f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    cluster.advance(40)
+    account.owner_writes(offered, "It is back in stock")
+    account.greets(greeted, "I am away")
+
+    cluster.advance_until("the greeting expires", lambda: not account.session(greeted), 40)
+    assert account.session(offered)
+    cluster.advance_until("the offer expires", lambda: not account.session(offered), 60)
+
+
 def test_manage_bot_opens_a_conversation_only_for_others(desk):
     owner, stranger = business_account(desk).owner, new_person(desk)
     for person in (owner, stranger):

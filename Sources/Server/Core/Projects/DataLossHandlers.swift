@@ -84,6 +84,6 @@ extension Session {
     fileprivate var retentionStart: LogTime? {
         guard let completedAt else { return nil }
         let changedAt = isEmptyHolder ? profile.changedAt : nil
-        return max(completedAt, changedAt ?? completedAt, outcomes.last?.at ?? completedAt)
+        return max(conversationRetainedFrom(completedAt), changedAt ?? completedAt)
     }
 }
