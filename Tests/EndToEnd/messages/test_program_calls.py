@@ -357,6 +357,23 @@ def test_a_refused_live_photo_is_recorded_as_a_photo(cluster, standin):
     assert [item["messageKind"] for item in program.bot_items(user, 1)] == ["photo"]
 
 
+def test_a_refused_call_keeps_its_nested_content(cluster, standin):
+    program = Program(cluster, standin, duringHandover="refuse")
+    api, user = program.api(), program.customer()
+    api.call("requestAgent", chat_id=user)
+    link = {"type": "url", "text": "Book", "url": "https://example.com/b"}
+    blocks = [{"type": "paragraph", "text": [link]},
+              {"type": "photo", "photo": {"type": "photo", "media": "AgAC"}}]
+    for method, arguments in [
+        ("sendRichMessage", {"rich_message": {"markdown": "**K-17**"}}),
+        ("editMessageText", {"message_id": 1, "rich_message": {"blocks": blocks}}),
+        ("sendPoll", {"question": "Size?", "options": [{"text": "S"}, "M"]}),
+    ]:
+        assert_error(api.attempt(method, chat_id=user, **arguments), 400, "agent")
+    assert [item["text"] for item in program.bot_items(user, 3)] == [
+        "**K-17**", "Book\nhttps://example.com/b\nAgAC", "Size?\nS\nM"]
+
+
 def test_the_history_shows_each_refused_call_once(cluster, standin):
     program = Program(cluster, standin, duringHandover="refuse")
     api, user = program.api(), program.customer()

@@ -27,6 +27,13 @@ extension BotMessage {
         "title", "question", "text", "caption", "description", "address", "latitude", "longitude",
         "first_name", "last_name", "phone_number",
     ]
+    /// The arguments whose content is nested in JSON.
+    private static let nestedArguments: [Text] = ["rich_message", "checklist", "options"]
+    /// The members of those arguments that only identify or format their content.
+    private static let layoutMembers: Set<Text> = [
+        "type", "id", "parse_mode", "text_parse_mode", "align", "valign", "style", "language",
+        "custom_emoji_id",
+    ]
     /// The arguments that name the original of a copy or forward. They are shown with their names.
     private static let sourceArguments: [Text] = ["from_chat_id", "message_id", "message_ids"]
 
@@ -43,6 +50,13 @@ extension BotMessage {
         let kind = fileKind ?? Self.otherKinds[method.name] ?? named ?? Self.copyKind
         var lines = Self.shownArguments.compactMap { arguments[$0] }
         lines += Self.links(arguments.json("entities") ?? arguments.json("caption_entities"))
+        for name in Self.nestedArguments {
+            if let value = arguments.json(name) {
+                lines += Self.texts(in: value)
+            } else if let unparsed = arguments[name] {
+                lines.append(unparsed)
+            }
+        }
         if arguments["from_chat_id"] != nil {
             lines += Self.sourceArguments.compactMap { name in
                 arguments[name].map { Text("\(name.string): \($0.string)") }
@@ -73,6 +87,18 @@ extension BotMessage {
             text: Text(text).shortened(toBytes: Self.maxRefusedBytes))
         self.fileID = fileID
         setButtons(arguments.json("reply_markup"))
+    }
+
+    /// The texts, links and files in a value, in order. The parser limits its depth.
+    private static func texts(in value: JSONValue) -> [Text] {
+        switch value {
+        case .text(let text): return text.utf8.starts(with: "attach://".utf8) ? [] : [text]
+        case .array(let elements): return elements.flatMap { Self.texts(in: $0) }
+        case .object(let members):
+            let content = members.filter { !Self.layoutMembers.contains($0.name) }
+            return content.flatMap { Self.texts(in: $0.value) }
+        case .null, .bool, .int, .number: return []
+        }
     }
 
     /// The addresses of `text_link` entities, which the text does not contain.
