@@ -205,7 +205,8 @@ final class Bot {
         "chosen_inline_result", "callback_query", "shipping_query", "pre_checkout_query", "poll",
         "poll_answer", "my_chat_member", "chat_join_request", "business_connection",
         "business_message", "edited_business_message", "deleted_business_messages",
-        "purchased_paid_media", "chat_boost", "removed_chat_boost",
+        "purchased_paid_media", "chat_boost", "removed_chat_boost", "subscription",
+        "stopped_message_generation",
     ]
     /// The kinds that are sent only when asked for.
     static let optionalUpdates: [Text] = [

@@ -291,6 +291,20 @@ def test_telegram_is_asked_for_the_programs_kinds(nodes, standin, intake):
     assert shop.program.call("getWebhookInfo")["allowed_updates"] == ["chat_member"]
 
 
+@pytest.mark.parametrize("allowed", [[], ["roundhouse_handover"]])
+def test_the_default_kinds_include_subscriptions_and_stopped_drafts(nodes, standin, allowed):
+    shop, user = Shop(nodes, standin, "polling"), new_user()
+    shop.program.poll(allowed_updates=allowed)
+    direct = BotApi(standin.url, shop.token)
+    wait_until("Telegram is polled", lambda: direct.call("getWebhookInfo").get("allowed_updates"))
+    for kind, content in [
+        ("subscription", {"user": {"id": user}, "state": "canceled"}),
+        ("stopped_message_generation", {"chat": {"id": user, "type": "private"}, "draft_id": 1}),
+    ]:
+        standin.post(f"/standin/bots/{shop.bot}/updates", {kind: content})
+        assert [update[kind] for update in shop.program.poll(timeout=10)] == [content]
+
+
 def test_a_persons_conversation_is_withheld_except_for_payments_and_presses(nodes, standin):
     shop, user = Shop(nodes, standin), new_user()
 

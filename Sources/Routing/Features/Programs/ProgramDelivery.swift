@@ -162,6 +162,10 @@ extension RoutingState {
         changeProgram(of: project) { [now] in
             ($0.lastSeenAt, $0.allowedUpdates) = (now.time, allowed)
         }
-        if allowed.kinds != before.kinds { syncUpdateKinds(slot) }
+        if level >= .fifth {
+            if allowed.kinds != before.kinds { syncUpdateKinds(slot) }
+        } else if allowed.fourthLevelKinds != before.fourthLevelKinds {
+            syncUpdateKinds(slot)
+        }
     }
 }
