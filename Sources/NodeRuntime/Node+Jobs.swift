@@ -1,6 +1,5 @@
 import Bots
 import Jobs
-import OpenID
 
 extension Node {
     /// Every background job, in the order in which they are called. A job needs a property in
@@ -33,7 +32,7 @@ extension Node {
             host.makeSender(to: WebPushDestination(node: self), of: self),
             ProgramWatch(node: self),
             BroadcastJob(node: self, audiences: audiences),
-            SSOChecks(node: self, client: OpenIDClient(loop: loop, network: host.ssoNetwork)),
+            ssoChecks,
         ] + bots.jobs
     }
 }

@@ -4,6 +4,7 @@ import Bots
 import Crypto
 import HTTPService
 import Jobs
+import OpenID
 import Peers
 import Raft
 import Replica
@@ -57,6 +58,8 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     private(set) lazy var backlog = BacklogWatch(node: self)
     private(set) lazy var clusterWatch = ClusterWatch(node: self)
     private(set) lazy var processMetrics = ProcessMetrics(node: self, pool: workers.disk)
+    private(set) lazy var ssoChecks = SSOChecks(
+        node: self, client: OpenIDClient(loop: loop, network: host.ssoNetwork))
     private(set) var hours: HoursResolver!
     private var restorer: Restorer!
     private(set) var borrowed: BorrowedSessions!

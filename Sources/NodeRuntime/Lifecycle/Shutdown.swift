@@ -30,11 +30,11 @@ final class Shutdown {
         /// How long an idle connection stays open after the listener has closed. Closing it could
         /// race with a request, so a proxy's idle timeout should be shorter.
         static let idleConnections: Duration = .seconds(2)
-        /// Requests in progress must end this long after the drain time.
+        /// Requests and sign-in checks in progress must end this long after the drain time.
         static let requests: Duration = .seconds(45)
         /// Files must be delivered this long after the drain time.
         static let files: Duration = .seconds(65)
-        /// Without a leader for this long, queued files are given up.
+        /// Without a leader for this long, queued files and sign-in checks are given up.
         static let leaderless: Duration = .seconds(5)
         /// The process has exited this long after the drain time; see `Node.leave`.
         static let total: Duration = .seconds(75)
@@ -54,6 +54,8 @@ final class Shutdown {
         case consoles = "moving consoles"
         case drainTime = "serving until the drain time ends"
         case requests = "finishing requests"
+        // The provider's response can hold an account's only valid refresh token.
+        case signInChecks = "finishing checks of company sign-in"
         case files = "delivering files"
     }
 
@@ -128,15 +130,19 @@ final class Shutdown {
         stepBegan = host.loop.now
         switch step {
         case .webhooks: node.bots.frontDoor.evacuate()
-        case .fileCalls, .drainTime: break
+        case .fileCalls, .drainTime, .signInChecks: break
         case .calls: node.bots.delivery.isPaused = canTransfer(node)
         case .transfer: transferLeadership(node)
         case .balancers: node.bots.delivery.isPaused = false
         case .consoles: if !node.successors.isEmpty { node.live.evacuate() }
-        case .requests: host.publicFront.close()
+        case .requests:
+            host.publicFront.close()
+            node.ssoChecks.finish()
         case .files: node.live.closeAll()
         }
     }
+
+    private var isHopeless: Bool { time(since: lastLeaderAt) >= Limits.leaderless }
 
     private func isDone(_ step: Step, _ node: Node) -> Bool {
         switch step {
@@ -153,8 +159,8 @@ final class Shutdown {
         case .consoles: return node.live.count == 0 || node.successors.isEmpty
         case .drainTime: return time(since: began) >= drainTime
         case .requests: return host.publicFront.isQuiet(for: Limits.idleConnections)
+        case .signInChecks: return isHopeless || node.ssoChecks.isIdle
         case .files:
-            let isHopeless = time(since: lastLeaderAt) >= Limits.leaderless
             return isHopeless
                 || (node.bots.fileSender.undelivered == 0 && node.bots.fileSender.isIdle)
         }
@@ -170,7 +176,7 @@ final class Shutdown {
         case .consoles:
             time(since: max(stepBegan, lastUploadAt)) >= Limits.consoles
                 || time(since: began) >= drainTime + Limits.uploads
-        case .requests: time(since: began) >= drainTime + Limits.requests
+        case .requests, .signInChecks: time(since: began) >= drainTime + Limits.requests
         case .files: time(since: began) >= drainTime + Limits.files
         }
     }

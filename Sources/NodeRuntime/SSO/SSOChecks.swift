@@ -34,6 +34,7 @@ final class SSOChecks: Job {
     private var waiting: [AgentID] = []
     private var running = 0
     private var isPassRunning = false
+    private var isFinishing = false
 
     init(node: any JobContext, client: OpenIDClient) { (self.node, self.client) = (node, client) }
 
@@ -44,9 +45,15 @@ final class SSOChecks: Job {
         pause = (node.logTime, Self.takeOverMilliseconds)
     }
 
+    /// Begins no further check, because the node is about to stop.
+    func finish() { isFinishing = true }
+
+    /// Whether every check that was begun has ended, and its result is stored.
+    var isIdle: Bool { running == 0 }
+
     /// A node that cannot store a new token must not ask for one.
     private var mayCheck: Bool {
-        node.officeEpoch != nil && !node.isStopping && node.refusalOfChanges == nil
+        node.officeEpoch != nil && !isFinishing && !node.isStopping && node.refusalOfChanges == nil
     }
 
     /// Also true if log time was set back.

@@ -1,11 +1,14 @@
 """Company sign-in across nodes, failovers, key rotations and restores, and what nodes store."""
 
+import contextlib
 import secrets
 import shutil
 import signal
+import subprocess
+import threading
 
 import pytest
-from company import Company, is_signed_in, refusal
+from company import CHECK_SECONDS, Company, is_signed_in, refusal
 from driver.configuration import write_secret
 from driver.waiting import wait_until
 from held_levels import outcome
@@ -61,6 +64,30 @@ def test_a_new_leader_checks_with_the_tokens_that_the_old_one_stored(three):
     lose_leader(cluster)
     first_check(lambda: wei.person.refreshes == 2 and not is_signed_in(ana))
     assert is_signed_in(wei)
+
+
+def test_a_stopping_node_stores_the_token_of_a_check_in_progress(own, monkeypatch):
+    ana, node, respond = own.employee(), own.cluster[1], own.provider.respond
+    released = threading.Event()
+
+    def respond_late(target, authorization, form):
+        response = respond(target, authorization, form)
+        if "refresh_token" in form:
+            released.wait(30)
+        return response
+
+    monkeypatch.setattr(own.provider, "respond", respond_late)
+    own.cluster.advance(CHECK_SECONDS + 1, step=CHECK_SECONDS + 1)
+    wait_until("the provider replaces the token", lambda: ana.person.refreshes)
+    node.signal(signal.SIGTERM)
+    # A node that does not wait for the response exits in this time.
+    with contextlib.suppress(subprocess.TimeoutExpired):
+        node.child.wait(1)
+    released.set()
+    assert node.child.wait(15) == 0
+    start_nodes(own.cluster)
+    own.check("the next check", lambda: ana.person.refreshes == 2 or not is_signed_in(ana))
+    assert is_signed_in(ana)
 
 
 def rotate_key(node):
