@@ -27,11 +27,13 @@ class Shop:
     def add(self, count: int) -> None:
         """Imports the customers from 1 on. The even ones are VIPs."""
         rows = b"".join(b"%d,%s\n" % (n, b"" if n % 2 else b"VIP") for n in range(1, count + 1))
+        self.upload(b"telegramId,tags\n" + rows)
+        wait_until("they are listed", lambda: self.customers()["total"] == count, 60)
+
+    def upload(self, file: bytes) -> None:
         headers = {"Cookie": self.admin.cookie, "Origin": self.admin.url,
                    "Content-Type": "text/csv"}
-        request(self.admin.url, "POST", f"{self.path}/customers/import", headers,
-                b"telegramId,tags\n" + rows)
-        wait_until("they are listed", lambda: self.customers()["total"] == count, 60)
+        request(self.admin.url, "POST", f"{self.path}/customers/import", headers, file)
 
     def customers(self, **query: object) -> Json:
         page: Json = self.admin.get(f"{self.path}/customers", order="id", **query)
@@ -79,6 +81,16 @@ def test_actions_change_exactly_the_listed_customers(shop: Shop) -> None:
     assert shop.run("resubscribe", filter={}, unsubscribed=True) == (4, 3)
     assert shop.acts().count("startedCustomerAction") == 5
     assert len(shop.admin.get(shop.actions)["items"]) == 5
+
+
+def test_an_imported_unsubscribe_outlasts_the_undoing_of_an_earlier_one(shop: Shop) -> None:
+    shop.add(3)
+    assert shop.run("unsubscribe", filter={}) == (3, 3)
+    shop.desk.write(3, "/stop")
+    shop.upload(b"telegramId,unsubscribed\n1,no\n2,yes\n3,yes\n")
+    assert shop.run("resubscribe", filter={}) == (3, 1)
+    assert [each.get("unsubscribedBy") for each in shop.customers()["items"]] == [
+        None, "import", "customer"]
 
 
 def test_a_doubtful_request_selects_nobody(shop: Shop) -> None:

@@ -65,9 +65,15 @@ extension RoutingState {
         !chat.user.isOfConnectedChat && unsubscriber(of: chat) == nil
     }
 
-    /// Unsubscribes a customer who is subscribed. Returns whether they were.
+    /// Whether unsubscribing would change anything. An import replaces an unsubscribe by staff, so
+    /// that undoing those in bulk does not subscribe a customer whom a list has opted out.
+    public func canUnsubscribe(_ chat: Chat, onBehalf by: Unsubscriber) -> Bool {
+        isSubscribed(chat) || (by == .import && unsubscriber(of: chat) == .staff)
+    }
+
+    /// Unsubscribes a customer. Returns whether that changed anything.
     @discardableResult mutating func unsubscribe(_ chat: Chat, onBehalf by: Unsubscriber) -> Bool {
-        guard isSubscribed(chat) else { return false }
+        guard canUnsubscribe(chat, onBehalf: by) else { return false }
         setUnsubscribed(chat, to: by.stored)
         withdrawBroadcasts(to: chat)
         return true

@@ -150,7 +150,8 @@ final class CustomerImportRun: ContextUser {
     private func changes(_ customer: ImportedCustomer) throws(Refusal) -> Bool {
         try state.changesSession(customer, in: project)
             || (customer.isUnsubscribed
-                && state.isSubscribed(Chat(project: project, user: customer.user)))
+                && state.canUnsubscribe(
+                    Chat(project: project, user: customer.user), onBehalf: .import))
     }
 
     private func submit(_ rows: [Row]) {
