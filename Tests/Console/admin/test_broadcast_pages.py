@@ -345,3 +345,19 @@ def test_a_broadcast_that_a_recovery_has_held_is_resumed_only_after_a_warning(ne
         assert office.admin.get(f"{path}/{held}")["state"] == "paused"
     button(page.get_by_role("dialog"), "Resume").click()
     expect(page.locator(".bc-status")).not_to_contain_text(warning)
+
+
+def test_a_segment_that_changes_during_the_confirmation_needs_a_new_one(office):
+    path, segment, _ = prepare(office)
+    draft = office.admin.post(path, {"name": "Sale", "segmentId": segment, "text": "Sale"})["id"]
+    page = office.desk_of_admin(at=f"#/admin/broadcasts/{draft}?project={office.project}")
+    button(page, "Send…").click()
+    expect(button(page, "Send to 1 customer")).to_be_visible()
+    office.admin.put(f"/api/v1/projects/{office.project}/segments/{segment}", {
+        "name": "Everyone", "filter": {"activeWithinDays": 30}})
+    button(page, "Send to 1 customer").click()
+    expect(page.get_by_text("The segment has just been changed")).to_be_visible()
+    assert office.admin.get(f"{path}/{draft}")["state"] == "draft"
+    button(page, "Send…").click()
+    button(page, "Send to 1 customer").click()
+    expect(page.locator(".bc-status")).to_have_text("Done")

@@ -1,6 +1,6 @@
 // The actions on a saved broadcast, and the dialogs that precede them.
 
-import { Problem, call, get } from '../../lib/api.js';
+import { Problem, allItems, call, get } from '../../lib/api.js';
 import { ask, field, formDialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { duration, number } from '../../lib/format.js';
@@ -26,8 +26,23 @@ export async function act(project, { id, name }, verb, { body, etag } = {}) {
     }
 }
 
-/** Shows the audience and the expected duration. Resolves to whether the user confirms. */
+async function segmentVersion(project, { audience, segmentId }) {
+    if (audience !== 'segment') return undefined;
+    const segments = await allItems(`/projects/${project}/segments`, { fresh: 1 });
+    return segments.find(({ id }) => id === segmentId)?.etag;
+}
+
+/** Resolves to whether the user confirms. Throws if the segment has changed in the meantime. */
 export async function confirmStart(project, broadcast, warning) {
+    // The draft's own ETag does not cover its segment's filters.
+    const shown = await segmentVersion(project, broadcast);
+    if (!await startDialog(project, broadcast, warning)) return false;
+    if (await segmentVersion(project, broadcast) === shown) return true;
+    throw new Problem(0, { title: t('broadcast.confirm.segmentChanged') });
+}
+
+/** Shows the audience and the expected duration. Resolves to whether the user confirms. */
+async function startDialog(project, broadcast, warning) {
     const { id, name, startAt } = broadcast;
     const { recipients, excluded, seconds } = (await get(`${pathOf(project, id)}/estimate`)).data;
     const isPointless = !recipients && !startAt;
