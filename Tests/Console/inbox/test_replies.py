@@ -1,5 +1,6 @@
 """The composer: focus, drafts, canned replies, moderation, and the history above it."""
 
+import pytest
 from accessibility import violations
 from chatting import Chat, reply_box, set_rules
 from playwright.sync_api import expect
@@ -96,6 +97,29 @@ def test_a_slash_searches_and_inserts_canned_replies(inbox):
     keys.press("Enter")
     assert [each["text"] for each in chat.received(3)] == [
         "/refund and/or a / b", "/start", CANNED[1]["text"]]
+
+
+@pytest.mark.parametrize(("key", "is_composing"), [("Tab", False), ("Enter", False), ("Tab", True)])
+def test_a_canned_reply_can_be_chosen_before_the_list_has_loaded(inbox, key, is_composing):
+    tell_desk(inbox, cannedReplies=CANNED)
+    chat = inbox.open_chat()
+    page, keys = chat.page, chat.page.keyboard
+    release = hold(page, "**/canned")
+    with page.expect_request("**/canned"):
+        chat.field.press_sequentially("/ref")
+    keys.press(key)
+    keys.type(" Bye")
+    if is_composing:
+        page.context.new_cdp_session(page).send(
+            "Input.imeSetComposition", {"text": "hao", "selectionStart": 3, "selectionEnd": 3})
+    with page.expect_request_finished(lambda request: request.url.endswith("/canned")):
+        release()
+    keys.insert_text("好")
+    text = f"{CANNED[1]['text']} Bye好"
+    expect(chat.field).to_have_js_property("value", text)
+    keys.type("!")
+    keys.press("Enter")
+    assert chat.received(1)[0]["text"] == f"{text}!"
 
 
 def test_canned_replies_with_an_input_method_and_a_slow_or_failed_request(inbox):

@@ -35,7 +35,10 @@ function isNamed({ name }, query) {
  * range of the text. `attach` takes a reply's files. Returns { node, toggle, close, keyed }.
  */
 export function openCanned(field, sessionID, insert, attach) {
-    /** While open: { start, from, replies, hasFailed }. The query begins at `from`. */
+    /**
+     * While open: { start, from, replies, hasFailed, isComposing, early }. The query begins at
+     * `from`. `early` is a choice made before the replies loaded, with the text `before` the caret.
+     */
     let search = null;
     let found = [];
     /** The index of the reply that Enter inserts; -1 while Enter belongs to the text. */
@@ -58,7 +61,7 @@ export function openCanned(field, sessionID, insert, attach) {
         const caret = field.selectionEnd;
         const isSlash = TYPED.includes(inputType)
             && TRIGGER.test(field.value.slice(Math.max(0, caret - 2), caret));
-        if (isSlash) open(caret - 1, caret);
+        if (isSlash && !search?.early) open(caret - 1, caret);
         else if (search) filter(isComposing);
     });
     field.addEventListener('compositionend', () => search && filter());
@@ -74,7 +77,7 @@ export function openCanned(field, sessionID, insert, attach) {
         } catch {
             Object.assign(opened, { replies: [], hasFailed: true });
         }
-        if (search === opened) filter();
+        if (search === opened) filter(opened.isComposing);
     }
 
     function close() {
@@ -83,7 +86,27 @@ export function openCanned(field, sessionID, insert, attach) {
         set(field, { 'aria-controls': null, 'aria-activedescendant': null });
     }
 
+    /** Applies an early choice as soon as possible. Returns false if there is none to apply. */
+    function chooseEarly() {
+        const { early, from, replies, isComposing } = search;
+        const { value, selectionEnd } = field;
+        if (!early || !value.startsWith(early.before)) return false;
+        if (!replies || isComposing) return true;
+        const query = early.before.slice(from);
+        const matches = matching(replies, query);
+        const named = early.isRequested && matches.find((each) => isNamed(each, query));
+        const reply = named || (!early.isEnter && matches[0]);
+        if (!reply) return false;
+        choose(reply, early.before.length);
+        const caret = selectionEnd + field.value.length - value.length;
+        field.setSelectionRange(caret, caret);
+        return true;
+    }
+
     function filter(isComposing = false) {
+        search.isComposing = isComposing;
+        if (chooseEarly()) return;
+        search.early = null;
         const query = field.value.slice(search.from, field.selectionEnd);
         found = matching(search.replies ?? [], query);
         const isProse = /^\s|\n/.test(query)
@@ -132,12 +155,12 @@ export function openCanned(field, sessionID, insert, attach) {
         setText(keys, at < 0 ? t('canned.keysInText') : t('canned.keys'));
     }
 
-    function choose({ text, files = [] }) {
+    function choose({ text, files = [] }, end = field.selectionEnd) {
         const { start } = search;
-        const gap = text && /\S/.test(field.value[start - 1] ?? '') ? '\n' : '';
-        insert([start, field.selectionEnd], gap + text);
-        attach(files.map(({ name, size, mimeType, url }) => ({ name, size, type: mimeType, url })));
         close();
+        const gap = text && /\S/.test(field.value[start - 1] ?? '') ? '\n' : '';
+        insert([start, end], gap + text);
+        attach(files.map(({ name, size, mimeType, url }) => ({ name, size, type: mimeType, url })));
     }
 
     /** Handles a keydown in the field; returns whether the popover consumed it. */
@@ -146,14 +169,17 @@ export function openCanned(field, sessionID, insert, attach) {
         const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
         const isEnter = event.key === 'Enter';
         const isChoice = event.key === 'Tab' || (isEnter && !event.ctrlKey && !event.metaKey
-            && (search.replies ? active >= 0 : isRequested()));
+            && (search.replies ? active >= 0 : search.early || isRequested()));
         if (event.key === 'Escape') close();
         else if (step && found.length) {
             highlight(((active < 0 && step < 0 ? 0 : active) + step + found.length) % found.length);
             list.children[active].scrollIntoView({ block: 'nearest' });
         } else if (isChoice && found.length) choose(found[Math.max(active, 0)]);
         // While the replies load, Enter must not send the query to the customer.
-        else if (!isChoice || search.replies) {
+        else if (isChoice && !search.replies) {
+            const before = field.value.slice(0, field.selectionEnd);
+            search.early ??= { before, isEnter, isRequested: isRequested() };
+        } else {
             if (isEnter || isChoice || step || /^(Arrow|Home|End|Page)/.test(event.key)) close();
             return false;
         }
