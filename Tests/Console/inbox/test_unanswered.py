@@ -50,6 +50,16 @@ def test_the_longest_wait_is_first_and_opens_after_an_answer(inbox):
     page.keyboard.press("Alt+j")
     expect_open(page, "Fourth")
 
+    # A further reply in an answered session also leads to the longest wait.
+    send(page, "Hello")
+    expect(page.locator(".session strong")).to_have_text(["Second", "Fourth", "First"])
+    open_session(page, "First")
+    send(page, "Your parcel has left")
+    expect(page.locator(".message.ours .delivery")).to_have_text(["Sent"] * 2)
+    expect(page.locator(".session strong")).to_have_text(["Second", "First", "Fourth"])
+    page.keyboard.press("Alt+j")
+    expect_open(page, "Second")
+
 
 def test_every_view_follows_edits_and_deletions(office):
     chat = Chat(office, "Send it to Main Street 1")

@@ -72,6 +72,8 @@ export function openList({ onOpened }) {
     let lastOpen = null;
     /** The start of the open session's first wait since it was opened: { id, since }, or null. */
     let firstWait = null;
+    /** The open session's ID, and the time of its last message when it was opened. */
+    let atOpening = null;
 
     async function withSearch(use) {
         const loaded = await queued(() => import('./search.js')).catch(() => null);
@@ -129,6 +131,7 @@ export function openList({ onOpened }) {
         const total = countOf(area) ?? 0;
         const isNearEnd = rows.draw(total) && !isSearching;
         if (orderOf(area).indexOf(session(id)) >= 0) lastOpen = session(id);
+        if (atOpening?.id !== id) atOpening = session(id) && { id, at: lastMessageAt(id) };
         if (firstWait?.id !== id) firstWait = null;
         if (lastOpen?.id === id && waitOf(lastOpen)) firstWait ??= { id, since: waitOf(lastOpen) };
         const isWanted = !list.isLoaded || (list.next && (isNearEnd || area === 'alerted'));
@@ -156,8 +159,10 @@ export function openList({ onOpened }) {
             const { area, id } = state.route;
             const order = orderOf(area);
             let at = order.indexOf(session(id));
+            const isFollowedUp = at >= 0 && atOpening?.id === id && !waitOf(session(id))
+                && atOpening.at !== lastMessageAt(id);
             // The customer may have written again since the answer, which starts another wait.
-            const isAnswered = at < 0 || state.talks.get(id)?.pending.length > 0
+            const isAnswered = at < 0 || isFollowedUp || state.talks.get(id)?.pending.length > 0
                 || (firstWait?.id === id && firstWait.since !== waitOf(session(id)));
             const isLast = at === shownCount(area) - 1 && !waitOf(session(id) ?? {});
             const longest = distance > 0 && (isAnswered || isLast) && longestWait(area, id);
@@ -169,6 +174,8 @@ export function openList({ onOpened }) {
         },
     };
 }
+
+const lastMessageAt = (id) => session(id).lastMessage?.at;
 
 /** The ID of the session that has waited longest for a reply, except one; for lists by wait. */
 export function longestWait(area, except) {
