@@ -17,7 +17,8 @@ struct FileHandlers: Handlers {
         routes.api(.get, "/sessions/*/messages/*/file", scope: .read, file)
     }
 
-    fileprivate static let fileCaching = "private, max-age=300"
+    /// A browser must revalidate its copy, because a sign-out or an erasure ends access at once.
+    private static let fileCaching = "private, no-cache"
     fileprivate static let fileVary = "Cookie, Authorization"
 
     /// What of a message is asked for.
@@ -154,6 +155,7 @@ struct FileHandlers: Handlers {
         _ file: WantedFile, first: FilePart, _ call: APICall
     ) -> HTTPResponse {
         var response = call.downloadResponse(startingWith: first.bytes, named: file.name)
+        response.headers.append("Cache-Control", Self.fileCaching)
         response.headers.append("Accept-Ranges", "bytes")
         response.headers.append("ETag", file.entityTag)
         return response
@@ -212,7 +214,6 @@ extension APICall {
         response.headers.append("X-Content-Type-Options", "nosniff")
         response.headers.append("Cross-Origin-Resource-Policy", "same-origin")
         response.headers.append("Referrer-Policy", "no-referrer")
-        response.headers.append("Cache-Control", FileHandlers.fileCaching)
         response.headers.append("Vary", FileHandlers.fileVary)
         response.headers.append("Roundhouse-Index", "\(appliedIndex)")
         if context.usesTLS {

@@ -109,6 +109,7 @@ struct StoredFileHandlers: Handlers {
             let next: () -> Void = { sendChunk(number + 1, of: file, call) }
             if number > 0 { return exchange.send(bytes, then: isLast ? nil : next) }
             var response = call.downloadResponse(startingWith: bytes, named: file.name)
+            response.headers.append("Cache-Control", "private, max-age=300")
             response.body = bytes
             if isLast { return exchange.respond(response) }
             exchange.hold(bytes: StoredFile.Limits.chunkBytes)
