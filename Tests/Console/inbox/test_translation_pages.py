@@ -6,7 +6,7 @@ from chatting import PHOTO, PNG, Chat, reply_box, set_rules, silent_customer
 from driver.translation import KEY, NODE_SETTINGS, FakeTranslator
 from driver.waiting import wait_until
 from playwright.sync_api import expect
-from steps import open_session, select, send
+from steps import open_session, select, send, shows
 
 QUESTION, QUESTION_DE = "Where is my order?", "Wo ist meine Bestellung?"
 REPLY, REPLY_DE = "Hello! Let me have a look.", "Hallo! Ich sehe gleich nach."
@@ -321,6 +321,20 @@ def test_the_reply_language_is_shared_and_never_changes_unseen(inbox, fake):
     page.get_by_label("Translate replies").select_option("Russian")
     expect(notice).to_have_count(0)
     wait_until("it is stored", lambda: inbox.admin.get(path)["chosen"] == "ru")
+
+
+@pytest.mark.parametrize("text", [QUESTION, "12345"])
+def test_a_notice_says_that_a_colleague_turned_translation_on(office, fake, text):
+    configure(office, **fake.settings())
+    page = shows(office, text)
+    notice = page.locator(".language-change")
+    expect(page.locator(".message.theirs")).to_contain_text(text)
+    expect(page.get_by_label("Translate replies")).to_be_visible()
+    path = f"/api/v1/sessions/{office.session_of(77)['id']}/translations/language"
+    office.admin.put(path, {"language": "es"})
+    expect(notice).to_have_text("Replies are now translated into Spanish.")
+    office.admin.put(path, {"language": "off"})
+    expect(notice).to_have_count(0)
 
 
 def test_any_message_can_be_translated_again(inbox, fake):

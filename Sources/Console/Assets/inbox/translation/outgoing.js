@@ -17,7 +17,7 @@ await loadTexts('translation');
 
 /**
  * What the composer last showed for each conversation: { language, isGuess, before }. `before` is
- * the language before a change that the agent did not make and has not yet acknowledged.
+ * the language, or `OFF`, before a change that the agent did not make and has not acknowledged.
  */
 const shownLanguages = new WeakMap();
 
@@ -39,11 +39,11 @@ function settleLanguage(one) {
     const language = one.preview?.language ?? replyLanguage(one) ?? kept;
     // Until the history is loaded, the language is only a guess from the customer's app.
     if (!one.hasHistory) return language;
-    const isNews = shown && shown.language !== language && (!shown.isGuess || one.draft);
-    const before = shown?.before ?? (isNews ? shown.language : null);
+    const isNews = shown && shown.language !== language && (!shown.isGuess || one.draft || chosen);
+    const before = shown?.before ?? (isNews ? shown.language ?? OFF : null);
     shownLanguages.set(one, {
         language, isGuess: !chosen && !detectedLanguage(one),
-        before: before === language ? null : before,
+        before: before === (language ?? OFF) ? null : before,
     });
     return language;
 }
@@ -53,15 +53,20 @@ function acknowledge(one) {
     if (shown) shown.before = null;
 }
 
-function changeNotice({ one, before, language }) {
+function changeText(before, language) {
+    if (before === OFF) return t('translation.reply.started', { language: languageName(language) });
     const names = { before: languageName(before), language: language && languageName(language) };
+    return t(language ? 'translation.reply.changed' : 'translation.reply.stopped', names);
+}
+
+function changeNotice({ one, before, language }) {
     const dismiss = ({ target }) => {
         acknowledge(one);
         target.closest('form').querySelector('rich-text').focus();
         changed();
     };
     return h('p.translation-warning.language-change', icon('globe'),
-        h('span', t(language ? 'translation.reply.changed' : 'translation.reply.stopped', names)),
+        h('span', changeText(before, language)),
         iconButton('close', t('common.dismiss'), dismiss));
 }
 
