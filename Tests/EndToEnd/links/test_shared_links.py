@@ -121,6 +121,22 @@ def test_an_exact_code_wins_and_an_ambiguous_one_is_not_guessed(desk):
     assert (get(desk, "/VIP_").status, get(desk, "/Other.").status) == (302, 410)
 
 
+@pytest.mark.parametrize(("query", "ids"), [
+    ("to=sales&utm_source=ads?gclid=G", {"gclid": "G"}),
+    ("utm_source=ads&to=sales?subId=S", {"custom": "S"}),
+    ("utm_source=ads?to=sales%26fbclid=F?lang=de", {"fbclid": "F"}),
+    ("utm_source=ads&to=sales&subId=a?top=1%26gclid%3DG", {"custom": "a?top=1&gclid=G"}),
+    ("utm_source=ads&to=sales&from=/page?gclid=G", {})])
+def test_a_second_question_mark_hides_neither_a_click_id_nor_a_rule(desk, query, ids):
+    other = Desk(desk.cluster, None, [], project={"clickIdParameter": "subId"})
+    code = f"appended{other.id}"
+    link = create(desk, code, rules=[{"name": "to", "value": "sales", "project": other.id}])
+    assert get(desk, f"/{code}?{query}").headers["Location"].startswith(
+        f"https://t.me/{other.bot}?")
+    [click] = clicks(desk, link, 1)
+    assert (click["utm"]["source"], click["clickIds"]) == ("ads", ids)
+
+
 @pytest.mark.parametrize("padding", [
     "fbclid=" + "x" * 1000, "ttclid=" + "x" * 9000, "&".join(["a=1"] * 2000),
     "utm_content=" + "%D1%8F" * 900, "utm_id=" + "x" * 2000], ids=len)

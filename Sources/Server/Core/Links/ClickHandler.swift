@@ -28,12 +28,14 @@ struct PreparedLink {
     let terms: LinkTerms
     /// The `clickIdParameter` of each project that the link leads to and that keeps click IDs.
     var clickIDParameters: [ProjectID: Text] = [:]
+    /// The query parameters that the link reads besides the UTM values.
+    var parameterNames: [Text] = ["lang"]
 
     /// The rule that decides on a click with this query; nil: none does.
     func rule(for query: [UInt8]?) -> (rule: LinkTerms.Rule, redirect: PreparedResponse)? {
         guard !rules.isEmpty, let query else { return nil }
         var items = URLEncoding.items(query)
-        let repaired = ForwardedQuery.repaired(query)
+        let repaired = ForwardedQuery.repaired(query, names: parameterNames)
         if repaired != query { items += URLEncoding.items(repaired) }
         // Punctuation after the link is ignored unless a rule names the value with it.
         if let last = items.last, ForwardedQuery.mayBeAltered(query),
@@ -158,6 +160,9 @@ final class ClickHandler {
         for id in [project.id] + link.terms.rules.map(\.project) where state.keepsClickIDs(of: id) {
             prepared.clickIDParameters[id] = state.project(id)?.settings.clickIDParameter
         }
+        let customNames: [Text] = Array(prepared.clickIDParameters.values)
+        let ruleNames: [Text] = prepared.rules.map { $0.rule.name }
+        prepared.parameterNames += ClickIDs.names + customNames + ruleNames
         if preparedLinks.count >= Self.maxPreparedLinks { preparedLinks = [:] }
         let path = exchange.request.path
         if path.count <= Self.maxPreparedPathBytes, shared.query == nil {
@@ -198,7 +203,7 @@ final class ClickHandler {
             }
             return Text(bytes ?? [])
         }
-        let repaired = ForwardedQuery.repaired(query ?? [])
+        let repaired = ForwardedQuery.repaired(query ?? [], names: link.parameterNames)
         let isPrivate = request.header("Sec-GPC") == "1"
         let address = exchange.clientAddress
         var click = Click(

@@ -6,6 +6,8 @@ import Wire
 enum ClickIDs {
     private static let parameters = ClickTracking.Kind.allCases.filter { $0 != .custom }
         .map { (name: Array($0.word.utf8), kind: $0) }
+    /// The ad platforms' parameters.
+    static let names: [Text] = parameters.map { Text($0.name) }
 
     /// The first usable value of each parameter. `custom` is the project's own parameter, or empty.
     static func tracking(of query: [UInt8], custom: Text) -> ClickTracking {

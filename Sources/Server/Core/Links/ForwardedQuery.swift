@@ -12,7 +12,7 @@ struct ForwardedQuery {
         (equals: "%3d", and: "%26"), (equals: "%253d", and: "%2526"),
         (equals: "%ef%bc%9d", and: "%ef%bc%86"),
     ].map { (equals: Array($0.equals.utf8), and: Array($0.and.utf8)) }
-    /// These separate parameters only before a UTM name, because a value may contain them.
+    /// These separate parameters only before a known name, because a value may contain them.
     private static let separators =
         encodings.map(\.and) + patterns("?", "%3f", ";", "\\u0026", "%5cu0026")
     /// What an HTML escape, a second "?" or a direction mark leaves before a name.
@@ -23,11 +23,13 @@ struct ForwardedQuery {
     private static let utm = Array("utm_".utf8)
 
     private var rest: Bytes
+    private let names: [Text]
 
     /// The query as its author meant it. Parameters that need no repair keep their bytes.
-    static func repaired(_ query: [UInt8]) -> [UInt8] {
+    /// `names` are the parameters that the link reads besides the UTM values.
+    static func repaired(_ query: [UInt8], names: [Text]) -> [UInt8] {
         guard mayBeAltered(query) else { return query }
-        var reader = ForwardedQuery(rest: query[...])
+        var reader = ForwardedQuery(rest: query[...], names: names)
         var parameters: [[UInt8]] = []
         while !reader.rest.isEmpty { parameters.append(reader.parameter()) }
         return Array(parameters.joined(separator: [UInt8(ascii: "&")]))
@@ -98,7 +100,7 @@ struct ForwardedQuery {
                 let separator = Self.separators.first { separator in
                     guard Self.starts(rest, with: separator) else { return false }
                     let next = Self.withoutLeftovers(rest.dropFirst(separator.count))
-                    return separator == encodedAnd || (!isURL && Self.starts(next, with: Self.utm))
+                    return separator == encodedAnd || (!isURL && startsParameter(next))
                 }
                 if let length = byte == UInt8(ascii: "&") ? 1 : separator?.count {
                     rest = rest.dropFirst(length)
@@ -108,6 +110,15 @@ struct ForwardedQuery {
             value.append(rest.removeFirst())
         }
         return value
+    }
+
+    /// One of `names` needs a plain "=", which a correctly encoded value does not contain.
+    private func startsParameter(_ bytes: Bytes) -> Bool {
+        if Self.starts(bytes, with: Self.utm) { return true }
+        for name in names where !name.isEmpty && bytes.starts(with: name.utf8) {
+            if bytes.dropFirst(name.utf8.count).first == UInt8(ascii: "=") { return true }
+        }
+        return false
     }
 
     /// Cleans the parameters that Roundhouse reads. Others may be opaque, so they stay as they are.
