@@ -519,6 +519,10 @@ extension RoutingState {
         if level >= .fifth { renameTagsInMenus(of: project, names) }
     }
 
+    mutating func didChangeCustomerSchema(of project: ProjectID, from old: CustomerSchema) {
+        if level >= .fifth { markOutdatedBroadcasts(of: project, after: old) }
+    }
+
     /// A connected chat is deleted.
     mutating func didRemoveChat(_ id: ConnectedChatID) { setChatTags([], of: id) }
 

@@ -67,16 +67,22 @@ final class BroadcastJob: Job {
         let (active, time) = (ids.compactMap { node.state.broadcast($0) }, node.logTime)
         // In each project, the broadcast that is sending, or else the oldest that is due.
         var turns: [ProjectID: Broadcast] = [:]
-        for broadcast in active {
+        for broadcast in active where broadcast.problem == nil {
             let isDue = broadcast.startedAt != nil || broadcast.content.startAt ?? time <= time
             if broadcast.state == .sending || isDue && turns[broadcast.project] == nil {
                 turns[broadcast.project] = broadcast
             }
         }
-        runs = Dictionary(uniqueKeysWithValues: turns.values.map { ($0.id, runs[$0.id] ?? Run()) })
-        for broadcast in turns.values {
+        // A broadcast with a problem is halted without waiting for its turn.
+        let work: [Broadcast] = active.filter { $0.problem != nil } + Array(turns.values)
+        runs = Dictionary(uniqueKeysWithValues: work.map { ($0.id, runs[$0.id] ?? Run()) })
+        for broadcast in work {
             guard let run = runs[broadcast.id], !run.isBusy, run.notBefore <= node.loop.now
             else { continue }
+            if let problem = broadcast.problem {
+                submit(.halt(broadcast.id, problem), run)
+                continue
+            }
             broadcast.state == .sending ? feed(broadcast, run) : begin(broadcast, run)
         }
         guard !active.isEmpty else { return }

@@ -6,6 +6,7 @@ import pytest
 from desk import Desk, new_user
 from driver.api import request
 from driver.waiting import wait_until
+from hurrying import log_time
 from test_broadcasts import Shop
 
 
@@ -64,6 +65,36 @@ def test_a_filter_whose_tag_is_removed_stops_the_broadcast(shop: Shop) -> None:
         409, "segment_outdated", "filter.withoutTags[0]")
     assert shop.admin.get(paths[0])["startedAt"] is None
     assert [each["text"] for each in shop.desk.standin.chat(shop.desk.bot, user)] == ["/start"]
+
+
+def test_deleted_values_stop_a_scheduled_broadcast_although_its_filter_fits(shop: Shop) -> None:
+    def define(tags: list[dict[str, str]], debt: str, plans: list[str]) -> None:
+        shop.admin.put(f"{shop.project}/customer-schema", {"tags": tags, "fields": [
+            {"key": "debt", "type": debt}, {"key": "plan", "type": "choice", "choices": plans}]})
+
+    def schedule(**parts: object) -> str:
+        path: str = shop.draft(segmentId=None, filter=parts, startAt=tomorrow)
+        shop.admin.post(f"{path}/start")
+        return path
+
+    def status(path: str) -> tuple[str, str | None]:
+        broadcast = shop.admin.get(path)
+        return broadcast["state"], broadcast["problem"]
+
+    tomorrow = log_time(shop.desk, days=1).isoformat(timespec="seconds")
+    define([{"name": "vip"}, {"name": "old"}], "text", ["Pro", "Free"])
+    kept = schedule(withoutTags=["old"], fields=[{"key": "plan", "op": "isNot", "value": "Pro"}])
+    stopped = [
+        schedule(withoutTags=["vip"]),
+        schedule(fields=[{"key": "debt", "op": "isNotSet"}]),
+        schedule(fields=[{"key": "plan", "op": "isNotSet"}]),
+        schedule(fields=[{"key": "plan", "op": "isNot", "value": "Free"}])]
+    define([{"name": "new", "previousName": "old"}], "number", ["Pro"])
+    define([{"name": "vip"}, {"name": "new"}], "number", ["Pro", "Free"])
+    wait_until("they stop", lambda: set(map(status, stopped)) == {("draft", "segmentOutdated")})
+    assert status(kept) == ("scheduled", None)
+    shop.admin.post(f"{stopped[0]}/start")
+    assert status(stopped[0]) == ("scheduled", None)
 
 
 def test_imported_customers_are_recipients_and_lists_follow_erasure(shop: Shop) -> None:

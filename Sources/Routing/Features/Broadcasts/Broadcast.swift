@@ -105,7 +105,7 @@ public struct Broadcast: Hashable, Sendable {
     public internal(set) var content: BroadcastContent
     /// Its stage.
     public internal(set) var state = State.draft
-    /// Why it was stopped; nil again once it is started or resumed.
+    /// Why it was or is about to be stopped; nil again once it is started or resumed.
     public internal(set) var problem: Problem?
     /// The audience's filter when the broadcast was started; nil if its segment did not exist.
     public internal(set) var filter: CustomerFilter?

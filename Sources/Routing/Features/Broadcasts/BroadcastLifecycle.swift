@@ -126,6 +126,7 @@ extension RoutingState {
         change(id, by: nil, from: [.sending]) { state, broadcast in
             guard state.pendingCount(of: id) == 0 else { return .wrongState }
             (broadcast.state, broadcast.endedAt) = (.done, state.now.time)
+            if state.level >= .fifth { broadcast.problem = nil }
             return nil
         }
     }
@@ -134,6 +135,22 @@ extension RoutingState {
     mutating func haltBroadcasts(of project: ProjectID) {
         for broadcast in activeBroadcasts where broadcast.project == project {
             _ = pauseBroadcast(broadcast.id, by: nil, problem: .projectArchived)
+        }
+    }
+
+    /// Marks the started broadcasts whose filter has lost values, which a tag or field of the same
+    /// name does not bring back. The leader then halts them, because the journal has no filters.
+    mutating func markOutdatedBroadcasts(of project: ProjectID, after old: CustomerSchema) {
+        guard hasBroadcasts(project) else { return }
+        let removals = old.removals(by: customerSchema(of: project))
+        for var broadcast in broadcasts(of: project) {
+            guard broadcast.state != .draft, broadcast.problem == nil,
+                let filter = broadcast.filter,
+                removals.contains(where: { filter.isAffected(by: $0, from: old) })
+            else { continue }
+            broadcast.problem = .segmentOutdated
+            store(broadcast)
+            draft.applied.events.append(.broadcastChanged(broadcast.id))
         }
     }
 

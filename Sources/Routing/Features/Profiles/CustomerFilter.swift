@@ -24,6 +24,10 @@ public struct CustomerFilter: Hashable, Sendable {
 
         /// The tag with this name.
         public init(_ name: Text) { self.name = name }
+
+        func find(in schema: CustomerSchema) -> CustomerTag? {
+            schema.tags.first(where: { $0.number == number }) ?? schema.tag(name)
+        }
     }
 
     /// How a condition compares a field's value.
@@ -163,9 +167,7 @@ extension RoutingState {
         var (filter, mismatches) = (filter, [CustomerFilter.Mismatch]())
         func resolve(_ tags: inout [CustomerFilter.Tag], isExcluded: Bool) {
             for (place, tag) in tags.enumerated() {
-                if let known = schema.tags.first(where: { $0.number == tag.number })
-                    ?? schema.tag(tag.name)
-                {
+                if let known = tag.find(in: schema) {
                     (tags[place].name, tags[place].number) = (known.name, known.number)
                 } else {
                     mismatches.append(.tag(place, isExcluded: isExcluded))

@@ -82,6 +82,7 @@ extension RoutingState {
             draft.applied.write(.customerSchema, id.rawValue, as: schema.encodedAlone())
             if level >= .fifth { purgeQueuedEvents(of: id, after: old) }
             didRenameCustomerTags(of: id, schema.newTagNames(since: old))
+            didChangeCustomerSchema(of: id, from: old)
         }
         draft.applied.events.append(.projectChanged(id))
         return .done(id: id.rawValue)

@@ -28,3 +28,21 @@ extension CustomerSchema {
         return found + tags.filter { !keptTags.contains($0.number) }.map(SchemaRemoval.tag)
     }
 }
+
+extension CustomerFilter {
+    /// Whether a removal from `schema` can change which customers the filter selects.
+    func isAffected(by removal: SchemaRemoval, from schema: CustomerSchema) -> Bool {
+        switch removal {
+        case .field(let field):
+            return fields.contains { $0.key == field.key }
+        case .choice(let choice, let field):
+            return fields.contains { condition in
+                guard condition.key == field.key else { return false }
+                return !condition.comparison.takesValue
+                    || field.value(of: condition.value) == choice
+            }
+        case .tag(let removed):
+            return (tags + withoutTags).contains { $0.find(in: schema) == removed }
+        }
+    }
+}
