@@ -247,6 +247,23 @@ def test_a_program_takes_back_only_a_chat_that_waits_in_silence(nodes, standin):
     assert "agent" not in item
 
 
+@pytest.mark.parametrize("first", ["Hello", "/agent"])
+def test_a_program_cannot_take_back_the_answer_to_a_broadcast(nodes, standin, first):
+    shop, user = Shop(nodes, standin), new_user()
+    standin.customer_opens(shop.bot, user)
+    shop.write(user, first)
+    while shop.program.poll():
+        pass
+    draft = shop.admin.post(f"{shop.url}/broadcasts", {
+        "name": "Sale", "text": "Sale", "audience": "all", "buttons": [{"label": "Call me"}]})
+    shop.admin.post(f"{shop.url}/broadcasts/{draft['id']}/start")
+    shop.press(user, standin.button(shop.bot, user, "Call me")["data"])
+    assert shop.state_of(user) == "unassigned"
+    assert shop.program.poll() == []
+    assert b"only an agent can see" in shop.program.attempt("takeBackChat", chat_id=user).body
+    assert shop.state_of(user) == "unassigned"
+
+
 def test_retry_after_postpones_an_update_but_not_the_handover(nodes, standin):
     shop, user = Shop(nodes, standin, unreachableSeconds=3), new_user()
     with contextlib.closing(

@@ -36,6 +36,8 @@ extension RoutingState {
         _ = session.noteBroadcastPress(press.data, at: now.time)
         if session.state == .bot, hasProgram(chat.project) {
             route(&session, Handover(.button), in: slot)
+            // The program never gets the answer, so it must not take the chat back.
+            session.isSilentSinceHandover = false
         }
         store(session)
         countPress(of: Int(press.numbers[1]), by: chat, in: broadcast.id)
