@@ -393,6 +393,21 @@ def test_a_draft_is_translated_from_the_agents_language_and_back(inbox, fake):
     expect(panel).to_contain_text("The service returned the text unchanged.")
 
 
+def test_grouped_numbers_keep_their_order_in_a_right_to_left_reply(inbox, fake):
+    chat = german_chat(inbox, fake)
+    lines = ["رقم <+971 50 123 4567", "مبلغ <$1 500", "><4111 2222 3333 4444 رقم",
+             "رقم:<123-456-789", "מספר ל-<(03) 123 4567", "خلال 3-5", "رقم DE89 3704 0044",
+             "رقم https://shop.example/رقم-123-456", "رقم 11 22"]
+    marked = "\n".join(lines)
+    fake.fault(text=marked.replace("<", "").replace(">", ""))
+    chat.field.fill(f"Enter {lines[-1]}")
+    select(chat.field, lines[-1])
+    button(chat.page, "Monospace").click()
+    button(chat.page.locator(".composer"), "Translate").click()
+    preview(chat.page).press("Enter")
+    assert chat.received(1)[0]["text"] == marked.replace("<", "\u200e").replace(">", "\u200f")
+
+
 def test_marking_code_discards_the_translation(inbox, fake):
     chat = german_chat(inbox, fake)
     send(chat.page, "Use the code WELCOME")

@@ -11,6 +11,7 @@ import { changed, isWritable, state } from '../../state/store.js';
 import { trimmed, withCodeOf } from '../../lib/richtext/entities.js';
 import { submitOnSendKey } from '../conversation/sendkey.js';
 import { backTranslation } from './back.js';
+import { withOrderedNumbers } from './direction.js';
 import { TIMEOUT } from './incoming.js';
 import { ownLanguage, preferLanguage } from './ownlanguage.js';
 import { alteredWarning, warning } from './words.js';
@@ -68,7 +69,8 @@ async function translate(holder, request) {
         call('POST', `/sessions/${id}/translations/draft`,
             { text: source, language, sourceLanguage, keep: code }, { timeout: TIMEOUT })
             .then(({ data }) => ({
-                state: 'ready', text: data.text, altered: data.changed, kept: data.kept,
+                state: 'ready', text: withOrderedNumbers(data.text, code),
+                altered: data.changed, kept: data.kept,
                 doubt: data.warning, sourceLanguage: sourceLanguage ?? data.sourceLanguage,
             }))
             .catch((problem) => ({ state: 'failed', problem })),
