@@ -202,7 +202,7 @@ def test_a_reply_is_checked_before_it_is_sent_and_keeps_both_texts(inbox, fake):
     assert chat.received(1)[0]["text"] == f"{REPLY_DE} Moment."
     expect(ours.locator(".delivery")).to_have_text("Sent")
     expect(ours.locator(".translated")).to_have_text(REPLY)
-    ours.get_by_text("Sent as a translation").click()
+    ours.get_by_text("Translated for the customer").click()
     expect(ours.get_by_text(REPLY_DE)).to_be_visible()
 
     # An edit starts from the agent's own words.
