@@ -290,6 +290,7 @@ struct LiteralScanner {
                 self[stop].isOne(of: "-_/")
                 || (isBetweenDigits && self[stop].isOne(of: ".,:'’٫٬．"))
                 || (isBetweenDigits && digits == 3 && self[stop].isOne(of: " \u{a0}\u{202f}"))
+                || (isBetweenDigits && digits == 3 && self[stop] == "，" && !self[stop - 1].isASCII)
             guard joins else { break }
             index = stop + 1
         }
