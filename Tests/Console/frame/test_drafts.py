@@ -114,3 +114,23 @@ def test_signing_out_deletes_the_drafts_of_all_tabs(desk, office):
     sign_in(office, tab, "Ana")
     expect(tab.locator(REPLY)).to_have_js_property("value", "")
     assert not tab.evaluate(STORED)
+
+
+def test_typing_in_another_tab_keeps_an_unconfirmed_reply(desk):
+    tab = desk.context.new_page()
+    tab.goto(desk.url)
+    expect(tab.locator(REPLY)).to_have_js_property("value", "half a thought")
+    desk.route("**/reply", lambda route: route.abort())
+    desk.locator(REPLY).press("Enter")
+    expect(desk.get_by_role("button", name="Send again")).to_be_visible()
+    expect(tab.locator(REPLY)).to_have_js_property("value", "")
+    for text in ["a new thought", ""]:
+        tab.locator(REPLY).fill(text)
+        expect(desk.locator(REPLY)).to_have_js_property("value", text)
+    desk.unroute("**/reply")
+    desk.reload()
+    wait_connected(desk)
+    expect(desk.locator(".log")).to_contain_text("half a thought")
+    desk.get_by_role("button", name="Send again").click()
+    expect(desk.locator(".message.ours .delivery")).to_have_text("Sent")
+    desk.wait_for_function(f"() => !{STORED}")

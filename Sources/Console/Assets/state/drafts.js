@@ -20,6 +20,8 @@ const known = new Map();
 let held = null;
 let timer = null;
 
+const isErasedSession = (id) => session(id) && isErased(session(id));
+
 /** A conversation's unsent content as plain data, or null if it has none. */
 function draftOf(one) {
     const { id, replyTo, caption } = one;
@@ -35,7 +37,7 @@ function draftOf(one) {
     const [draft, draftEntities] = caption && !one.draft
         ? [caption.text, caption.entities] : [one.draft, one.draftEntities];
     if (!draft && !about && !replyTo && !pending.length) return null;
-    if (session(id) && isErased(session(id))) return null;
+    if (isErasedSession(id)) return null;
     const preview = one.preview?.state === 'ready' ? one.preview : undefined;
     return { draft, draftEntities, about, replyTo, pending, preview };
 }
@@ -118,19 +120,29 @@ function save() {
     // The agent may have signed out in another tab.
     if (!owner || localStorage.getItem(OWNER) !== owner) return;
     const current = new Map(drafts());
-    for (const id of known.keys()) {
-        if (current.has(id)) continue;
-        known.delete(id);
-        localStorage.removeItem(PREFIX + id);
-    }
-    for (const [id, draft] of current) {
-        const text = JSON.stringify(draft);
-        if (known.get(id) === text) continue;
+    for (const id of new Set([...known.keys(), ...current.keys()])) {
+        const draft = current.get(id);
+        if (known.get(id) === JSON.stringify(draft)) continue;
         try {
-            localStorage.setItem(PREFIX + id, JSON.stringify({ at: Date.now(), draft }));
-            known.set(id, text);
+            write(id, draft);
+            if (draft) known.set(id, JSON.stringify(draft));
+            else known.delete(id);
         } catch {} // The storage is full. The draft stays in memory, and the next save retries.
     }
+}
+
+const knownDraft = (id) => JSON.parse(known.get(id) ?? 'null');
+const pendingOf = (draft) => draft?.pending ?? [];
+
+/** Replaces or removes a stored draft, but keeps the unconfirmed messages of other tabs. */
+function write(id, draft) {
+    const key = PREFIX + id;
+    const own = new Set([knownDraft(id), draft].flatMap(pendingOf).map((each) => each.key));
+    const others = pendingOf(parse(localStorage.getItem(key))).filter((each) => !own.has(each.key));
+    const pending = [...others, ...pendingOf(draft)];
+    if (draft || (others.length && !isErasedSession(id))) {
+        localStorage.setItem(key, JSON.stringify({ at: Date.now(), draft: { ...draft, pending } }));
+    } else localStorage.removeItem(key);
 }
 
 function saveSoon() {
@@ -147,13 +159,15 @@ function editable(content) {
 function follow({ key, oldValue, newValue }) {
     if (!owner || !key?.startsWith(PREFIX)) return;
     const id = key.slice(PREFIX.length);
-    const isEdited = editable(draftOf(talk(id))) !== editable(JSON.parse(known.get(id) ?? 'null'));
+    const isEdited = editable(draftOf(talk(id))) !== editable(knownDraft(id));
     const isMoved = (newValue ?? oldValue) === MOVED;
     if (id === state.route.id && (isEdited || isMoved || talk(id).caption)) return;
     // The other tab is still sending its unconfirmed messages.
     restoreDraft(id, { ...parse(newValue), pending: [] });
     const draft = draftOf(talk(id));
-    if (draft) known.set(id, JSON.stringify(draft));
+    // A change to this tab's own unconfirmed messages may still have to be saved.
+    const pending = pendingOf(knownDraft(id));
+    if (draft || pending.length) known.set(id, JSON.stringify({ ...draft, pending }));
     else known.delete(id);
     changed();
 }
