@@ -2,7 +2,7 @@
 
 import pytest
 from playwright.sync_api import expect
-from steps import open_session, send, style, wait_connected
+from steps import hold, open_session, send, style, wait_connected
 
 REPLY = ".composer rich-text"
 STORED = "JSON.stringify(localStorage).includes('half a thought')"
@@ -134,3 +134,27 @@ def test_typing_in_another_tab_keeps_an_unconfirmed_reply(desk):
     desk.get_by_role("button", name="Send again").click()
     expect(desk.locator(".message.ours .delivery")).to_have_text("Sent")
     desk.wait_for_function(f"() => !{STORED}")
+
+
+@pytest.mark.parametrize(("name", "draft"), [("Ana", "half a thought\nand more"), ("Mia", "")])
+def test_a_sign_in_that_ends_during_an_upload_keeps_the_caption_for_its_agent(
+        desk, office, name, draft):
+    def is_upload(url):
+        return "caption=" in url
+
+    desk.locator(".composer input[type=file]").set_input_files(
+        {"name": "label.pdf", "mimeType": "application/pdf", "buffer": b"%PDF"})
+    expect(desk.locator(".composer")).to_contain_text("label.pdf")
+    release = hold(desk, is_upload)
+    with desk.expect_request(lambda request: is_upload(request.url)):
+        desk.locator(REPLY).press("Enter")
+    desk.locator(REPLY).fill("and more")
+    office.api_of("Ana").send("DELETE", "/api/v1/me/sign-ins")
+    sign_in(office, desk, name)
+    expect(desk.locator(REPLY)).to_have_js_property("value", draft)
+
+    with desk.expect_request_finished(lambda request: is_upload(request.url)):
+        release(lambda route: route.fulfill(status=403, json={"code": "forbidden"}))
+    desk.reload()
+    expect(desk.locator(".message.theirs")).to_have_count(1)
+    expect(desk.locator(REPLY)).to_have_js_property("value", draft)

@@ -1,6 +1,7 @@
 // Keeps unsent text in localStorage, one entry per session, for the account that wrote it.
 
 import { newKey } from '../lib/api.js';
+import { joined } from '../lib/richtext/entities.js';
 import { settle } from './load.js';
 import { aboutOf, changed, isErased, session, state, talk, watch } from './store.js';
 
@@ -34,8 +35,8 @@ function draftOf(one) {
         return { key, text, entities, original, replyTo: each.replyTo, confirm, at, after };
     });
     // The caption of a running upload has left the composer, but is not sent yet.
-    const [draft, draftEntities] = caption && !one.draft
-        ? [caption.text, caption.entities] : [one.draft, one.draftEntities];
+    const typed = { text: one.draft, entities: one.draftEntities };
+    const { text: draft, entities: draftEntities } = caption ? joined(caption, typed) : typed;
     if (!draft && !about && !replyTo && !pending.length) return null;
     if (isErasedSession(id)) return null;
     const preview = one.preview?.state === 'ready' ? one.preview : undefined;
@@ -73,7 +74,7 @@ export function openDrafts() {
     const account = `${state.me.agent.id} ${state.me.agent.login}`;
     if (localStorage.getItem(OWNER) !== account) {
         deleteDrafts();
-        // An upload that failed after the last sign-in ended may have put its caption back.
+        // A reply that was refused after the last sign-in ended may have put its text back.
         state.talks.clear();
     }
     localStorage.setItem(OWNER, account);

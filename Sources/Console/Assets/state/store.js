@@ -429,7 +429,7 @@ export const aboutOf = (one) => [...one.notes, one.about].filter(Boolean).join('
 
 /** Whether nothing would be lost with a conversation that is not shown. */
 export const isIdle = (one) => !one.draft && !aboutOf(one) && !one.pending.length
-    && !one.files.length && !one.profileEdits.size;
+    && !one.files.length && !one.caption && !one.profileEdits.size;
 
 /** Takes one item of a conversation as of a log index. */
 export function absorbItem(id, item, index) {

@@ -137,6 +137,8 @@ export function openComposer({ onSent }) {
         }
         sending.delete(to);
         one.caption = null;
+        // If the sign-in has ended meanwhile, the stored draft already has the words.
+        if (state.talks.get(to) !== one) return !problem;
         if (!isCaptionSent) one.replyTo ??= replyTo;
         changed();
         drawHint();
