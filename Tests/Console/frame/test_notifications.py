@@ -100,6 +100,25 @@ def test_channels_can_be_tested_and_switched_off(office):
     assert len(page.evaluate("pitches")) == 2
 
 
+def test_a_click_just_after_loading_turns_the_sound_on(office):
+    office.add_agent("Ana")
+    page = office.blank_page()
+    # The first attempt is blocked, and the click comes while it waits.
+    page.add_init_script("""
+        window.attempts = 0;
+        Object.defineProperty(navigator, 'userActivation', { value: {} });
+        Object.defineProperty(AudioContext.prototype, 'state', {
+            get: () => (attempts > 1 ? 'running' : 'suspended') });
+        AudioContext.prototype.resume = () => new Promise((resumed) => {
+            if (++attempts > 1) resumed(); else setTimeout(() => document.body.click());
+        });""")
+    page.request.post(f"{office.url}/api/v1/sign-in", headers={"Origin": office.url}, data={
+        "login": office.agents["Ana"], "password": f"{office.agents['Ana']}-password"})
+    page.goto(office.url)
+    page.wait_for_function("() => attempts === 2")
+    expect(page.locator(".barwarning")).to_have_text("Desktop notifications are off")
+
+
 def test_a_browser_that_blocks_sound_or_notifications_is_reported(office):
     office.add_agent("Ana")
     page = office.blank_page()

@@ -22,7 +22,10 @@ export const isSoundBlocked = () => hasFailed;
 export function watchSound(callback) {
     onChange = callback;
     for (const type of ['click', 'keydown']) {
-        addEventListener(type, () => { if (hasFailed) canPlay(); }, true);
+        // A gesture also counts while the first attempt is still waiting.
+        addEventListener(type, () => {
+            if (hasFailed || context?.state === 'suspended') canPlay();
+        }, true);
     }
     if (!navigator.userActivation?.hasBeenActive) canPlay();
 }
