@@ -11,7 +11,7 @@ import Wire
     /// Commands before the base, between base and stretch, and in the stretch.
     private static let steps = (warmUp: 40, before: 20, stretch: 100)
 
-    @Test(arguments: worlds)
+    @Test(arguments: isLongRun ? 1...500 : worlds)
     func `Unchanged rules give the decisions that were made, in both passes`(seed: UInt64) throws {
         try expectSameDecisions(seed: seed, hasChats: false)
     }
