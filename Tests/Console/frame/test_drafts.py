@@ -158,3 +158,22 @@ def test_a_sign_in_that_ends_during_an_upload_keeps_the_caption_for_its_agent(
     desk.reload()
     expect(desk.locator(".message.theirs")).to_have_count(1)
     expect(desk.locator(REPLY)).to_have_js_property("value", draft)
+
+
+def test_a_closed_tab_s_reply_is_not_kept_once_it_has_arrived(desk):
+    tab = desk.context.new_page()
+    tab.goto(desk.url)
+    wait_connected(tab)
+    expect(tab.locator(REPLY)).to_have_js_property("value", "half a thought")
+    tab.route("**/reply", lambda route: route.abort())
+    with tab.expect_request("**/reply") as sent:
+        tab.locator(REPLY).press("Enter")
+    url, body = sent.value.url, sent.value.post_data_json
+    expect(desk.locator(REPLY)).to_have_js_property("value", "")
+    tab.close()
+    assert desk.evaluate(STORED)
+    assert desk.request.post(url, data=body, headers={"Origin": desk.evaluate("origin")}).ok
+    expect(desk.locator(".message.ours .delivery")).to_have_text("Sent")
+    desk.locator(REPLY).fill("a new thought")
+    desk.wait_for_function("() => Object.values(localStorage).join().includes('a new thought')")
+    assert "half a thought" not in desk.evaluate("Object.values(localStorage).join()")

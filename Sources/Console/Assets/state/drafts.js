@@ -3,7 +3,9 @@
 import { newKey } from '../lib/api.js';
 import { joined } from '../lib/richtext/entities.js';
 import { settle } from './load.js';
-import { aboutOf, changed, isErased, session, state, talk, watch } from './store.js';
+import {
+    aboutOf, changed, confirms, isErased, itemsOf, session, state, talk, watch,
+} from './store.js';
 
 const OWNER = 'drafts.owner';
 const PREFIX = 'draft.';
@@ -139,7 +141,11 @@ const pendingOf = (draft) => draft?.pending ?? [];
 function write(id, draft) {
     const key = PREFIX + id;
     const own = new Set([knownDraft(id), draft].flatMap(pendingOf).map((each) => each.key));
-    const others = pendingOf(parse(localStorage.getItem(key))).filter((each) => !own.has(each.key));
+    // A tab that was closed cannot remove the messages that have arrived since.
+    const hasArrived = (each) => state.talks.has(id)
+        && itemsOf(talk(id)).some((item) => item.outbox && confirms(item, each));
+    const others = pendingOf(parse(localStorage.getItem(key)))
+        .filter((each) => !own.has(each.key) && !hasArrived(each));
     const pending = [...others, ...pendingOf(draft)];
     if (draft || (others.length && !isErasedSession(id))) {
         localStorage.setItem(key, JSON.stringify({ at: Date.now(), draft: { ...draft, pending } }));

@@ -471,12 +471,17 @@ export function dropOldItems(one) {
 /** A longer reply may arrive as several messages. */
 const UNSPLIT_LENGTH = 4_096;
 
+/** Whether a history item is an unconfirmed message of this agent. */
+export function confirms(item, { text, after }) {
+    const isItsText = text === item.text
+        || (text.length > UNSPLIT_LENGTH && text.startsWith(item.text));
+    return item.text && item.agent?.id === state.me.agent.id && isItsText
+        && Number(item.ordinal) > after;
+}
+
 /** Our message reached the log, perhaps before the answer to the call that brought it there. */
 function settlePending(one, item) {
-    const isItsText = ({ text }) => text === item.text
-        || (text.length > UNSPLIT_LENGTH && text.startsWith(item.text));
-    const says = (each) => item.text && item.agent?.id === state.me.agent.id
-        && isItsText(each) && Number(item.ordinal) > each.after;
+    const says = (each) => confirms(item, each);
     const isSame = [
         (each) => each.outbox === item.outbox,
         (each) => each.state === 'posting' && says(each),
