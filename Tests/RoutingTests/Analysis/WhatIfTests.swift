@@ -29,6 +29,11 @@ import Wire
         for _ in 0..<Self.steps.warmUp { random.step() }
         var tape = try Tape(after: random.world)
         let first = random.world.index
+        // The manual excepts sessions that are too old for the base, and replies that a low feature
+        // level refused. Of the long run's further worlds, those that can have either are left out.
+        let state = random.world.state
+        let isExact = state.level == .newest && tape.base.sessionCount == state.sessionCount
+        guard Self.worlds.contains(seed) || isExact else { return }
         for _ in 0..<Self.steps.before { random.step() }
         let start = random.world.time.adding(milliseconds: 1)
         for _ in 0..<Self.steps.stretch { random.step() }
