@@ -78,8 +78,9 @@ import Testing
     }
 
     /// The checks of phones and broadcasts took a repeated request for a new one, and that of
-    /// notifications expected one for a blocked customer.
-    @Test(arguments: [174_786_908, 843_788_932, 843_790_865, 907_092_328] as [UInt64])
+    /// notifications expected one for a blocked customer. That of menus took two presses with an
+    /// erasure between them for a double tap.
+    @Test(arguments: [174_786_908, 843_788_932, 843_790_865, 907_092_328, 127_494_469] as [UInt64])
     func `Seeds that misled a check stay`(seed: UInt64) throws {
         try run((.swarm, seed, 30, false))
     }

@@ -114,6 +114,8 @@ struct MenuWatch {
         at index: LogIndex
     ) throws(Violation) -> ButtonPress? {
         let before = lastPresses
+        // Nothing may remember an erased customer's press.
+        if case .done = outcome, let chat = command.erasedChat { lastPresses[chat.user] = nil }
         for (id, _) in items {
             if let user = state.routing.session(id)?.user { lastPresses[user] = nil }
         }
