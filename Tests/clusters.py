@@ -181,12 +181,15 @@ def _finish_writing(node: Node, seconds: float = 1) -> None:
 
     The request also ends the event loop's wait, so that the due timers fire.
     """
+    syncs = node.shim.syncs
+
     def is_durable() -> bool:
         try:
             status = get_json(node.operations, "/status", timeout=20)
         except OSError:
             return True
-        return int(status["durable"]) >= int(status["last"])
+        # A write without entries, such as that of the directory's counter, moves no index.
+        return int(status["durable"]) >= int(status["last"]) and node.shim.ended_syncs >= syncs
 
     # A test may have made the disk hang.
     with contextlib.suppress(TimeoutError):

@@ -32,6 +32,7 @@ struct control {
     volatile int64_t wall_error_ns;     /* added to the wall clock */
     volatile int64_t skipped_ns;        /* added to the wall clock and the monotonic clock */
     volatile int64_t hurried_ns;        /* added to the monotonic clock */
+    volatile int64_t ended_syncs;       /* the number of `syncs` that have returned */
 };
 
 static int kernel_clock(clockid_t clock, struct timespec *time) {
@@ -59,6 +60,8 @@ __attribute__((constructor)) static void begin(void) {
     close(file);
     if (map == MAP_FAILED) abort();
     control = map;
+    /* The previous process may have been killed during a sync. */
+    control->ended_syncs = control->syncs;
 }
 
 static int sync_with(int (*real)(int), int file) {
@@ -78,12 +81,17 @@ static int sync_with(int (*real)(int), int file) {
     return real(file);
 }
 
+static int count_end(int result) {
+    __atomic_add_fetch(&control->ended_syncs, 1, __ATOMIC_RELAXED);
+    return result;
+}
+
 int fsync(int file) {
-    return sync_with(real_fsync, file);
+    return count_end(sync_with(real_fsync, file));
 }
 
 int fdatasync(int file) {
-    return sync_with(real_fdatasync, file);
+    return count_end(sync_with(real_fdatasync, file));
 }
 
 static int64_t offset_of(clockid_t clock) {

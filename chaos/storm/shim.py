@@ -7,8 +7,8 @@ import shutil
 import subprocess
 
 HERE = pathlib.Path(__file__).resolve().parent
-_FATAL, _DELAY, _ERRORS, _SYNCS, _WALL, _SKIPPED, _HURRIED = range(7)
-_BYTES = 56
+_FATAL, _DELAY, _ERRORS, _SYNCS, _WALL, _SKIPPED, _HURRIED, _ENDED = range(8)
+_BYTES = 64
 
 
 def compiler():
@@ -46,6 +46,11 @@ class Shim:
     def syncs(self):
         """How many syncs the node has asked for."""
         return self._get(_SYNCS)
+
+    @property
+    def ended_syncs(self) -> int:
+        """How many of `syncs` are no longer in progress."""
+        return int(self._get(_ENDED))
 
     def set_clock(self, seconds):
         """Puts the wall clock off by this much."""

@@ -156,3 +156,14 @@ def test_only_so_many_strangers_wait_and_they_keep_no_agent_from_it(cut_off):
     assert codes == ["not_signed_in"] * WAITING_STRANGERS + ["overloaded"]
     assert agent.result().status == 200
     assert unknown.attempt("GET", "/api/v1/me").status == 401
+
+
+def test_skipped_time_does_not_depose_a_leader_with_a_slow_disk(new_cluster):
+    cluster = new_cluster(nodes=3)
+    leader = cluster.wait_leader()
+    cluster.admin = administrator(leader.url, cluster.admin_password)
+    term = leader.status()["term"]
+    leader.shim.slow_syncs(SYNC_SECONDS)
+    new_agent(cluster)
+    cluster.advance(5)
+    assert (leader.status()["role"], leader.status()["term"]) == ("leader", term)
