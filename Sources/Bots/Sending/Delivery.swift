@@ -138,7 +138,7 @@ package final class Delivery: Job {
                 guard let now = state.outbox(message.id),
                     now.state == .sending(epoch: epoch), node.officeEpoch == epoch
                 else {
-                    scheduler.cancel(message, pause: 0)
+                    scheduler.overtaken(message)
                     continue
                 }
                 if now.file == nil {

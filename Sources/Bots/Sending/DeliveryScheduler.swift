@@ -132,6 +132,14 @@ final class DeliveryScheduler {
         finished(message)
     }
 
+    /// A chosen message is not `sending` although its start was applied. A file keeps its places in
+    /// the rate limits, because its node may have sent it before the leader applied the start.
+    func overtaken(_ message: OutboxMessage) {
+        guard message.file != nil else { return cancel(message, pause: 0) }
+        pace.ended(message.address, now: node.loop.now)
+        finished(message)
+    }
+
     /// Nothing more is to be done for a chosen message.
     func finished(_ message: OutboxMessage) {
         underWay.remove(message.id)
@@ -218,6 +226,7 @@ final class DeliveryScheduler {
             if message.file != nil {
                 guard !turns.isBegun(message, epoch: epoch) else { continue }
                 pace.beganUpload(message.address)
+                countInGroup(message, now: now)
                 turns.began(message, epoch: epoch)
             } else if hasConnection(project), choose(message, now: now) {
                 plan.resume.append(message)
@@ -251,14 +260,17 @@ final class DeliveryScheduler {
         let answer = pace.choose(message.address, isUpload: message.file != nil, now: now)
         guard isOpen(message.project, answer) else { return false }
         if message.file == nil { connections.take(for: message.project) }
-        if let chat = message.connectedChat, node.state.connectedChat(chat)?.kind == .group {
-            let size = node.state.callSize(of: message)
-            chats.take(message.id, size: size, in: chat, now: now)
-        }
+        countInGroup(message, now: now)
         underWay.insert(message.id)
         broadcasts.began(message)
         node.bots.programCalls.countOwnMessage(of: message.project)
         return true
+    }
+
+    private func countInGroup(_ message: OutboxMessage, now: Int64) {
+        guard let chat = message.connectedChat, node.state.connectedChat(chat)?.kind == .group
+        else { return }
+        chats.take(message.id, size: node.state.callSize(of: message), in: chat, now: now)
     }
 
     /// A bot's next message by priority; sets its timer if there is none. The skipped messages

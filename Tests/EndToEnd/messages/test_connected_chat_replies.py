@@ -240,6 +240,29 @@ def test_slow_mode_in_two_groups_delays_no_other_chat(desk: Desk) -> None:
     assert len(calls(desk, "sendMessage")) == 3
 
 
+def test_files_count_although_a_slow_leader_applies_start_and_result_together(desk: Desk) -> None:
+    group = client_group(desk)
+    group.write(new_person(desk), "Hello")
+    session, node = group.session(), follower(desk.cluster).number
+    leader = desk.cluster.wait_leader()
+
+    def has_arrived(count: int) -> bool:
+        # The note keeps the leader's disk busy, so that it writes the next entries in one batch.
+        desk.browser("Ana", node).post(url(session, "/notes"), {"text": "Note"})
+        return len(group.replies()) == count
+
+    leader.shim.slow_syncs(0.3)
+    try:
+        for count in (10, 20):
+            upload(desk, session, album(*[("photo", PNG)] * 10), "album", node)
+            wait_until("the album", partial(has_arrived, count), every=0.1)
+    finally:
+        leader.shim.slow_syncs(0)
+    queue(desk, session, "Next")
+    wait_until("the wait", partial(waits, desk, session))
+    assert calls(desk, "sendMessage") == []
+
+
 def test_topics_share_the_limit_and_waiting_replies_survive_the_leader(desk: Desk) -> None:
     group, person = forum(desk), new_person(desk)
     topics = [group.create_topic(name) for name in ("A", "B")]
