@@ -7,7 +7,7 @@ package struct LanguageTag: Hashable, Sendable {
 
     package init(_ tag: String) {
         let parts = tag.lowercased().split { $0 == "-" || $0 == "_" }.map(String.init)
-        primary = parts.first ?? ""
+        primary = parts.first.map { Self.deprecated[$0] ?? $0 } ?? ""
         variants = Array(parts.dropFirst())
     }
 
@@ -24,7 +24,7 @@ package struct LanguageTag: Hashable, Sendable {
             primary.utf8.allSatisfy({ (0x61...0x7a).contains($0) }),
             !["und", "mul", "zxx"].contains(primary)
         else { return nil }
-        return aliases[primary] ?? primary
+        return modelCodes[primary] ?? primary
     }
 
     /// The code for a language's English name, which a model can give instead; nil if unknown.
@@ -34,8 +34,9 @@ package struct LanguageTag: Hashable, Sendable {
         return names.first(where: { $0.value.lowercased() == wanted })?.key
     }
 
-    /// Deprecated codes, and those of LibreTranslate's models.
-    private static let aliases = ["iw": "he", "in": "id", "zt": "zh", "pb": "pt"]
+    private static let deprecated = ["iw": "he", "in": "id"]
+    /// The codes of LibreTranslate's models.
+    private static let modelCodes = ["zt": "zh", "pb": "pt"]
 
     /// The tag with its English name, because models misread codes such as `uk`.
     var promptName: String {

@@ -53,7 +53,7 @@ import Wire
     @Test(arguments: [
         ("en", "EN-US", "en"), ("en-GB", "EN-GB", "en"), ("pt", "PT-BR", "pt"),
         ("pt-pt", "PT-PT", "pt"), ("zh-hans", "ZH-HANS", "zh"), ("zh-TW", "ZH-HANT", "zt"),
-        ("de-at", "DE", "de"), ("no", "NB", "nb"),
+        ("de-at", "DE", "de"), ("no", "NB", "nb"), ("iw", "HE", "he"), ("in-ID", "ID", "id"),
     ])
     func targetCodes(_ tag: String, _ deepL: String, _ libre: String) throws {
         let (texts, language) = ([MaskedText("a")], LanguageTag(tag))
