@@ -129,7 +129,7 @@ def test_an_outdated_fix_never_lowers_a_limit(office):
     page = office.desk_of_admin()
     office.customer_writes("Marta Kowalska", "I keep Ana busy")
     _, card = arrives(office, page)
-    expect(card).to_contain_text("At capacity: 1 of 1 sessions")
+    expect(card).to_contain_text("At capacity: 1 of 1 open")
 
     def raise_first(route):
         office.admin.put(f"/api/v1/agents/{ana}", {"openLimit": 10})
