@@ -152,3 +152,16 @@ def test_a_file_that_did_not_arrive_says_so_as_a_text_does(chat):
     expect(bubble).to_contain_text("2.9 kB")
     expect(bubble).to_contain_text("file is invalid")
     expect(bubble.get_by_role("link")).to_have_count(0)
+
+
+def test_an_erasure_removes_the_draft_and_the_link_of_a_sent_file(chat):
+    page, office = chat.page, chat.office
+    choose(page, paper())
+    reply_box(page).press("Enter")
+    expect(page.locator(".message a[download]")).to_be_visible()
+    reply_box(page).fill("Dear Marta")
+    field = reply_box(page).element_handle()
+    office.admin.send("DELETE", f"/api/v1/projects/{office.project}/customers/{chat.user}")
+    expect(page.locator(".composer .closed")).to_contain_text("erased")
+    expect(page.locator(".message a[download]")).to_have_count(0)
+    assert field.evaluate("(field) => field.value") == ""

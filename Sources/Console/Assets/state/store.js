@@ -191,9 +191,12 @@ export function absorbSession(session, index) {
     }
     const talk = state.talks.get(session.id);
     if (talk) talk.isGone = false;
-    // An erasure must not leave the texts of earlier sessions on the screen.
+    // An erasure must not leave a draft or the texts of earlier sessions in the page.
     if (talk && before && isErased(session) && !isErased(before)) {
-        Object.assign(talk, { earlier: [], hasNoEarlier: true });
+        Object.assign(talk, {
+            earlier: [], hasNoEarlier: true, draft: '', draftEntities: [], about: '', replyTo: null,
+            preview: null,
+        });
     }
     if (concernsOpenSession(session)) changed();
     else listChanged();
