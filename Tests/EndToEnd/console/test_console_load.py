@@ -143,10 +143,17 @@ def test_two_thousand_consoles_are_notified_and_catch_up_after_reconnecting(clus
     browsers = [desk.browser(name) for name in desk.browsers]
 
     def connect(after=None):
+        feeds = []
         with ThreadPoolExecutor(32) as pool:
-            return list(pool.map(
-                lambda number: LiveFeed(browsers[number % len(browsers)], after, visible=None),
-                range(CONSOLES)))
+            for feed in pool.map(
+                    lambda number: LiveFeed(browsers[number % len(browsers)], after, visible=None),
+                    range(CONSOLES)):
+                feeds.append(feed)
+                # On a busy machine, connecting outlasts the silence that a node allows.
+                if len(feeds) % 400 == 0:
+                    for each in feeds:
+                        each.socket.keep_alive()
+        return feeds
 
     feeds = connect()
     assert cluster[1].status()["consoles"] == CONSOLES

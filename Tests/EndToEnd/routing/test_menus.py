@@ -56,6 +56,7 @@ class Customer:
         self.desk, self.id = desk, new_user()
         self.chat = (desk.bot, self.id)
         desk.standin.set_language(self.id, language)
+        desk.wait_known()
         self.writes(first)
 
     def writes(self, text):
