@@ -3,7 +3,7 @@
 import pytest
 from chatting import PNG, Chat, reply_box, set_rules
 from playwright.sync_api import expect
-from steps import open_session, style
+from steps import open_session, send, style
 
 TRANSFER = """(node, [type, name, bytes]) => {
     const data = new DataTransfer();
@@ -154,14 +154,18 @@ def test_a_file_that_did_not_arrive_says_so_as_a_text_does(chat):
     expect(bubble.get_by_role("link")).to_have_count(0)
 
 
-def test_an_erasure_removes_the_draft_and_the_link_of_a_sent_file(chat):
+def test_an_erasure_removes_unsent_texts_and_the_link_of_a_sent_file(chat):
     page, office = chat.page, chat.office
     choose(page, paper())
     reply_box(page).press("Enter")
     expect(page.locator(".message a[download]")).to_be_visible()
+    page.route("**/reply", lambda route: route.fulfill(status=422, json={"code": "invalid"}))
+    send(page, "Refused words")
+    expect(page.locator(".message.pending")).to_contain_text("Refused words")
     reply_box(page).fill("Dear Marta")
     field = reply_box(page).element_handle()
     office.admin.send("DELETE", f"/api/v1/projects/{office.project}/customers/{chat.user}")
     expect(page.locator(".composer .closed")).to_contain_text("erased")
     expect(page.locator(".message a[download]")).to_have_count(0)
+    expect(page.locator(".log")).not_to_contain_text("Refused words")
     assert field.evaluate("(field) => field.value") == ""

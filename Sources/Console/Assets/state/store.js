@@ -191,11 +191,11 @@ export function absorbSession(session, index) {
     }
     const talk = state.talks.get(session.id);
     if (talk) talk.isGone = false;
-    // An erasure must not leave a draft or the texts of earlier sessions in the page.
+    // An erasure must not leave unsent texts or those of earlier sessions in the page.
     if (talk && before && isErased(session) && !isErased(before)) {
         Object.assign(talk, {
             earlier: [], hasNoEarlier: true, draft: '', draftEntities: [], about: '', replyTo: null,
-            preview: null,
+            preview: null, pending: [],
         });
     }
     if (concernsOpenSession(session)) changed();
