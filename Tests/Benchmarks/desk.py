@@ -9,6 +9,7 @@ import argparse
 import dataclasses
 import math
 import os
+import subprocess
 import sys
 from collections.abc import Callable
 from pathlib import Path
@@ -265,8 +266,10 @@ class Bench:
             self.remark(search.summary)
         if self.baseline:
             present, baseline = (search.held for search in searches)
+            version = subprocess.check_output(
+                [self.baseline / "roundhouse", "--version"], text=True).split()[-1]
             self.targets.append(Target(
-                "conversations", f"highest rate of this build / of the baseline, {present:g} and "
+                "conversations", f"highest rate of this build / of {version}, {present:g} and "
                 f"{baseline:g} per second", present / baseline if baseline else math.nan,
                 MIN_SPEEDUP, True))
 
