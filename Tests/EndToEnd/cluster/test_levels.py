@@ -33,7 +33,7 @@ SINCE_LEVEL_4 = sorted(FIXTURES.glob("level-[4-9]"))
 SINCE_LEVEL_5 = sorted(FIXTURES.glob("level-[5-9]"))
 # `level-2` was written before release 0.1.0, which added fields to its rows.
 REPLAYED = sorted(FIXTURES.glob("level-[13-9]"))
-# The level that is not released yet: what this build writes it must open.
+# The newest level, which may have no fixture yet: this build must open what it writes.
 UNRELEASED = "newest"
 
 
