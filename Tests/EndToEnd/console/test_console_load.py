@@ -136,24 +136,19 @@ def wait_for_all(feeds, text):
 
 
 @pytest.mark.long
+@pytest.mark.alone
 def test_two_thousand_consoles_are_notified_and_catch_up_after_reconnecting(cluster):
+    """One process must read all consoles within the 35 seconds of silence that a node allows."""
     _, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))
     desk = Desk(cluster, None, [f"Agent{number}" for number in range(80)], permissions=("view",))
     browsers = [desk.browser(name) for name in desk.browsers]
 
     def connect(after=None):
-        feeds = []
         with ThreadPoolExecutor(32) as pool:
-            for feed in pool.map(
-                    lambda number: LiveFeed(browsers[number % len(browsers)], after, visible=None),
-                    range(CONSOLES)):
-                feeds.append(feed)
-                # On a busy machine, connecting outlasts the silence that a node allows.
-                if len(feeds) % 400 == 0:
-                    for each in feeds:
-                        each.socket.keep_alive()
-        return feeds
+            return list(pool.map(
+                lambda number: LiveFeed(browsers[number % len(browsers)], after, visible=None),
+                range(CONSOLES)))
 
     feeds = connect()
     assert cluster[1].status()["consoles"] == CONSOLES
