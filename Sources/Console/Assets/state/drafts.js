@@ -4,7 +4,7 @@ import { newKey } from '../lib/api.js';
 import { joined } from '../lib/richtext/entities.js';
 import { settle } from './load.js';
 import {
-    aboutOf, changed, confirms, isErased, itemsOf, session, state, talk, watch,
+    aboutOf, changed, confirms, isErasedSession, itemsOf, state, talk, watch,
 } from './store.js';
 
 const OWNER = 'drafts.owner';
@@ -22,8 +22,6 @@ const known = new Map();
 /** The conversations of an expired sign-in. Their attached files exist only in memory. */
 let held = null;
 let timer = null;
-
-const isErasedSession = (id) => session(id) && isErased(session(id));
 
 /** A conversation's unsent content as plain data, or null if it has none. */
 function draftOf(one) {

@@ -162,6 +162,9 @@ export function isErased(session) {
     return Number(session.customer?.id) < 0;
 }
 
+/** The same by session ID; false for a session that is not loaded. */
+export const isErasedSession = (id) => isErased(session(id) ?? {});
+
 /** Whether a session is in a Business account's chat or a group, not in the bot's own chat. */
 export const isConnectedChat = ({ customer }) => (customer.kind ?? 'private') !== 'private';
 
@@ -191,12 +194,14 @@ export function absorbSession(session, index) {
     }
     const talk = state.talks.get(session.id);
     if (talk) talk.isGone = false;
-    // An erasure must not leave unsent texts or those of earlier sessions in the page.
+    // An erasure must not leave anything unsent, or the texts of earlier sessions, in the page.
     if (talk && before && isErased(session) && !isErased(before)) {
         Object.assign(talk, {
             earlier: [], hasNoEarlier: true, draft: '', draftEntities: [], about: '', replyTo: null,
             preview: null, pending: [],
         });
+        takeOut(talk, talk.files);
+        talk.profileEdits.clear();
     }
     if (concernsOpenSession(session)) changed();
     else listChanged();
@@ -425,6 +430,12 @@ export function talk(id) {
         });
     }
     return state.talks.get(id);
+}
+
+/** Removes attached files from a conversation's draft. */
+export function takeOut(one, entries) {
+    for (const { source } of entries) if (source) URL.revokeObjectURL(source);
+    one.files = one.files.filter((each) => !entries.includes(each));
 }
 
 /** What is written about a session, with what is being sent and may come back. */

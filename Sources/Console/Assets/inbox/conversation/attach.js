@@ -8,8 +8,8 @@ import { sizeText } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { queued } from '../../lib/modules.js';
 import { alertNotLoaded, alertOf, explain } from '../../lib/notice.js';
-import { changed, isWritable, talk } from '../../state/store.js';
-import { contentOf, sendAll, takeOut, UPLOAD_BYTES } from './sendfiles.js';
+import { changed, isWritable, takeOut, talk } from '../../state/store.js';
+import { contentOf, sendAll, UPLOAD_BYTES } from './sendfiles.js';
 
 /** What Telegram takes from bots as photos, in bytes. */
 const PHOTO = 10 * 1024 * 1024;

@@ -19,8 +19,8 @@ import { replyNotes } from './replynotes.js';
 import { answer, isSureOf, takeOff } from './sending.js';
 import { doesEnterSend, isSendKey } from './sendkey.js';
 import {
-    changed, isConnectedChat, isErased, isMine, isProfileOnly, isWritable, may, session, state,
-    talk, translates,
+    changed, isConnectedChat, isErased, isErasedSession, isMine, isProfileOnly, isWritable, may,
+    session, state, talk, translates,
 } from '../../state/store.js';
 import { afterReplies, trackUpload } from '../../state/unsent.js';
 import { loadTranslation, translation } from '../translation/feature.js';
@@ -139,6 +139,7 @@ export function openComposer({ onSent }) {
         one.caption = null;
         // If the sign-in has ended meanwhile, the stored draft already has the words.
         if (state.talks.get(to) !== one) return !problem;
+        if (isErasedSession(to)) return !problem;
         if (!isCaptionSent) one.replyTo ??= replyTo;
         changed();
         drawHint();
@@ -195,6 +196,7 @@ export function openComposer({ onSent }) {
         if (problem?.code === 'confirm_text') {
             // Thought better of: the words are a draft again, before what was written since.
             takeOff(to, problem);
+            if (isErasedSession(to)) return;
             talk(to).replyTo ??= replyTo;
             restore(to, draft);
             if (to !== state.route.id) alert(problem, t('composer.notSent'));

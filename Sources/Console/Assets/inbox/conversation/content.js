@@ -3,7 +3,7 @@
 import { h } from '../../lib/dom.js';
 import { clock, day, full } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
-import { isErased, session } from '../../state/store.js';
+import { isErasedSession } from '../../state/store.js';
 import { fileOf } from './files.js';
 import { concealed } from './hiding.js';
 import { wordsNow } from './messages.js';
@@ -35,6 +35,6 @@ export function words(item, isHidden, revision) {
 /** An item's file. `row` names its session, and the open session if that is another. */
 export function file(item, isHidden, { id, from }) {
     if (!item.file) return null;
-    if (isErased(session(id) ?? {})) return h('p.kind', t('message.erased'));
+    if (isErasedSession(id)) return h('p.kind', t('message.erased'));
     return fileOf(item, from ? { id, from } : id, isHidden);
 }

@@ -4,7 +4,7 @@ import { newKey, Problem } from '../../lib/api.js';
 import { checkReadable } from '../../lib/attachable.js';
 import { t } from '../../lib/i18n.js';
 import { credentials, nodeURL } from '../../lib/node.js';
-import { changed, session, talk } from '../../state/store.js';
+import { changed, session, takeOut, talk } from '../../state/store.js';
 import { sendFiles } from '../../state/upload.js';
 
 /** The largest body of an upload. */
@@ -35,12 +35,6 @@ async function download({ url, name, type }) {
         { headers: credentials(), signal: AbortSignal.timeout(DOWNLOAD_TIMEOUT) });
     if (!response.ok) throw new Error(`status ${response.status}`);
     return new File([await response.blob()], name, { type });
-}
-
-/** Removes entries from a session's strip. */
-export function takeOut(one, entries) {
-    for (const { source } of entries) if (source) URL.revokeObjectURL(source);
-    one.files = one.files.filter((each) => !entries.includes(each));
 }
 
 /** The entries at the start of a list that go in one request. */
