@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from pytest import TempPathFactory
 
 # `make lagging` names the node whose disk is slow. It applies what the others have long
-# acknowledged, so a test that counts on luck there fails every time.
+# acknowledged, so a test that counts on luck there is likely to fail.
 LAGGING_NODE = int(os.environ.get("LAGGING_NODE", "0"))
 LAG_SECONDS = 0.06
 # A run's data directories take gigabytes, and pytest would need minutes to delete them at once.

@@ -82,6 +82,16 @@ class Api:
         """The same browser, content with whatever its node has applied."""
         return Api(self.url, self.tls, self.cookie)
 
+    def browser_headers(self) -> dict[str, str]:
+        """The origin, cookie and read index, for a request that `attempt` cannot make."""
+        parts = urllib.parse.urlsplit(self.url)
+        headers = {"Origin": f"{parts.scheme}://{parts.netloc}"}
+        if self.cookie:
+            headers["Cookie"] = self.cookie
+        if self.seen:
+            headers["Roundhouse-At-Least"] = str(self.seen.index)
+        return headers
+
     def send(self, method, path, body=None, headers=None):
         """One call; raises ApiError unless it is 2xx, else gives the Answer."""
         answer = self.attempt(method, path, body, headers)
@@ -91,12 +101,7 @@ class Api:
 
     def attempt(self, method, path, body=None, headers=None):
         """One call; any status is an answer."""
-        parts = urllib.parse.urlsplit(self.url)
-        all_headers = {"Origin": f"{parts.scheme}://{parts.netloc}", "Accept": "application/json"}
-        if self.cookie:
-            all_headers["Cookie"] = self.cookie
-        if self.seen:
-            all_headers["Roundhouse-At-Least"] = str(self.seen.index)
+        all_headers = {**self.browser_headers(), "Accept": "application/json"}
         data = None
         if body is not None:
             data = json.dumps(body).encode()

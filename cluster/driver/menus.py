@@ -52,7 +52,7 @@ def store_picture(api: Api, project: str, name: str, width: int = 480, height: i
     png = b"".join([
         b"\x89PNG\r\n\x1a\n", chunk(b"IHDR", struct.pack(">IIBBBBB", width, height, 8, 2, 0, 0, 0)),
         chunk(b"IDAT", zlib.compress(row * height)), chunk(b"IEND", b"")])
-    headers = {"Origin": api.url, "Cookie": api.cookie, "Content-Type": "image/png"}
+    headers = {**api.browser_headers(), "Content-Type": "image/png"}
     answer = request(
         api.url, "POST", f"/api/v1/projects/{project}/files?name={name}", headers, png, api.tls)
     if answer.status != 201:

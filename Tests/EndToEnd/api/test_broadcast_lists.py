@@ -103,7 +103,7 @@ def test_imported_customers_are_recipients_and_lists_follow_erasure(shop: Shop) 
     standin.set_language(imported, "en")
     standin.customer_opens(bot, imported)
     file = f"telegramId\n{imported}\n".encode()
-    headers = {"Cookie": shop.admin.cookie, "Origin": shop.admin.url, "Content-Type": "text/csv"}
+    headers = {**shop.admin.browser_headers(), "Content-Type": "text/csv"}
     response = request(shop.admin.url, "POST", f"{shop.project}/customers/import", headers, file)
     assert response.status == 200
     path = shop.draft(segmentId=None, audience="all", buttons=[

@@ -125,8 +125,7 @@ def test_broadcasts_reach_only_the_private_chat(shop: Shop) -> None:
 
 def test_the_export_imports_back_without_creating_customers(shop: Shop) -> None:
     def imported(text: str) -> tuple[list[int], list[str]]:
-        headers = {"Cookie": shop.admin.cookie, "Origin": shop.admin.url,
-                   "Content-Type": "text/csv"}
+        headers = {**shop.admin.browser_headers(), "Content-Type": "text/csv"}
         answer = request(
             shop.admin.url, "POST", f"{shop.path}/customers/import", headers, text.encode())
         lines = [json.loads(line) for line in answer.body.splitlines()]

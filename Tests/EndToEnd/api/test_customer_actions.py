@@ -31,8 +31,7 @@ class Shop:
         wait_until("they are listed", lambda: self.customers()["total"] == count, 60)
 
     def upload(self, file: bytes) -> None:
-        headers = {"Cookie": self.admin.cookie, "Origin": self.admin.url,
-                   "Content-Type": "text/csv"}
+        headers = {**self.admin.browser_headers(), "Content-Type": "text/csv"}
         request(self.admin.url, "POST", f"{self.path}/customers/import", headers, file)
 
     def customers(self, **query: object) -> Json:

@@ -169,7 +169,7 @@ def test_an_import_of_customers_sends_no_event(desk, subscribe):
     desk.write(known, "Hello")
     assert desk.session_of(known)["owner"]["name"] == "Ana"
     receiver = subscribe([*EVENTS, "customer.updated"])
-    headers = {"Cookie": desk.admin.cookie, "Origin": desk.admin.url, "Content-Type": "text/csv"}
+    headers = {**desk.admin.browser_headers(), "Content-Type": "text/csv"}
     file = f"telegramId,tags,fields.city,unsubscribed\n{known},a,Oslo,yes\n{new},a,Rome,yes\n"
     response = request(
         desk.admin.url, "POST", f"{project}/customers/import", headers, file.encode())

@@ -363,7 +363,7 @@ def test_a_reply_keeps_the_agents_words_but_sends_and_moderates_the_translation(
 
     query = urllib.parse.urlencode({
         "kind": "document", "name": "a.txt", "caption": "Liste", "original": json.dumps(OWN_WORDS)})
-    headers = {"Cookie": shop.ana.cookie, "Origin": shop.ana.url, "Content-Type": "text/plain"}
+    headers = {**shop.ana.browser_headers(), "Content-Type": "text/plain"}
     assert request(shop.ana.url, "POST", f"{shop.path}/files?{query}", headers, b"a").status == 201
     assert sent("Liste")["original"] == OWN_WORDS
     chat = json.dumps(shop.desk.standin.screen(shop.desk.bot, shop.user))

@@ -43,7 +43,7 @@ def test_ad_spend(new_desk):
 
     desk.admin.post(f"{project}/spend", json.loads(entries.replace('"42"', f'"{link["id"]}"')))
     assert amounts() == [("2026-03-01", "120.00")]
-    headers = {"Cookie": desk.admin.cookie, "Origin": desk.admin.url, "Content-Type": "text/csv"}
+    headers = {**desk.admin.browser_headers(), "Content-Type": "text/csv"}
     answer = request(desk.admin.url, "POST", f"{project}/spend/import", headers, file.encode())
     assert answer.status == 200
     assert amounts() == [("2026-03-01", "120.00"), ("2026-03-02", "95.50")]

@@ -40,7 +40,7 @@ def target(session, kind="document", name="a.bin", **more):
 
 def headers_of(desk, node=1, agent="Ana", **more):
     api = desk.browser(agent, node)
-    return {"Cookie": api.cookie, "Origin": api.url, **more}
+    return {**api.browser_headers(), **more}
 
 
 def attempt(desk, session, data, kind="document", node=1, agent="Ana", headers=None, **query):

@@ -22,7 +22,7 @@ def desk(shared_desk):
 
 
 def store(api, project, content=CONTENT, name="list.pdf", **headers):
-    fields = {"Cookie": api.cookie, "Origin": api.url, "Content-Type": "application/pdf", **headers}
+    fields = {**api.browser_headers(), "Content-Type": "application/pdf", **headers}
     target = f"/api/v1/projects/{project}/files?name={name}"
     return request(api.url, "POST", target, fields, content)
 

@@ -292,7 +292,7 @@ def test_an_agents_first_reply_removes_the_contact_button(desk, kind):
     if kind == "text":
         ana.post(f"{session}/reply", {"text": "No need"})
     else:
-        headers = {"Cookie": ana.cookie, "Origin": ana.url, "Content-Type": "text/plain"}
+        headers = {**ana.browser_headers(), "Content-Type": "text/plain"}
         path = f"{session}/files?kind=document&name=a.txt"
         assert request(ana.url, "POST", path, headers, b"a").status == 201
     hurry_until(desk, "it is removed", lambda: not desk.standin.screen(*customer.chat)["keyboard"])

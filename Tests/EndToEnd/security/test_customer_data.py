@@ -131,7 +131,7 @@ def edited_reply(customer, marker):
 def agent_file(customer, marker):
     ana = customer.desk.browser("Ana")
     path = f"/api/v1/sessions/{customer.session()['id']}/files?kind=document&name={marker}.txt"
-    headers = {"Cookie": ana.cookie, "Origin": ana.url, "Content-Type": "text/plain"}
+    headers = {**ana.browser_headers(), "Content-Type": "text/plain"}
     assert request(ana.url, "POST", path, headers, b"A file").status == 201
 
 
@@ -177,7 +177,7 @@ def profile_field(customer, marker):
 
 def imported_field(customer, marker):
     admin = customer.desk.admin
-    headers = {"Cookie": admin.cookie, "Origin": admin.url, "Content-Type": "text/csv"}
+    headers = {**admin.browser_headers(), "Content-Type": "text/csv"}
     file = f"telegramId,fields.imported\n{customer.user},{marker}\n".encode()
     answer = request(admin.url, "POST", f"{customer.project}/customers/import", headers, file)
     assert b'"updated":1' in answer.body, answer.body

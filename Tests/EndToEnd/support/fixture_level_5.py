@@ -86,7 +86,7 @@ def use_customers(cluster, standin, waits_for_jobs):
     project.users = {role: new_user() for role in ("imported", "unsubscribed")}
     standin.customer_opens(*project.chat("imported"))
     file = "telegramId,fields.order\n" + "".join(f"{user},7\n" for user in project.users.values())
-    headers = {"Cookie": admin.cookie, "Origin": admin.url, "Content-Type": "text/csv"}
+    headers = {**admin.browser_headers(), "Content-Type": "text/csv"}
     answer = request(admin.url, "POST", f"{project.url}/customers/import", headers, file.encode())
     assert answer.status == 200, answer.body
     project.arrives("reader")
