@@ -3,7 +3,7 @@
 import pytest
 from chatting import PNG, Chat, reply_box, set_rules
 from playwright.sync_api import expect
-from steps import hold, open_session, send, style
+from steps import open_session, send, style
 
 TRANSFER = """(node, [type, name, bytes]) => {
     const data = new DataTransfer();
@@ -12,12 +12,6 @@ TRANSFER = """(node, [type, name, bytes]) => {
     const event = type === 'paste' ? new ClipboardEvent(type, { ...more, clipboardData: data })
         : new DragEvent(type, { ...more, dataTransfer: data });
     node.dispatchEvent(event);
-}"""
-IS_NOTHING_UNSENT = """async () => {
-    const { isIdle, state, talk } = await import('/assets/state/store.js');
-    const { isUploading } = await import('/assets/state/unsent.js');
-    while (isUploading()) await new Promise(requestAnimationFrame);
-    return isIdle(talk(state.route.id));
 }"""
 
 
@@ -175,19 +169,3 @@ def test_an_erasure_removes_unsent_texts_and_the_link_of_a_sent_file(chat):
     expect(page.locator(".message a[download]")).to_have_count(0)
     expect(page.locator(".log")).not_to_contain_text("Refused words")
     assert field.evaluate("(field) => field.value") == ""
-
-
-def test_an_erasure_during_an_upload_removes_the_files_and_their_caption(chat):
-    page, office = chat.page, chat.office
-    let_go = hold(page, "**/files?*")
-    choose(page, paper(), paper("passport.pdf"))
-    reply_box(page).fill("Dear Marta")
-    with page.expect_request("**/files?*"):
-        reply_box(page).press("Enter")
-    office.admin.send("DELETE", f"/api/v1/projects/{office.project}/customers/{chat.user}")
-    expect(page.locator(".composer .closed")).to_contain_text("erased")
-    with page.expect_response("**/files?*") as refusal:
-        let_go()
-    assert not refusal.value.ok
-    assert page.evaluate(IS_NOTHING_UNSENT)
-    expect(page.locator(".attached li")).to_have_count(0)

@@ -8,7 +8,7 @@ import { sizeText } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { queued } from '../../lib/modules.js';
 import { alertNotLoaded, alertOf, explain } from '../../lib/notice.js';
-import { changed, isWritable, takeOut, talk } from '../../state/store.js';
+import { changed, isErasedSession, isWritable, takeOut, talk } from '../../state/store.js';
 import { contentOf, sendAll, UPLOAD_BYTES } from './sendfiles.js';
 
 /** What Telegram takes from bots as photos, in bytes. */
@@ -89,6 +89,7 @@ export function openAttachments({ onChanged }) {
         try {
             const { recordVoice } = await queued(() => import('./recorder.js'));
             voice = await recordVoice(node, recording.signal);
+            if (isErasedSession(one.id)) voice = null;
             if (voice) one.files.push({ ...entry(voice.file), ...voice });
         } catch (problem) {
             if (problem instanceof Problem) alertOf(problem);

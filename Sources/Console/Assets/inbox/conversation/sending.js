@@ -8,7 +8,7 @@ import { ruleName } from '../../lib/words.js';
 import { loadTalk, settle } from '../../state/load.js';
 import { about, warn } from '../../lib/notice.js';
 import { cancelRequest, conclusively } from '../../state/outcome.js';
-import { changed, itemsOf, session, state, talk } from '../../state/store.js';
+import { changed, isErasedSession, itemsOf, session, state, talk } from '../../state/store.js';
 import { afterReplies } from '../../state/unsent.js';
 import { alertsAbout, customerName } from '../../state/alerts.js';
 
@@ -62,6 +62,7 @@ async function reply(id, text, { key: oldKey, ...more } = {}) {
 export async function answer(id, text, more) {
     const problem = await reply(id, text, more);
     if (problem?.code !== 'confirm_text' || !await isSureOf(id, problem)) return problem;
+    if (isErasedSession(id)) return problem;
     takeOff(id, problem);
     return reply(id, text, { ...more, key: undefined, confirm: true });
 }

@@ -136,7 +136,8 @@ export function profileCard({ id, project: projectID, customer }) {
         reconcile(list, fields.map((field) => ({
             key: field.key, stamp: JSON.stringify(field), field,
         })), ({ field }) => {
-            rows.set(field.key, fieldRow(field, { edits, save, name: customer.name }));
+            rows.set(field.key,
+                fieldRow(field, { edits, save, name: customer.name, sessionID: id }));
             return rows.get(field.key).node;
         });
         let spare = 0;

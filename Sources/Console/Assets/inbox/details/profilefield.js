@@ -6,7 +6,7 @@ import { loadTexts, t } from '../../lib/i18n.js';
 import { alertOf, explain, warn } from '../../lib/notice.js';
 import { controlText, readValue, valueControl, valueText } from '../../lib/profiles.js';
 import { isWebURL } from '../../lib/rules.js';
-import { changed, state } from '../../state/store.js';
+import { changed, isErasedSession, state } from '../../state/store.js';
 
 await loadTexts('profile');
 
@@ -14,7 +14,7 @@ await loadTexts('profile');
  * `edits` maps keys to { text, base, isSaving, error, canRetry }, where `base` is the stored value
  * when the edit began. `name` is the customer's. Returns { node, draw(value, isOff), leave() }.
  */
-export function fieldRow(field, { edits, save, name }) {
+export function fieldRow(field, { edits, save, name, sessionID }) {
     const { key, label, type } = field;
     const id = `profile-${key}`;
     // Unlike an input, a text area wraps long values and keeps their line breaks.
@@ -70,6 +70,7 @@ export function fieldRow(field, { edits, save, name }) {
             if (newest === edit) edits.delete(key);
             else if (newest) newest.base = value;
         } catch (problem) {
+            if (isErasedSession(sessionID)) return;
             Object.assign(edit, { isSaving: false, error: explain(problem), canRetry: true });
             if (state.me && !node.checkVisibility()) alertOf(problem, notSaved);
         }
@@ -100,6 +101,7 @@ export function fieldRow(field, { edits, save, name }) {
     // The panel moves its cards when one appears or goes, and then restores the focus.
     control.addEventListener('blur', () => queueMicrotask(() => {
         isKeyDown = false;
+        if (isErasedSession(sessionID)) return;
         // After a change of the schema, a new row continues the edit.
         if (!node.isConnected && document.getElementById(id)) return;
         if (!control.validity.valid && !edits.has(key)) edited();
