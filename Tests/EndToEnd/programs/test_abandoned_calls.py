@@ -55,8 +55,8 @@ class Mailing:
         admin, customer = self.desk.admin, f"/api/v1/projects/{self.desk.id}/customers/{self.user}"
 
         def recorded():
-            session = admin.get(f"{customer}/summary")["session"]["id"]
-            return [item["text"] for item in admin.history(session)]
+            session = admin.get(f"{customer}/summary")["session"]
+            return [item["text"] for item in admin.history(session["id"])] if session else []
 
         wait_until("the history has what was sent",
                    lambda: sorted(recorded()) == sorted(self.sent()))
