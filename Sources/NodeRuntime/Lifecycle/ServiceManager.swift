@@ -9,6 +9,8 @@ final class ServiceManager {
     /// A path, or `@` and a name in the abstract namespace.
     private let socketName: String?
     private var isRunning = false
+    /// `READY=1` found the manager's queue full. Without that report, systemd stops the node.
+    private var isReadyUnsent = false
     private var status = ""
     private var hasWarned = false
 
@@ -23,14 +25,17 @@ final class ServiceManager {
     /// Ends `systemctl start`.
     func started() {
         isRunning = true
-        send("READY=1")
+        reportReady()
     }
 
-    /// Sets the line that `systemctl status` shows.
+    /// Sets the line that `systemctl status` shows. Call it regularly, because it also repeats a
+    /// status or `READY=1` that found the manager's queue full.
     func show(_ text: String) {
-        guard text != status else { return }
-        status = text
-        send("STATUS=" + String(text.map { $0.isNewline ? " " : $0 }))
+        if text != status {
+            guard send("STATUS=" + String(text.map { $0.isNewline ? " " : $0 })) else { return }
+            status = text
+        }
+        if isRunning, isReadyUnsent { reportReady() }
     }
 
     /// Asks for this much more time to start or stop, from now.
@@ -43,7 +48,7 @@ final class ServiceManager {
         guard isRunning else { return body() }
         send("RELOADING=1\nMONOTONIC_USEC=\(EventLoop.clock() / 1000)")
         body()
-        send("READY=1")
+        reportReady()
     }
 
     /// The shutdown has begun.
@@ -52,14 +57,20 @@ final class ServiceManager {
         send("STOPPING=1")
     }
 
-    private func send(_ message: String) {
-        guard isPresent, let socketName else { return }
+    private func reportReady() { isReadyUnsent = !send("READY=1") }
+
+    /// Returns false if the manager's queue is full, so that a later attempt can succeed.
+    @discardableResult
+    private func send(_ message: String) -> Bool {
+        guard isPresent, let socketName else { return true }
         let code = Self.send(Array(message.utf8), to: socketName)
-        guard code != 0, !hasWarned else { return }
-        hasWarned = true
-        log.warning(
-            "failed to notify the service manager; check NOTIFY_SOCKET",
-            ["socket": .text(socketName), "reason": .text(String(cString: strerror(code)))])
+        if code != 0, !hasWarned {
+            hasWarned = true
+            log.warning(
+                "failed to notify the service manager; check NOTIFY_SOCKET",
+                ["socket": .text(socketName), "reason": .text(String(cString: strerror(code)))])
+        }
+        return code != EAGAIN
     }
 
     /// Returns 0 or an error number. Never blocks.

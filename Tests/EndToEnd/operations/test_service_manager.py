@@ -1,5 +1,6 @@
 """The reports that a node sends to systemd, received on a real datagram socket."""
 
+import contextlib
 import secrets
 import signal
 import socket
@@ -8,6 +9,7 @@ import time
 import pytest
 from driver.api import request
 from driver.processes import get_status
+from driver.waiting import wait_until
 
 
 class Manager:
@@ -25,6 +27,13 @@ class Manager:
         while not any(line.startswith(prefix) for line in lines):
             lines += self.socket.recv(4096).decode().splitlines()
         return lines
+
+    def fill_queue(self):
+        # A sender's own buffer can be smaller than the queue, so each datagram has a new sender.
+        with contextlib.suppress(BlockingIOError):
+            while True:
+                with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as sender:
+                    sender.sendto(b"STATUS=other", socket.MSG_DONTWAIT, self.socket.getsockname())
 
 
 @pytest.fixture
@@ -77,6 +86,14 @@ def test_the_first_node_starts_alone_and_a_later_one_when_it_is_ready(new_cluste
     assert request(cluster[2].url, "GET", "/readyz").status == 200
     assert second.read_through("READY=1")[-2:] == ["STATUS=ready", "READY=1"]
     assert "READY=1" not in first.read_through("STATUS=ready")
+
+
+def test_a_manager_with_a_full_queue_learns_of_the_start_later(new_cluster, new_manager):
+    node, manager = new_cluster(nodes=1, start=False)[1], new_manager()
+    manager.fill_queue()
+    node.start(manager.environment)
+    wait_until("it serves", lambda: request(node.url, "GET", "/readyz").status == 200)
+    assert manager.read_through("READY=1")[-2:] == ["STATUS=ready", "READY=1"]
 
 
 @pytest.mark.parametrize("name", ["missing", "long" * 50], ids=["missing", "too long"])
