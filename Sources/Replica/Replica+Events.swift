@@ -108,6 +108,12 @@ extension Replica {
         if raft.leader == peer { startOver() }
     }
 
+    /// For the simulator, in which a paused node misses `linkOpened`. Without probes, the node's
+    /// timeouts would never adapt to that link again.
+    package mutating func resumeProbes(of peer: NodeID) {
+        if !probes.contains(peer) { probes.add(peer) }
+    }
+
     /// The link to a peer closed, or could not be opened.
     public mutating func linkClosed(to peer: NodeID) {
         guard failure == nil else { return }

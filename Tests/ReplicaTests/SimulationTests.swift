@@ -100,6 +100,11 @@ import Testing
         try run((.swarm, 20_121_394, 30, false))
     }
 
+    /// A node was paused while its peer restarted. It then led with a timeout below the round trip.
+    @Test func `A node measures a link that opened during its pause`() throws {
+        try run((.swarm, 296_689_267, 30, false))
+    }
+
     private func run(_ kept: Kept) throws {
         _ = try Run.run(
             .drawn(

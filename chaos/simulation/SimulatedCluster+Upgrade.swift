@@ -16,6 +16,7 @@ extension SimulatedCluster {
     func hearOfLevels(_ member: Member) {
         for id in ids where id != member.id && members[id]!.isRunning {
             member.process?.replica.newestLevels[id] = members[id]!.newestLevel
+            if members[id]!.newestLevel >= .third { member.process?.replica.resumeProbes(of: id) }
             if members[id]!.tracksDirectories {
                 member.process?.replica.peersWithoutDirectories.removeAll { $0 == id }
             }
