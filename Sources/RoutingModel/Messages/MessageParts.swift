@@ -7,7 +7,9 @@ extension Text {
     /// else where it is full, but not within a joined emoji or before a combining mark; nothing but
     /// white space between parts is lost. What would be more messages than a reply may have is cut
     /// nearer to where its parts are full.
-    public var messageParts: [Text] { parts(at: .newest) { part, _ in part } }
+    ///
+    /// The level is fixed, because `apply` depends on the result at released levels.
+    public var messageParts: [Text] { parts(at: .fifth) { part, _ in part } }
 
     /// The same, each part with those of the entities that reach into it, counted from where the
     /// part begins. At the first level a part ended after its last line break wherever that was,

@@ -160,7 +160,7 @@ extension ProjectSettings {
     /// The settings in the order shown. The project's name and the bot's name and secrets have
     /// their own checks and are not listed. A new setting is a property above and an entry such as
     ///
-    ///     SettingField("maxTags", .count(\.maxTags, max: 80), number: 99, since: .fourth)
+    ///     SettingField("maxTags", .count(\.maxTags, max: 80), number: 99, since: <open level>)
     ///
     /// Its encoding, range check, feature level, journal entry, audit entry, API field, export and
     /// import follow from that. Number 1 is `botID`.

@@ -11,6 +11,7 @@ public struct AllowedUpdates: Hashable, Sendable {
         "chat_member", "message_reaction", "message_reaction_count",
     ]
     private static let defaultKinds: [Text] = fourthLevelDefaults + laterDefaults
+    /// Frozen, because `apply` depends on it at feature level 5.
     private static let laterDefaults: [Text] = ["stopped_message_generation", "subscription"]
     /// Frozen, because `apply` depends on it at feature level 4.
     private static let fourthLevelDefaults: [Text] = [
