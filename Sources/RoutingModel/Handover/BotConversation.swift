@@ -20,9 +20,14 @@ extension Session {
         withhold(through: max(message.messageID, 1) - 1)
     }
 
-    /// Whether a person had the session while the project had no bot, so that no message was noted.
+    /// Makes `withholdsAllEdits` true for a session that no person has had (level 5).
+    package mutating func withholdAllEdits() { withheldThrough = -1 }
+
+    /// Whether a person had the chat while the project had no bot, so that no message was noted.
     /// The customer's first message to the bot then sets the boundary.
-    package var withholdsAllEdits: Bool { !isBotOnly && withheldThrough == 0 }
+    package var withholdsAllEdits: Bool {
+        withheldThrough < 0 || (!isBotOnly && withheldThrough == 0)
+    }
 
     package func withholds(editOf messageID: Int64) -> Bool {
         withholdsAllEdits || messageID <= withheldThrough

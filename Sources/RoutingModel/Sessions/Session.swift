@@ -166,7 +166,7 @@ public struct Session: Hashable, Sendable {
     /// The agent of the conversation that this one continues, who is preferred at a handover.
     package var earlierOwner: AgentID?
     /// Telegram's number of the customer's last message that was meant for a person; 0 if none was.
-    /// The bot gets no edit of this or an earlier message.
+    /// The bot gets no edit of this or an earlier message. For -1, see `withholdAllEdits`.
     package var withheldThrough: Int64 = 0
     /// The checksums of the program's refused calls since the handover or the last purchase.
     package var refusedCalls: [UInt32] = []

@@ -308,6 +308,51 @@ import Wire
         #expect([shop.passesEdit(2), shop.passesEdit(3)] == [false, true])
     }
 
+    @Test(arguments: [false, true])
+    func `From level 5, editing a message from before the bot exposes no later one`(isOld: Bool) {
+        var shop = Shop(in: isOld ? .level4 : .newest) { $0.botProgram.enabled = false }
+        for _ in 1...2 { shop.write("my card is 1234") }
+        shop.world.done(.reply(shop.id, by: shop.ana, text: "Thanks"))
+        shop.world.change(shop.project) { $0.botProgram.enabled = true }
+        shop.returnToBot(by: shop.ana)
+        #expect(shop.edit(1) == false)
+        shop.press(BotButton.agent)
+        #expect(shop.returnToBot(by: shop.boss).isDone)
+        #expect(shop.passesEdit(2) == isOld)
+        shop.write()
+        #expect([shop.passesEdit(2), shop.passesEdit(3)] == [isOld, true])
+    }
+
+    @Test func `A session that only holds a sale exposes no message from before the bot`() throws {
+        var shop = Shop {
+            $0.botProgram.enabled = false
+            $0.sessionRetentionMilliseconds = 30 * 86_400_000
+        }
+        shop.world.done(.outcomes(.setTypes(shop.project, by: shop.boss, .sample)))
+        shop.write("my card is 1234")
+        shop.world.done(.complete(shop.id, by: shop.ana, version: shop.session.version))
+        shop.world.pass(milliseconds: 20 * 86_400_000)
+        let sale = OutcomeEntry("sale", amount: .usd(100), transactionID: "")
+        shop.world.done(.outcomes(.recordForCustomer(shop.chat, by: shop.boss, sale)))
+        #expect(shop.session.isHolder)
+        try shop.world.checkRestart()
+        shop.world.change(shop.project) { $0.botProgram.enabled = true }
+        #expect(shop.passesEdit(1) == false)
+        shop.write()
+        #expect([shop.passesEdit(1), shop.passesEdit(2)] == [false, true])
+    }
+
+    @Test func `A late message during a handover exposes no later one`() {
+        var shop = Shop()
+        shop.write("/agent")
+        for earlier: Int64 in [2, 1] {
+            shop.messageID = earlier
+            shop.write("my card is 1234")
+        }
+        #expect(shop.returnToBot(by: shop.ana).isDone)
+        #expect(shop.passesEdit(3) == false)
+    }
+
     @Test func `The bot gets no edit of a message from while it was switched off`() {
         var shop = Shop()
         shop.write("/agent")

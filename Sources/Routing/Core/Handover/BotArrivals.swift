@@ -84,6 +84,7 @@ extension RoutingState {
         if chat.user.isOfConnectedChat { session.chatKind = connectedChat(of: chat)?.kind ?? .bot }
         session.isImported = previous?.isImported ?? false
         session.withheldThrough = previous?.withheldThrough ?? 0
+        if level >= .fifth, previous?.withholdsAllEdits == true { session.withholdAllEdits() }
         makeLatest(&session, after: previous)
         return session
     }

@@ -120,6 +120,8 @@ extension RoutingState {
     ) {
         if session.state == .bot { unlistWithBot(&session, in: slot) }
         rooms[slot].sessions.insert(session.id)
+        // The preview can show an edit of an old message, which is too early for a first boundary.
+        let keepsWithholdingAll = level >= .fifth && session.withholdsAllEdits
         session.isBotOnly = false
         session.refusedCalls = []
         session.place = now.time
@@ -128,7 +130,9 @@ extension RoutingState {
             session.unread = max(1, session.unread)
             beginWait(&session)
         }
-        if session.last?.from != .agent { session.withhold(through: session.lastKey ?? 0) }
+        if !keepsWithholdingAll, session.last?.from != .agent {
+            session.withhold(through: session.lastKey ?? 0)
+        }
         willHandOver(&session, cause)
         didReachAgents(session.chat)
         draft.applied.events.append(.handedOver(in: session.project, cause))
