@@ -4,6 +4,9 @@ import contextlib
 import sqlite3
 
 import pytest
+from desk import new_update_id, new_user
+from driver import telegram
+from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.waiting import wait_until
 from driver.websocket import LiveFeed
 from markers import assert_removed, back_up, new_marker, user_bytes
@@ -164,3 +167,23 @@ def test_evicted_sessions_leave_every_file(new_cluster, standin, remove):
     assert not any(customer.user in row for table in rows.values() for row in table)
     assert not rows[147]
     assert any(rows.values()) == (remove is erase)
+
+
+def test_an_edit_that_is_withheld_from_a_program_reaches_a_person(new_cluster, standin):
+    cluster = new_cluster(nodes=1, telegram=standin.url, changes=EAGER)
+    desk = make_desk(cluster, standin, botProgram={
+        "enabled": True, "handoverCommands": ["/agent"], "idleSeconds": 1})
+    program, user = BotApi(cluster[1].url + PROGRAM_PATH, desk.token), new_user()
+
+    def send(kind, text):
+        message = {"message_id": 1, "date": 1, "from": {"id": user, "first_name": "Customer"},
+                   "chat": {"id": user, "type": "private"}, "text": text}
+        assert desk.post_update(telegram.update(new_update_id(), kind, message)).status == 200
+
+    send("message", "/agent")
+    program.call("takeBackChat", chat_id=user)
+    wait_evicted(cluster, 1)
+    send("edited_message", "Ship it to Linz")
+    summary = desk.admin.get(f"/api/v1/projects/{desk.id}/customers/{user}/summary", fresh=1)
+    assert summary["session"]["state"] == "unassigned"
+    assert program.poll() == []

@@ -3,7 +3,8 @@ import Wire
 // Which of a customer's updates take their chat from a program to a person.
 extension RoutingState {
     /// Why an update needs a person; nil if it does not. The ingress decides this, because the
-    /// routing journal keeps no text or message ID to decide it from.
+    /// routing journal keeps no text or message ID to decide it from. For an edit, the customer's
+    /// latest session must be in memory or borrowed.
     public func handoverCause(of update: InboundUpdate) -> HandoverCause? {
         guard let slot = roomSlots[update.project] else { return nil }
         switch update.content {
@@ -12,8 +13,8 @@ extension RoutingState {
             return rooms[slot].project.settings.hasHandoverCommand(message) ? .command : nil
         case .edit(let message):
             guard level >= .fifth, message.isCorrection, let chat = update.chat,
-                let session = latest[chat].flatMap({ sessions[$0] }),
-                !isWithPerson(chat)
+                let id = latestSession(project: chat.project, user: chat.user),
+                let session = sessions[id], !isWithPerson(chat)
             else { return nil }
             // A completed session's last agent is notified of the edit.
             let reachesAgent = session.state == .completed && session.lastOwner != nil

@@ -83,15 +83,15 @@ extension UpdateHandler {
         inbound.text.utf8 += footnotes.utf8
     }
 
-    /// The evicted session that must be borrowed before `content` can convert an update.
+    /// The evicted session that must be borrowed before `content` can convert an update, or before
+    /// `handoverCause` can tell whether an edit needs a person.
     func unreadSession(completing update: Update, in project: ProjectID) -> SessionID? {
         switch update.content {
-        case .message(let message), .editedMessage(let message):
-            guard message.isFromBot,
-                let id = state.latestSession(project: project, user: TelegramID(message.from.id))
-            else { return nil }
-            return state.firstUnread(from: id, limit: 1)
-        case .reaction, .callbackQuery, .myChatMember, .other: return nil
+        case .message(let message) where message.isFromBot,
+            .editedMessage(let message) where message.isFromBot || state.hasProgram(project):
+            let id = state.latestSession(project: project, user: TelegramID(message.from.id))
+            return id.flatMap { state.firstUnread(from: $0, limit: 1) }
+        case .message, .editedMessage, .reaction, .callbackQuery, .myChatMember, .other: return nil
         }
     }
 
