@@ -105,6 +105,11 @@ import Testing
         try run((.swarm, 296_689_267, 30, false))
     }
 
+    /// A message overtook an earlier one of its chat, and the program was turned on between them.
+    @Test func `The check of withheld edits allows for reordered messages`() throws {
+        try run((.swarm, 988_129_304, 30, false))
+    }
+
     private func run(_ kept: Kept) throws {
         _ = try Run.run(
             .drawn(

@@ -42,8 +42,8 @@ struct ProgramWatch {
     private var isEnabled = false
     /// Whether the program has asked for updates about handovers.
     private var isTold: Bool { allowed.contains(ProgramUpdate.handoverKind) }
-    /// The messages that were written to a person.
-    private var personal: Set<Int64> = []
+    /// The IDs of the messages that each customer wrote to a person.
+    private var personal: [TelegramID: [Int64]] = [:]
 
     /// Takes the next committed command.
     mutating func commits(_ entry: Entry) throws(Violation) {
@@ -78,6 +78,11 @@ struct ProgramWatch {
         if let chat = command.erasedChat, result == entry.index.rawValue {
             owed.removeAll { $0.update.user == chat.user }
             erased = chat.user
+        }
+        if case .message(let message)? = command.inboundUpdate?.content {
+            // Withholding edits relies on Telegram sending a chat's messages in order. The workload
+            // does not, so the promise excludes the messages that have overtaken this one.
+            personal[message.user]?.removeAll { $0 > message.messageID }
         }
         switch command.of(ProgramCommand.self) {
         case .update(let inbound, let asks, let update):
@@ -165,8 +170,12 @@ struct ProgramWatch {
         _ inbound: InboundUpdate, _ update: ProgramUpdate?, _ people: Set<Int64>
     ) {
         project = inbound.project
-        if case .message(let message) = inbound.content, people.contains(message.user.rawValue) {
-            personal.insert(message.messageID)
+        // The frozen level 4 can lose track of what was written while the program was off.
+        let isTracked = state.routing.level >= .fifth || state.routing.hasProgram(inbound.project)
+        if isTracked, case .message(let message) = inbound.content,
+            people.contains(message.user.rawValue)
+        {
+            personal[message.user, default: []].append(message.messageID)
         }
         guard let update,
             state.routing.project(inbound.project)?.settings.botProgram.enabled == true,
@@ -186,9 +195,8 @@ struct ProgramWatch {
         }
         if case .edit(let message) = inbound.content, !message.user.isOfConnectedChat {
             // The state keeps no list of messages, so it may withhold the edits of others too.
-            guard !personal.contains(message.messageID), offered.last?.update == update else {
-                return
-            }
+            let isPersonal = personal[message.user]?.contains(message.messageID) == true
+            guard !isPersonal, offered.last?.update == update else { return }
         }
         owed.append(new)
     }
