@@ -263,6 +263,18 @@ import Wire
         try shop.world.checkRestart()
     }
 
+    @Test(arguments: [false, true])
+    func `An edit reaches a person after a session whose agent has left`(hasLeft: Bool) throws {
+        var shop = MenuShop()
+        shop.write()
+        shop.world.done(.bot(.handOver(shop.chat, HandoverRequest(.program))))
+        shop.world.done(.complete(shop.session.id, by: shop.ana, version: shop.session.version))
+        if hasLeft { shop.world.done(.setMembers(shop.project, by: nil, [])) }
+        _ = shop.world.update(shop.project, .edit(shop.world.message(7, "Please call me")))
+        #expect(shop.session.state == (hasLeft ? .unassigned : .completed))
+        try shop.world.checkRestart()
+    }
+
     @Test(arguments: [true, false])
     func `A late edit reopens the session that has it`(isPublished: Bool) throws {
         var shop = Self.form(endingAt: "hours")

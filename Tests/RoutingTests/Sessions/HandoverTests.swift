@@ -342,6 +342,17 @@ import Wire
         #expect([shop.passesEdit(1), shop.passesEdit(2)] == [false, true])
     }
 
+    @Test(arguments: [false, true])
+    func `A withheld edit goes to a colleague if its agent has left`(hasLeft: Bool) {
+        var shop = Shop()
+        shop.write("/agent")
+        shop.world.done(.complete(shop.id, by: shop.ana, version: shop.session.version))
+        let staying = Member(agent: hasLeft ? shop.ben : shop.ana, permissions: .reply)
+        shop.world.done(.setMembers(shop.project, by: nil, [staying]))
+        #expect(shop.edit(1) == false)
+        #expect(shop.world.state.isWithPerson(shop.chat) == hasLeft)
+    }
+
     @Test func `A late message during a handover exposes no later one`() {
         var shop = Shop()
         shop.write("/agent")

@@ -114,6 +114,11 @@ extension RoutingState {
         awaitNewAnswer(&session, in: slot)
     }
 
+    /// Whether a completed session had an agent who can still read it, and so learns of an edit.
+    func lastAgentCanSee(_ session: Session) -> Bool {
+        session.lastOwner.map { canSee($0, session) } ?? false
+    }
+
     /// The customer has asked for something without sending a message, and waits again.
     mutating func awaitNewAnswer(_ session: inout Session, in slot: Int) {
         session.answer = nil

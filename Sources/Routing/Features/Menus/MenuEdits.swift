@@ -18,10 +18,10 @@ extension RoutingState {
             // Any text is a valid text answer, including one with a new request.
             if last.type != .text, edit.reading?.details?.hasFile == false { return }
         }
-        // A session that ended while it waited has no last agent to notify of the edit.
+        // Nobody is notified of the edit if the session ended while it waited, or its agent left.
         let lacksAgent =
             hasMenu(chat.project) && session.state == .completed && !session.isBotOnly
-            && session.lastOwner == nil
+            && !lastAgentCanSee(session)
         guard session.state == .bot || session.hadOnlyBotConversation || lacksAgent else { return }
         guard var run = menuRun(of: session), run.place.delivery != .failed else {
             handOver(chat, HandoverRequest(.freeText))

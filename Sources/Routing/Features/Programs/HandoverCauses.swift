@@ -17,7 +17,7 @@ extension RoutingState {
                 let session = sessions[id], !isWithPerson(chat)
             else { return nil }
             // A completed session's last agent is notified of the edit.
-            let reachesAgent = session.state == .completed && session.lastOwner != nil
+            let reachesAgent = session.state == .completed && lastAgentCanSee(session)
             if !reachesAgent, session.withholds(editOf: message.messageID) { return .freeText }
             return rooms[slot].project.settings.hasHandoverCommand(message) ? .command : nil
         case .callback(_, let data): return data == BotButton.agent ? .button : nil
