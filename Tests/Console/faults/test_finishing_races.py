@@ -92,6 +92,32 @@ def test_a_late_claim_leaves_the_focus_in_a_note_or_a_search(office):
         expect(field).to_have_value("owes money")
 
 
+def test_a_late_claim_keeps_a_note_out_of_the_reply_while_the_panel_loads(office):
+    office.add_agent("Ana", newPerMinute=0)
+    page = office.desk_of("Ana")
+    load_panel = hold(page, "**/details/details.js*")
+    page.reload()
+    page.get_by_role("switch", name="Available").click()
+    expect(page.locator(".belief")).not_to_have_attribute("data-seen", "receiving")
+    office.customer_writes("Marta", "Hello")
+    page.evaluate("location.hash = '#/waiting'")
+    read_session(page, "Marta")
+    let_go = hold(page, "**/claim")
+    with page.expect_request("**/claim"):
+        button(page.locator(".head"), "Claim").click()
+    page.keyboard.press("Alt+n")
+    page.keyboard.type("owes ")
+    let_go()
+    expect(page.locator(".backlink")).to_have_attribute("href", "#/mine")
+    page.keyboard.type("money")
+    note = page.get_by_label("About this session")
+    expect(note).to_have_count(0)
+    load_panel()
+    expect(note).to_have_value("owes money")
+    expect(note).to_be_focused()
+    expect(reply_box(page)).to_have_js_property("value", "")
+
+
 def test_no_other_session_opens_under_a_note_or_the_file_picker(office):
     desk = TwoSessions(office)
     page = desk.page

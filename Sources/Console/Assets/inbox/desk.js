@@ -19,6 +19,9 @@ let loading = null;
 /** Whether the customer panel opens over the conversation. */
 const hasDrawer = () => matchMedia('(max-width: 1120px)').matches;
 
+/** The session ID in an address such as `#/mine/12?item=3`. */
+const sessionIn = (address) => address.split(/[/?]/)[2];
+
 function loadModules() {
     loading ??= Promise.all([
         import('./conversation/conversation.js'), import('./panel.js'), import('./actions.js'),
@@ -74,12 +77,18 @@ export function openDesk(main) {
             reloadPage));
     }
 
+    /** A note follows its session, because a claim changes the list in the address. */
+    function isAwaitingNote() {
+        return writing?.isNote && sessionIn(writing.address) === sessionIn(location.hash);
+    }
+
     function drawRest() {
         if (!rest) return;
         rest.talk.draw();
         rest.panel.draw();
         const { id } = state.route;
-        if (writing?.address !== location.hash || !writing.address.includes(`/${id}`)) return;
+        const isWanted = isAwaitingNote() || writing?.address === location.hash;
+        if (!isWanted || !writing.address.includes(`/${id}`)) return;
         const { focused, isNote } = writing;
         const active = document.activeElement;
         // The fields appear only when the session is known.
@@ -118,7 +127,6 @@ export function openDesk(main) {
         root.dataset.open = id ? 'yes' : 'no';
         // A claim moves the open session to another list, perhaps in the middle of a note.
         if (!id || id !== shownID) root.dataset.drawer = 'no';
-        else if (writing?.isNote) writing.address = location.hash;
         shownID = id;
         list.routed();
         rest?.talk.routed();
@@ -127,13 +135,12 @@ export function openDesk(main) {
     }
 
     const commands = {
-        list, togglePanel, writeNote,
+        list, togglePanel, writeNote, isAwaitingNote,
         write() {
             // The panel would cover the reply.
             root.dataset.drawer = 'no';
             writeAt(location.hash);
         },
-        isAwaitingNote: () => writing?.isNote && writing.address === location.hash,
         act: (open, verb) => rest?.act(open, verb),
     };
     const keys = (event) => pressed(event, commands);
