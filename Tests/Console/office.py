@@ -18,6 +18,23 @@ CONTEXT_OPTIONS = {"viewport": {"width": WIDTH, "height": HEIGHT}, "reduced_moti
 ACTIVATE = "Object.defineProperty(navigator, 'userActivation', { value: { hasBeenActive: true } })"
 
 
+def with_prompt_routes(page: Page) -> Page:
+    """Makes `page.route` wait until the route applies.
+
+    Chromium starts to intercept requests in a task of the page. A key or click has a higher
+    priority, so on a busy page its request would escape the route and Playwright's events.
+    """
+    add_route = page.route
+
+    def route(*arguments, **options):
+        added = add_route(*arguments, **options)
+        page.wait_for_function("() => scheduler.postTask(() => true)")
+        return added
+
+    page.route = route
+    return page
+
+
 class Office:
     """`admin` is the administrator's API client, `project` the first project's ID.
 
@@ -124,7 +141,7 @@ class Office:
         page.on("pageerror", lambda error: self.errors.append(str(error)))
         page.on("console", lambda message: self.errors.extend(
             message.text for fault in FAULTS if fault in message.text))
-        return page
+        return with_prompt_routes(page)
 
     def sign_in(self, page: Page, login: str, password: str) -> None:
         """Fills in the form, in any language."""

@@ -7,6 +7,7 @@ from accessibility import COLOUR_RULES, violations
 from driver import menus
 from driver.processes import binary
 from driver.waiting import wait_until
+from office import with_prompt_routes
 from playwright.sync_api import expect
 from steps import hold, open_session
 
@@ -234,7 +235,7 @@ def test_lost_responses_and_a_second_tab_neither_repeat_nor_lose_a_broadcast(off
     expect(page.get_by_text("Draft saved")).to_be_visible()
     assert [each["text"] for each in office.admin.get(path)["items"]] == ["Second"]
 
-    other = page.context.new_page()
+    other = with_prompt_routes(page.context.new_page())
     other.goto(page.url)
     button(page, "Send…").click()
     expect(page.get_by_role("dialog")).to_be_visible()

@@ -7,7 +7,7 @@ import accessibility
 import pytest
 from driver.seeding import administrator
 from driver.waiting import wait_until
-from office import FAULTS
+from office import FAULTS, with_prompt_routes
 from playwright.sync_api import expect
 
 PASSWORD = "a chosen password"
@@ -31,7 +31,7 @@ def visit(chromium):
 
     def open_page(url):
         contexts.append(chromium.new_context(viewport={"width": 1440, "height": 900}))
-        page = contexts[-1].new_page()
+        page = with_prompt_routes(contexts[-1].new_page())
         page.on("pageerror", lambda error: errors.append(str(error)))
         page.on("console", lambda message: errors.extend(
             message.text for fault in FAULTS if fault in message.text))

@@ -1,6 +1,7 @@
 """Unsent text survives the page and belongs to the account."""
 
 import pytest
+from office import with_prompt_routes
 from playwright.sync_api import expect
 from steps import hold, open_session, send, style, wait_connected
 
@@ -161,7 +162,7 @@ def test_a_sign_in_that_ends_during_an_upload_keeps_the_caption_for_its_agent(
 
 
 def test_a_closed_tab_s_reply_is_not_kept_once_it_has_arrived(desk):
-    tab = desk.context.new_page()
+    tab = with_prompt_routes(desk.context.new_page())
     tab.goto(desk.url)
     wait_connected(tab)
     expect(tab.locator(REPLY)).to_have_js_property("value", "half a thought")
