@@ -3710,7 +3710,8 @@ paths:
       description: >-
         Blocking completes the customer's open session. Messages from a blocked customer are stored but do not open a
         session. A manager can block any customer, including one who has not written yet. The assigned agent can block
-        the customer of their session. An API token needs the `manage` scope. A blocked person's messages in groups are
+        the customer of their session, and unblock them after reopening it.
+        An API token needs the `manage` scope. A blocked person's messages in groups are
         discarded. Blocking a group, or a forum's General topic, also blocks its topics, so
         in a forum with other topics only a manager can do that.
       parameters:
@@ -10421,7 +10422,11 @@ components:
               description: >-
                 Customers who had unsubscribed, were blocked or were known to be unreachable, queued messages that
                 were withdrawn, and the remaining recipients of a cancelled broadcast.
-            unsubscribed: {type: integer, description: Customers who pressed its Unsubscribe and have not subscribed again.}
+            unsubscribed:
+              type: integer
+              description: >-
+                Customers who pressed its Unsubscribe, or sent `/stop` within 72 hours and before their next broadcast,
+                and have not subscribed again.
             answered:
               type: integer
               description: >-

@@ -123,6 +123,7 @@ def test_a_note_never_starts_in_the_reply_while_the_panel_loads(office):
     page.keyboard.type("a secrets")
     page.keyboard.press("Backspace")
     releases[0]()
+    expect(page.locator(".why-card")).to_be_visible()
     expect(about(page).get_by_role("textbox")).to_be_focused()
     page.keyboard.type(" note")
     expect(about(page).get_by_role("textbox")).to_have_value("a secret note")

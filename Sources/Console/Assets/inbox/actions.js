@@ -6,6 +6,7 @@ import { cancel, defer, DEFERRED, deferred } from '../state/deferred.js';
 import { ask } from '../lib/dialog.js';
 import { dayAndTime } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
+import { expectDialog } from './latedialog.js';
 import { longestWait } from './list.js';
 import { loadTalk, refreshBlockers } from '../state/load.js';
 import { queued } from '../lib/modules.js';
@@ -13,8 +14,9 @@ import { about, alertNotLoaded, alertOf, inform, tell } from '../lib/notice.js';
 import { drawnAt, objectionTo, showNewest } from './onscreen.js';
 import { startRecording } from './outcomes/record.js';
 import {
-    absorbSession, forgetSession, hasBot, hasWrittenSince, isConnectedChat, isErased, isInUse,
-    isMine, isWritable, listed, LISTS, may, maySee, project, session as latest, state,
+    absorbSession, changed, forgetSession, hasBot, hasWrittenSince, isConnectedChat, isErased,
+    isInUse, isMine, isWritable, listed, LISTS, may, maySee, project, session as latest, state,
+    talk,
 } from '../state/store.js';
 import { fragment } from '../lib/typed.js';
 import { afterSending, isUploading, noteComposing, noteTyping } from '../state/unsent.js';
@@ -140,11 +142,26 @@ const newMessage = () => new Problem(409, { code: 'customer_wrote' });
 /** Sends an action for the session's version as shown; returns the new state, if visible. */
 async function carryOut({ id, version }, verb, fields) {
     await afterSending(id);
-    const { data, index } = await post(`/sessions/${id}/${verb}`, { version, ...fields });
+    const result = post(`/sessions/${id}/${verb}`, { version, ...fields }).then(absorbResult);
+    if (verb === 'reopen') trackReopening(talk(id), result);
+    return result;
+}
+
+function absorbResult({ data, index }) {
     if (data?.id && maySee(data)) absorbSession(data, index);
     else if (data?.id) forgetSession(data.id);
     refreshBlockers();
     return data;
+}
+
+/** The reply box appears at once, so that no first words are lost. Sending awaits the result. */
+function trackReopening(one, result) {
+    one.reopening = Promise.allSettled([result]).then(() => {
+        one.reopening = null;
+        changed();
+    });
+    changed();
+    dispatchEvent(new CustomEvent('compose'));
 }
 
 function refused(problem, verb, session) {
@@ -211,8 +228,9 @@ async function take(session, verb) {
 }
 
 async function transfer(session, title) {
+    const mayOpen = expectDialog();
     const { openTransfer } = await import('./conversation/transfer.js');
-    if (document.querySelector('dialog[open]')) return;
+    if (!mayOpen()) return;
     openTransfer(session, title, async (fields, dialog) => {
         if (!await isStillWanted(session, dialog)) return false;
         // A manager who assigns other sessions stays with the one that they are looking at.
@@ -257,9 +275,10 @@ const tooLate = (name, detail) => inform(about(name, t('action.tooLate')), { det
 const offerUndo = (title, run) => tell(title, { action: { name: t('common.undo'), run } });
 
 async function snooze(session) {
+    const mayOpen = expectDialog();
     const { openSnooze } = await queued(() => import('./conversation/snooze.js'))
         .catch(alertNotLoaded) ?? {};
-    if (!openSnooze || document.querySelector('dialog[open]')) return;
+    if (!openSnooze || !mayOpen()) return;
     const { name } = session.customer;
     const { seen, hasNews } = noteSeen(session);
     openSnooze(session, async (until, dialog) => {
@@ -277,7 +296,10 @@ async function snooze(session) {
             return undo();
         }
         moveOn();
-        offerUndo(t('action.snoozed', { name, time: dayAndTime(until) }), undo);
+        offerUndo(t('action.snoozed', { name, time: dayAndTime(until) }), () => {
+            show('mine', session.id);
+            return undo();
+        });
     }, (problem) => refused(problem, 'snooze', session));
 }
 
@@ -313,10 +335,10 @@ async function complete(session) {
     }
     moveOn();
     offerUndo(t('action.completed', { name }), async () => {
-        const showIt = showLater(session.id);
+        // What the agent types next is for this customer, however long the request takes.
+        show('mine', session.id);
         try {
             if (!isMine(latest(session.id) ?? completed)) await carryOut(completed, 'reopen');
-            showIt();
         } catch (problem) {
             const isLate = ['version_conflict', 'wrong_state', 'not_found'].includes(problem.code);
             if (isLate) tooLate(name, t('action.tooLate.reopened'));

@@ -10,11 +10,13 @@ import { queued } from '../lib/modules.js';
 import { trouble } from '../lib/notice.js';
 import { whenUnrelayed } from '../state/guest.js';
 import { reloadPage } from '../state/move.js';
-import { session, state, watch } from '../state/store.js';
+import { session, state, talk, watch } from '../state/store.js';
 import { choice, choose } from '../lib/theme.js';
 import { countInput } from '../state/unsent.js';
 
 let loading = null;
+
+const TEXT_FIELDS = 'input, textarea, rich-text';
 
 /** Whether the customer panel opens over the conversation. */
 const hasDrawer = () => matchMedia('(max-width: 1120px)').matches;
@@ -50,14 +52,25 @@ export function openDesk(main) {
     let rest = null;
     /** Set while the composer or the note field is to get the focus. See `writeAt`. */
     let writing = null;
+    /** Whether the note field is the last one that the agent has used in this session. */
+    let isInNote = false;
     let shownID = null;
     let isClosed = false;
     root.dataset.panel = choice('panel');
     main.replaceChildren(root);
+    root.addEventListener('focusin', ({ target }) => {
+        const isField = target.matches(TEXT_FIELDS);
+        if (isField) isInNote = target.matches('.about textarea');
+        // The field in use must stay visible if the window becomes narrow.
+        if (!hasDrawer()) root.dataset.drawer = isField && target.closest('.panel') ? 'yes' : 'no';
+    });
+    root.addEventListener('click', ({ target }) => {
+        if (target.closest('.talk button')) isInNote = false;
+    }, true);
 
     function addRest([{ openConversation }, { openPanel }, { act }]) {
         if (isClosed) return;
-        rest = { talk: openConversation(commands), panel: openPanel(drawRest), act };
+        rest = { talk: openConversation(commands), panel: openPanel(), act };
         rest.panel.onClose(() => { root.dataset.drawer = 'no'; });
         placeholder.replaceWith(rest.talk.node, rest.panel.node);
         rest.talk.routed();
@@ -82,6 +95,12 @@ export function openDesk(main) {
         return writing?.isNote && sessionIn(writing.address) === sessionIn(location.hash);
     }
 
+    /** Whether keys belong to a note, even if its field is missing or has lost the focus. */
+    function isWritingNote() {
+        if (isAwaitingNote()) return true;
+        return isInNote && shownID === sessionIn(location.hash) && talk(shownID).about !== '';
+    }
+
     function drawRest() {
         if (!rest) return;
         rest.talk.draw();
@@ -92,8 +111,8 @@ export function openDesk(main) {
         const { focused, isNote } = writing;
         const active = document.activeElement;
         // The fields appear only when the session is known.
-        if (session(id) && (!isNote || rest.panel.isLoaded())) writing = null;
-        if (active !== focused && active.matches('input, textarea, rich-text')) return;
+        if (session(id)) writing = null;
+        if (active !== focused && active.matches(TEXT_FIELDS)) return;
         if (isNote) rest.panel.focusNote();
         else rest.talk.focusComposer();
     }
@@ -101,15 +120,22 @@ export function openDesk(main) {
     /** Focuses a field once an address is shown, unless the agent enters another one. */
     function writeAt(address, isNote = false) {
         writing = { address, isNote, focused: document.activeElement };
+        isInNote = isNote;
         drawRest();
     }
 
     function writeNote() {
         countInput();
-        if (root.dataset[hasDrawer() ? 'drawer' : 'panel'] !== 'yes') togglePanel();
-        // While the panel loads, the note's first letters must not go into the reply.
+        showPanel();
+        // While the session loads, the note's first letters must not go into the reply. An input
+        // method writes at the selection, even without the focus.
         document.activeElement.blur();
+        if (!session(state.route.id)) getSelection().removeAllRanges();
         writeAt(location.hash, true);
+    }
+
+    function showPanel() {
+        if (root.dataset[hasDrawer() ? 'drawer' : 'panel'] !== 'yes') togglePanel();
     }
 
     function togglePanel() {
@@ -126,7 +152,11 @@ export function openDesk(main) {
         const { id } = state.route;
         root.dataset.open = id ? 'yes' : 'no';
         // A claim moves the open session to another list, perhaps in the middle of a note.
-        if (!id || id !== shownID) root.dataset.drawer = 'no';
+        if (!id || id !== shownID) {
+            root.dataset.drawer = 'no';
+            isInNote = false;
+            if (writing?.isNote && !isAwaitingNote()) writing = null;
+        }
         shownID = id;
         list.routed();
         rest?.talk.routed();
@@ -135,7 +165,7 @@ export function openDesk(main) {
     }
 
     const commands = {
-        list, togglePanel, writeNote, isAwaitingNote,
+        list, togglePanel, writeNote, isWritingNote,
         write() {
             // The panel would cover the reply.
             root.dataset.drawer = 'no';

@@ -1,7 +1,9 @@
 // Keyboard shortcuts. A key without a modifier never changes a session.
 
+import { t } from '../lib/i18n.js';
 import { offeredLists } from './list.js';
 import { queued } from '../lib/modules.js';
+import { inform } from '../lib/notice.js';
 import { LISTS, session, state, talk } from '../state/store.js';
 import { choice } from '../lib/theme.js';
 
@@ -33,8 +35,7 @@ export function pressed(event, desk) {
     let run = null;
     if (key) run = altCommand(key, desk, event.repeat);
     else if (isTyping) run = fieldCommand(event, desk);
-    else if (desk.isAwaitingNote()) run = earlyNoteCommand(event);
-    else if (isPrintable(event)) run = bareCommand(event, desk);
+    else run = moveCommand(event, desk) || bareCommand(event, desk);
     if (!run) return;
     event.preventDefault();
     run();
@@ -54,42 +55,61 @@ function altCommand(key, desk, isRepeat) {
         go(`#/${state.route.area}/${id}`);
         desk.write();
     };
+    const showList = () => go(`#/${state.route.area}`);
+    const search = () => {
+        // In a narrow window, the open session hides the list.
+        if (!desk.list.node.checkVisibility()) showList();
+        desk.list.focusSearch();
+    };
     return {
-        j: step(1), k: step(-1), r: desk.write, i: desk.togglePanel, s: desk.list.focusSearch,
-        u: () => go(`#/${state.route.area}`),
+        j: step(1), k: step(-1), r: desk.write, i: desk.togglePanel, s: search, u: showList,
         n: state.route.id && desk.writeNote, '/': showKeys,
     }[key] ?? tabCommand(key, desk);
 }
 
 function fieldCommand({ key, target }, { list }) {
-    const isLeaving = key === 'Escape' || (key === 'ArrowDown' && target.matches('.finding input'));
+    const isEmptySearch = target.matches('.finding input') && !target.value;
+    const isLeaving = key === 'Escape' || (key === 'ArrowDown' && isEmptySearch);
     return isLeaving && !target.matches('select') && (() => {
         target.blur();
         list.moveFocus(0);
     });
 }
 
-/** Keeps what is typed while the note field is still loading. */
-function earlyNoteCommand(event) {
+/** Space and Enter keep their meaning on a button or link. */
+const isNoteKey = (event) => isPrintable(event) || event.key === 'Backspace'
+    || ([' ', 'Enter'].includes(event.key) && !event.target.matches('a, button, summary'));
+
+/** Returns the focus to the note field. While there is none, the key goes into the note's draft. */
+function noteCommand(event, desk) {
+    desk.writeNote();
+    if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
+        return () => inform(t('notes.notSaved'));
+    }
+    if (document.activeElement.matches('textarea')) return null;
     const one = talk(state.route.id);
     if (event.key === 'Backspace') return () => { one.about = one.about.replace(/.$/su, ''); };
-    const typed = { Enter: '\n', ' ': ' ', Dead: '' }[event.key]
-        ?? (isPrintable(event) && event.key);
-    return typed && (() => { one.about += typed; });
+    return () => { one.about += { Enter: '\n', Dead: '' }[event.key] ?? event.key; };
 }
 
-function bareCommand({ key, target }, desk) {
-    const isEnabled = choice('shortcuts') === 'yes';
-    const distance = isEnabled && { j: 1, k: -1 }[key];
-    if (distance && (!state.route.id || target.closest('.rows'))) {
-        return () => desk.list.moveFocus(distance);
-    }
+/** J and K move in the list. */
+function moveCommand(event, { list }) {
+    const distance = choice('shortcuts') === 'yes' && { j: 1, k: -1 }[event.key];
+    const isInList = !state.route.id || event.target.closest('.rows');
+    return distance && isInList && isPrintable(event) && (() => list.moveFocus(distance));
+}
+
+/** A key outside the fields. The browser types it into one that gets the focus here. */
+function bareCommand(event, desk) {
+    const { key, target } = event;
+    if (desk.isWritingNote() && isNoteKey(event)) return noteCommand(event, desk);
+    if (!isPrintable(event)) return null;
     if (state.route.id) {
-        // The browser types the character into the field that has the focus after this handler.
-        desk.write();
+        if (state.isSearching && target.closest('.list')) desk.list.focusSearch(true);
+        else desk.write();
         return null;
     }
-    return isEnabled
+    return choice('shortcuts') === 'yes'
         && ({ '/': desk.list.focusSearch, '?': showKeys }[key] ?? tabCommand(key, desk));
 }
 

@@ -147,9 +147,10 @@ export function openList({ onOpened }) {
             draw();
             rows.revealOpen();
         },
-        focusSearch() {
+        /** Starts a new search, or with `isContinued` goes back to the current one. */
+        focusSearch(isContinued = false) {
             input.focus();
-            input.select();
+            if (!isContinued) input.select();
         },
         /**
          * The ID of the session after (1) or before (-1) the open one. After an answer, and at the

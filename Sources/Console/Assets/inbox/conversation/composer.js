@@ -16,7 +16,7 @@ import { editLastReply } from './lastreply.js';
 import { canSend, obstacleOf } from './obstacles.js';
 import { replyBar } from './quotes.js';
 import { replyNotes } from './replynotes.js';
-import { answer, isSureOf, takeOff } from './sending.js';
+import { answer, prepareQuestion, takeOff } from './sending.js';
 import { doesEnterSend, isSendKey } from './sendkey.js';
 import {
     changed, isConnectedChat, isErased, isErasedSession, isMine, isProfileOnly, isWritable, may,
@@ -130,9 +130,10 @@ export function openComposer({ onSent }) {
         one.replyTo = null;
         const message = { ...isCaption && words, replyTo: replyTo?.ordinal };
         redraft(to, EMPTY);
-        let { problem, isCaptionSent } = await afterReplies(to)
+        const isSureOf = prepareQuestion(to);
+        let { problem, isCaptionSent } = await Promise.all([afterReplies(to), one.reopening])
             .then(() => attachments.send(to, message), (failure) => ({ problem: failure }));
-        if (problem?.code === 'confirm_text' && await isSureOf(to, problem)) {
+        if (problem?.code === 'confirm_text' && await isSureOf(problem)) {
             ({ problem, isCaptionSent } = await attachments.send(to, message, true));
         }
         sending.delete(to);
@@ -199,7 +200,7 @@ export function openComposer({ onSent }) {
             if (isErasedSession(to)) return;
             talk(to).replyTo ??= replyTo;
             restore(to, draft);
-            if (to !== state.route.id) alert(problem, t('composer.notSent'));
+            if (!problem.wasAsked) alert(problem, t('composer.notSent'));
             return;
         }
         if (!problem) follow(to);
@@ -346,8 +347,9 @@ function modeFor(each, one) {
     const reach = botReach(each);
     if (reach?.closed) return { closed: reach.closed };
     if (isProfileOnly(each)) return { closed: t('composer.closed.profileOnly') };
-    if (each.state === 'completed') return { closed: t('composer.closed.completed') };
-    if (isMine(each)) return { place: t('composer.place.reply', { name }) };
+    const isCompleted = each.state === 'completed';
+    if (isCompleted && !one.reopening) return { closed: t('composer.closed.completed') };
+    if (isCompleted || isMine(each)) return { place: t('composer.place.reply', { name }) };
     if (each.state === 'bot') {
         return each.canClaim ? {
             place: t('composer.place.takeOver', { name }), verb: t('composer.takeOverAndSend'),

@@ -49,7 +49,7 @@ addEventListener('shownewest', () => current?.jump());
 document.addEventListener('visibilitychange', () => current?.look({ isSideEffect: true }));
 
 /** Builds the conversation; gives { node, draw, routed, focusComposer }. */
-export function openConversation({ togglePanel, isAwaitingNote }) {
+export function openConversation({ togglePanel, isWritingNote }) {
     const head = h('header.head');
     const older = h('button.quiet.older', {
         type: 'button', onclick: () => further(state.route.id),
@@ -128,7 +128,7 @@ export function openConversation({ togglePanel, isAwaitingNote }) {
      * `fields` keep the focus, or the rest of a note or a search would go to the customer.
      */
     function invite(fields = 'input, textarea') {
-        if (document.activeElement.matches(fields) || isAwaitingNote()) return;
+        if (document.activeElement.matches(fields) || isWritingNote()) return;
         if (!matchMedia('(pointer: coarse)').matches) composer.focus();
     }
 

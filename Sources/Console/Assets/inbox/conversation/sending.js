@@ -4,6 +4,7 @@
 import { call, newKey } from '../../lib/api.js';
 import { ask } from '../../lib/dialog.js';
 import { t } from '../../lib/i18n.js';
+import { noteMovingOn } from '../latedialog.js';
 import { ruleName } from '../../lib/words.js';
 import { loadTalk, settle } from '../../state/load.js';
 import { about, warn } from '../../lib/notice.js';
@@ -18,11 +19,18 @@ export function ruleWarning(problem) {
 }
 
 /**
- * Asks whether to send a text that matches a moderation rule, if its session is still open. In
- * another conversation, the question would seem to be about the reply that is being typed there.
+ * Call this before sending. It returns a function that asks whether to send a text that matches a
+ * moderation rule, and sets the problem's `wasAsked`. An agent who has moved on is not asked,
+ * because the question would seem to be about the text that they are typing.
  */
-export const isSureOf = async (id, problem) => id === state.route.id && ask(
-    t('composer.rule.title'), ruleWarning(problem), t('composer.rule.send'));
+export function prepareQuestion(id) {
+    const hasMovedOn = noteMovingOn(id);
+    return async (problem) => {
+        problem.wasAsked = !hasMovedOn();
+        return problem.wasAsked
+            && ask(t('composer.rule.title'), ruleWarning(problem), t('composer.rule.send'));
+    };
+}
 
 /**
  * Shows a reply at once and posts it; `more` is { entities, original, replyTo, confirm }.
@@ -39,6 +47,7 @@ async function reply(id, text, { key: oldKey, ...more } = {}) {
     one.pending.push(pending);
     changed();
     try {
+        if (one.reopening) await one.reopening;
         // A reply claims a waiting session only in the version that the agent saw.
         const etag = session(id)?.version;
         await earlier;
@@ -60,8 +69,9 @@ async function reply(id, text, { key: oldKey, ...more } = {}) {
 
 /** Sends a reply; returns the final problem, or null. */
 export async function answer(id, text, more) {
+    const isSureOf = prepareQuestion(id);
     const problem = await reply(id, text, more);
-    if (problem?.code !== 'confirm_text' || !await isSureOf(id, problem)) return problem;
+    if (problem?.code !== 'confirm_text' || !await isSureOf(problem)) return problem;
     if (isErasedSession(id)) return problem;
     takeOff(id, problem);
     return reply(id, text, { ...more, key: undefined, confirm: true });

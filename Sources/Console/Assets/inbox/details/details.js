@@ -4,7 +4,7 @@ import { h, reconcile } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { brokenRow, guarded } from '../../lib/placeholder.js';
 import { causeText, modeName } from '../../lib/words.js';
-import { isErased, state, talk } from '../../state/store.js';
+import { state, talk } from '../../state/store.js';
 import { decisionCard } from '../decision.js';
 import { customerCards } from './customer.js';
 import { outcomesRow, profileRow } from './featurerow.js';
@@ -17,7 +17,8 @@ export function openDetails(body, redraw) {
     return (each) => {
         if (shown?.id !== each?.id) {
             shown?.waiting.stop();
-            reconcile(body, [], null);
+            // Before the first call, the body may hold a note that is being written.
+            if (shown) reconcile(body, [], null);
             shown?.fields.stop();
             body.scrollTop = 0;
             shown = each && {
@@ -32,8 +33,7 @@ export function openDetails(body, redraw) {
             () => shown.customer(each), () => ({ profile: brokenRow('customer') }));
         reconcile(body, [
             card('waiting', shown.waiting.row), profile, card('outcomes', shown.outcomes.row),
-            card('profile', shown.fields.row),
-            !one.isGone && !isErased(each) && card('about', aboutRow), earlier,
+            card('profile', shown.fields.row), card('about', aboutRow), earlier,
             one.decision && {
                 key: 'decision', part: () => decisionPart(each, one.decision, shown),
                 stamp: JSON.stringify([one.decision.index, each.owner, each.state]),

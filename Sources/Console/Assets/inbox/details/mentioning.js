@@ -133,7 +133,8 @@ export function mentionPicker(field, session) {
         if (event.key === 'Escape') close();
         else if (step && found.length) highlight((active + step + found.length) % found.length);
         else if (['Enter', 'Tab'].includes(event.key) && found.length) choose(found[active]);
-        else {
+        // While the names load, Tab must not leave the note.
+        else if (event.key !== 'Tab' || search.colleagues) {
             if (/^(Arrow|Home|End|Page)/.test(event.key)) close();
             return;
         }

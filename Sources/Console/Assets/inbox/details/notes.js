@@ -6,11 +6,12 @@ import { t } from '../../lib/i18n.js';
 import { keyLabel } from '../../lib/richtext/toolbar.js';
 import { mentionPicker, mentionsIn } from './mentioning.js';
 import { conclusively } from '../../state/outcome.js';
-import { absorbSession, isWritable, may, project, talk } from '../../state/store.js';
+import { absorbSession, isErased, isWritable, may, project, talk } from '../../state/store.js';
 import { alertsAbout } from '../../state/alerts.js';
 
-/** The card's row in the panel; it is kept while one types. */
+/** The card's row in the panel, or null; it is kept while one types. */
 export function aboutRow(each) {
+    if (talk(each.id).isGone || isErased(each)) return null;
     const tags = each.tags ?? [];
     if (field?.one.id === each.id) refreshCard(each);
     return {
@@ -44,6 +45,8 @@ function tagList(each) {
     if (!set.length && !others.length) return null;
     const toggle = (tag, isSet) => h(isSet ? 'button.tag.set' : 'button.tag', {
         type: 'button', 'aria-pressed': String(isSet), disabled: !mayTag || !isWritable(),
+        // The field that the agent is typing in keeps the focus.
+        onmousedown: (event) => event.preventDefault(),
         onclick: async (click) => {
             const alert = alertsAbout(each.id);
             const button = click.currentTarget;
