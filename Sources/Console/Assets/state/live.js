@@ -59,6 +59,10 @@ export class Live {
         this.ticks = 0;
         this.shown = 0;
         this.reportedShown = 0;
+        this.arrived = [];
+        // Unlike a timer, a channel is not slowed down in a hidden tab.
+        this.nextTask = new MessageChannel();
+        this.nextTask.port1.onmessage = () => this.handleArrived();
         this.wake = () => this.hurry();
         this.page = () => this.report();
     }
@@ -88,6 +92,7 @@ export class Live {
         clearInterval(this.heartbeat);
         clearInterval(this.ticker);
         clearInterval(this.shownTimer);
+        this.nextTask.port1.close();
         clearTimeout(this.timer);
         this.drop();
     }
@@ -155,15 +160,26 @@ export class Live {
         this.socket = socket;
         this.deadline = setTimeout(() => this.fail(), 10_000);
         socket.addEventListener('message', (event) => {
-            if (this.socket === socket) this.received(JSON.parse(event.data));
+            if (this.socket !== socket) return;
+            quietTicks = 0;
+            this.arrived.push(JSON.parse(event.data));
+            if (this.arrived.length === 1) this.nextTask.port2.postMessage(null);
         });
         socket.addEventListener('close', () => {
+            this.handleArrived();
             if (this.socket === socket) this.fail();
         });
     }
 
+    /** Handles a burst of messages in one task, so that the page is drawn once for all of them. */
+    handleArrived() {
+        const { socket } = this;
+        for (const message of this.arrived.splice(0)) {
+            if (this.socket === socket) this.received(message);
+        }
+    }
+
     received(message) {
-        quietTicks = 0;
         if (message.type === 'pong') return;
         if (message.type === 'hello') {
             clearTimeout(this.deadline);
@@ -212,6 +228,8 @@ export class Live {
     }
 
     drop() {
+        // The next connection asks for these again.
+        this.arrived = [];
         quietTicks = 0;
         clearTimeout(this.deadline);
         const socket = this.socket;
