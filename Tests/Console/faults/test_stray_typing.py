@@ -35,15 +35,13 @@ def test_a_note_that_has_lost_the_focus_gets_the_next_keys(office):
     tell_desk(office, tags=["vip"])
     desk = TwoSessions(office)
     page = desk.page
-    for cause in desk.cases("tag", "message", "escape", "width"):
+    for cause in desk.cases("tag", "message", "width"):
         begin_note(page)
         if cause == "tag":
             button(page, "vip").click()
             expect(page.locator(".tag.set")).to_be_visible()
         elif cause == "message":
             page.get_by_role("log").get_by_text("Hello").click()
-        elif cause == "escape":
-            page.keyboard.press("Escape")
         else:
             page.set_viewport_size({"width": 960, "height": 900})
             expect(page.locator(".panel")).to_have_css("position", "fixed")
@@ -53,12 +51,21 @@ def test_a_note_that_has_lost_the_focus_gets_the_next_keys(office):
 
 
 def test_an_agent_can_leave_a_note_for_the_reply(office):
+    tell_desk(office, tags=["vip"])
     desk = TwoSessions(office)
     page = desk.page
-    for way in desk.cases("key", "quote", "save", "session"):
+    keys = ["Alt+r", "Alt+i", "Escape"]
+    for way in desk.cases(*keys, "hint", "save and tag", "quote", "save", "session"):
         begin_note(page)
-        if way == "key":
-            page.keyboard.press("Alt+r")
+        if way in keys:
+            page.keyboard.press(way)
+        elif way == "hint":
+            page.locator("#composer-hint").click()
+        elif way == "save and tag":
+            page.get_by_role("log").get_by_text("Hello").click()
+            page.keyboard.press("Control+Enter")
+            expect(page.get_by_role("log")).to_contain_text("she is")
+            button(page, "vip").click()
         elif way == "quote":
             page.locator(".message.theirs").hover()
             button(page.get_by_role("log"), "Reply").click()
@@ -73,7 +80,9 @@ def test_an_agent_can_leave_a_note_for_the_reply(office):
 def test_tab_stays_in_a_note_while_the_names_for_a_mention_load(office):
     page = TwoSessions(office).page
     hold(page, "**/viewers")
-    begin_note(page, "@Wei")
+    note_field(page).click()
+    page.keyboard.type("@Wei")
+    expect(page.locator(".mention-picker")).to_contain_text("Loading")
     page.keyboard.press("Tab")
     page.keyboard.type(" she is a fraud")
     expect_only_in(page, note_field(page), "@Wei she is a fraud")
@@ -148,6 +157,34 @@ def test_a_reply_after_a_slow_undo_or_reopen_reaches_that_customer_whole(office)
         assert desk.wait_received(1) == ["Do not pay again"]
 
 
+def test_a_draft_stays_in_view_if_undo_is_too_late(office):
+    office.admin.put(f"/api/v1/projects/{office.project}", {"reopenSeconds": 0})
+    desk = TwoSessions(office)
+    page = desk.page
+    let_go = hold(page, "**/reopen")
+    button(page, "Complete").click()
+    expect_open(page, "Second One")
+    button(notices(page, "First One"), "Undo").click()
+    expect_open(page, "First One")
+    page.keyboard.type("Do not ")
+    office.cluster.advance(2)
+    desk.writes("Something new")
+    let_go()
+    expect(page.locator(".composer .closed")).to_be_visible()
+    page.keyboard.type("pay again")
+    expect(reply_box(page)).to_have_js_property("value", "Do not pay again")
+
+
+def test_text_that_may_be_for_a_loading_dialog_needs_a_second_enter(office):
+    desk, _ = with_slow(office, "**/transfer.js")
+    page = desk.page
+    page.keyboard.press("Alt+t")
+    page.keyboard.type("Wei\n")
+    expect(notices(page, "A dialog is still loading")).to_be_visible()
+    page.keyboard.type(" will help you\n")
+    assert desk.wait_received(1) == ["Wei will help you"]
+
+
 def test_a_late_dialog_does_not_interrupt_a_note(office):
     desk, let_go = with_slow(office, "**/snooze.js")
     page = desk.page
@@ -175,7 +212,6 @@ def test_a_late_moderation_question_does_not_interrupt_a_note(office):
     let_go()
     expect(notices(page, "not sent")).to_be_visible()
     page.keyboard.type("never paid")
-    expect(note_field(page)).to_have_value("she never paid")
-    expect(reply_box(page)).to_have_js_property("value", "Our price")
-    reply_box(page).press("Enter")
+    expect_only_in(page, note_field(page), "she never paid")
+    button(page.get_by_role("log"), "Send again").click()
     expect(page.get_by_role("dialog")).to_be_visible()

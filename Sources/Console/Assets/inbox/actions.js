@@ -6,7 +6,7 @@ import { cancel, defer, DEFERRED, deferred } from '../state/deferred.js';
 import { ask } from '../lib/dialog.js';
 import { dayAndTime } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
-import { expectDialog } from './latedialog.js';
+import { loadForDialog } from './latedialog.js';
 import { longestWait } from './list.js';
 import { loadTalk, refreshBlockers } from '../state/load.js';
 import { queued } from '../lib/modules.js';
@@ -97,6 +97,7 @@ export async function act(session, verb) {
     if (verb === 'record-outcome') return startRecording(session);
     const action = actionsFor(session).find((each) => each.verb === verb);
     if (!action || action.isOff || !isWritable() || busy.has(session.id)) return;
+    if (verb === 'reopen' && talk(session.id).reopening) return;
     // The other actions that open the next session ask in a dialog first.
     if (DEFERRED.includes(verb) && hasJustOpened(session)) return;
     if (ENDING.includes(verb) && warnIfUnseen(session, verb)) return;
@@ -156,8 +157,9 @@ function absorbResult({ data, index }) {
 
 /** The reply box appears at once, so that no first words are lost. Sending awaits the result. */
 function trackReopening(one, result) {
-    one.reopening = Promise.allSettled([result]).then(() => {
+    one.reopening = Promise.allSettled([result]).then(([{ status }]) => {
         one.reopening = null;
+        one.wasNotReopened = status === 'rejected';
         changed();
     });
     changed();
@@ -228,10 +230,8 @@ async function take(session, verb) {
 }
 
 async function transfer(session, title) {
-    const mayOpen = expectDialog();
-    const { openTransfer } = await import('./conversation/transfer.js');
-    if (!mayOpen()) return;
-    openTransfer(session, title, async (fields, dialog) => {
+    const loaded = await loadForDialog(import('./conversation/transfer.js'));
+    loaded?.openTransfer(session, title, async (fields, dialog) => {
         if (!await isStillWanted(session, dialog)) return false;
         // A manager who assigns other sessions stays with the one that they are looking at.
         const moveOn = isMine(session) && state.route.area !== 'all' && moveOnFrom(session);
@@ -275,10 +275,9 @@ const tooLate = (name, detail) => inform(about(name, t('action.tooLate')), { det
 const offerUndo = (title, run) => tell(title, { action: { name: t('common.undo'), run } });
 
 async function snooze(session) {
-    const mayOpen = expectDialog();
-    const { openSnooze } = await queued(() => import('./conversation/snooze.js'))
+    const { openSnooze } = await loadForDialog(queued(() => import('./conversation/snooze.js')))
         .catch(alertNotLoaded) ?? {};
-    if (!openSnooze || !mayOpen()) return;
+    if (!openSnooze) return;
     const { name } = session.customer;
     const { seen, hasNews } = noteSeen(session);
     openSnooze(session, async (until, dialog) => {

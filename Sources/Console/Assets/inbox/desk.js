@@ -52,7 +52,7 @@ export function openDesk(main) {
     let rest = null;
     /** Set while the composer or the note field is to get the focus. See `writeAt`. */
     let writing = null;
-    /** Whether the note field is the last one that the agent has used in this session. */
+    /** Whether the agent has entered this session's note field, and not chosen to leave it. */
     let isInNote = false;
     let shownID = null;
     let isClosed = false;
@@ -65,13 +65,16 @@ export function openDesk(main) {
         if (!hasDrawer()) root.dataset.drawer = isField && target.closest('.panel') ? 'yes' : 'no';
     });
     root.addEventListener('click', ({ target }) => {
-        if (target.closest('.talk button')) isInNote = false;
+        if (target.closest('.talk button, .composer')) isInNote = false;
     }, true);
 
     function addRest([{ openConversation }, { openPanel }, { act }]) {
         if (isClosed) return;
         rest = { talk: openConversation(commands), panel: openPanel(), act };
-        rest.panel.onClose(() => { root.dataset.drawer = 'no'; });
+        rest.panel.onClose(() => {
+            root.dataset.drawer = 'no';
+            isInNote = false;
+        });
         placeholder.replaceWith(rest.talk.node, rest.panel.node);
         rest.talk.routed();
         drawRest();
@@ -139,6 +142,7 @@ export function openDesk(main) {
     }
 
     function togglePanel() {
+        isInNote = false;
         if (hasDrawer()) {
             root.dataset.drawer = root.dataset.drawer === 'yes' ? 'no' : 'yes';
             if (root.dataset.drawer === 'yes') rest?.panel.node.focus();
@@ -171,7 +175,10 @@ export function openDesk(main) {
             root.dataset.drawer = 'no';
             writeAt(location.hash);
         },
-        act: (open, verb) => rest?.act(open, verb),
+        act(open, verb) {
+            if (['complete', 'give-back'].includes(verb)) isInNote = false;
+            return rest?.act(open, verb);
+        },
     };
     const keys = (event) => pressed(event, commands);
     document.addEventListener('keydown', keys);

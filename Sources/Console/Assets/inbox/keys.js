@@ -83,13 +83,16 @@ const isNoteKey = (event) => isPrintable(event) || event.key === 'Backspace'
 /** Returns the focus to the note field. While there is none, the key goes into the note's draft. */
 function noteCommand(event, desk) {
     desk.writeNote();
-    if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
-        return () => inform(t('notes.notSaved'));
+    const field = document.activeElement.closest('textarea');
+    const { key, ctrlKey, metaKey, shiftKey } = event;
+    if (key === 'Enter' && (ctrlKey || metaKey)) {
+        const save = new KeyboardEvent('keydown', { key, ctrlKey, metaKey, shiftKey });
+        return () => (field ? field.dispatchEvent(save) : inform(t('notes.notSaved')));
     }
-    if (document.activeElement.matches('textarea')) return null;
+    if (field) return null;
     const one = talk(state.route.id);
-    if (event.key === 'Backspace') return () => { one.about = one.about.replace(/.$/su, ''); };
-    return () => { one.about += { Enter: '\n', Dead: '' }[event.key] ?? event.key; };
+    if (key === 'Backspace') return () => { one.about = one.about.replace(/.$/su, ''); };
+    return () => { one.about += { Enter: '\n', Dead: '' }[key] ?? key; };
 }
 
 /** J and K move in the list. */

@@ -19,17 +19,34 @@ export function noteMovingOn(id) {
     return () => id !== state.route.id || (hasTyped() && performance.now() - startedAt > PATIENCE);
 }
 
+/** The load that the agent waits for, until it ends or they have been warned. */
+let awaited = null;
+
 /**
- * Call this before loading a dialog. It returns a function that tells whether the dialog may open,
- * and shows a notice if it is too late.
- * @returns {() => boolean}
+ * Waits for what a dialog needs. Returns it, or null if the dialog must not open any more.
+ * @template T
+ * @param {Promise<T>} loading
+ * @returns {Promise<T | null>}
  */
-export function expectDialog() {
+export async function loadForDialog(loading) {
     const hasMovedOn = noteMovingOn(state.route.id);
-    return () => {
-        if (document.querySelector('dialog[open]')) return false;
-        if (!hasMovedOn()) return true;
-        inform(t('action.lateDialog.title'), { detail: t('action.lateDialog.text') });
-        return false;
-    };
+    awaited = loading;
+    const loaded = await loading.finally(() => {
+        if (awaited === loading) awaited = null;
+    });
+    if (document.querySelector('dialog[open]')) return null;
+    if (!hasMovedOn()) return loaded;
+    inform(t('action.lateDialog.title'), { detail: t('action.lateDialog.text') });
+    return null;
+}
+
+/**
+ * Warns once that a reply's text may have been meant for a dialog. Returns whether it did.
+ * @returns {boolean}
+ */
+export function warnIfDialogLoads() {
+    if (!awaited) return false;
+    awaited = null;
+    inform(t('composer.notSent'), { detail: t('action.lateDialog.loading') });
+    return true;
 }

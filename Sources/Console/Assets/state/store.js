@@ -427,7 +427,7 @@ export function talk(id) {
             problem: null, decision: null, blockers: null, pending: [], draft: '', about: '',
             draftEntities: [], notes: [], files: [], stepsIn: false, replyTo: null,
             profileEdits: new Map(), preview: null, edits: 0, typingSentAt: 0, markedRead: null,
-            reopening: null,
+            reopening: null, wasNotReopened: false,
         });
     }
     return state.talks.get(id);

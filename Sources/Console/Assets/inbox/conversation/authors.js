@@ -2,7 +2,7 @@
 
 import { h } from '../../lib/dom.js';
 import { t, textOr } from '../../lib/i18n.js';
-import { expectDialog } from '../latedialog.js';
+import { loadForDialog } from '../latedialog.js';
 import { queued } from '../../lib/modules.js';
 import { alertNotLoaded } from '../../lib/notice.js';
 import { manages, session, state } from '../../state/store.js';
@@ -36,10 +36,7 @@ export function authorLine(item) {
     }
     return h('button.sender', {
         type: 'button', 'aria-haspopup': 'dialog', title: t('message.author.open'),
-        onclick: async () => {
-            const mayOpen = expectDialog();
-            const loaded = await queued(() => import('./authordialog.js')).catch(alertNotLoaded);
-            if (loaded && mayOpen()) loaded.openAuthor(each, item.author);
-        },
+        onclick: () => loadForDialog(queued(() => import('./authordialog.js')))
+            .then((loaded) => loaded?.openAuthor(each, item.author), alertNotLoaded),
     }, label);
 }

@@ -12,6 +12,7 @@ import { openEditor } from '../../lib/richtext/editor.js';
 import { EMPTY, ENTITY_LIMIT, joined, trimmed } from '../../lib/richtext/entities.js';
 import { linkError } from '../../lib/richtext/formatdialogs.js';
 import { alertNotLoaded, alertOf, inform } from '../../lib/notice.js';
+import { warnIfDialogLoads } from '../latedialog.js';
 import { editLastReply } from './lastreply.js';
 import { canSend, obstacleOf } from './obstacles.js';
 import { replyBar } from './quotes.js';
@@ -68,7 +69,7 @@ export function openComposer({ onSent }) {
 
     function submitted(event) {
         event.preventDefault();
-        submit(false);
+        if (!text.value || !warnIfDialogLoads()) submit(false);
     }
 
     function submit(isUntranslated) {
@@ -194,13 +195,14 @@ export function openComposer({ onSent }) {
             { entities, original: words.original, replyTo: replyTo?.ordinal });
         if (to === id) onSent();
         const problem = await sent;
-        if (problem?.code === 'confirm_text') {
+        // Under an agent who types on, the reply stays a rejected bubble and the draft is kept.
+        if (problem?.code === 'confirm_text' && (problem.wasAsked || to !== state.route.id)) {
             // Thought better of: the words are a draft again, before what was written since.
             takeOff(to, problem);
             if (isErasedSession(to)) return;
             talk(to).replyTo ??= replyTo;
             restore(to, draft);
-            if (!problem.wasAsked) alert(problem, t('composer.notSent'));
+            if (to !== state.route.id) alert(problem, t('composer.notSent'));
             return;
         }
         if (!problem) follow(to);
@@ -274,7 +276,7 @@ export function openComposer({ onSent }) {
         // The box stays, so that a draft remains in view and typing cannot turn into shortcuts.
         const isBlocked = !canSend(each);
         if (isBlocked) mode.place = t('composer.place.blocked');
-        const says = mode.closed ?? (each && botReach(each)?.warns);
+        const says = mode.closed ?? mode.warning ?? (each && botReach(each)?.warns);
         bar.hidden = !says;
         const isOn = isWritable();
         set(button, { disabled: !isOn || !each || isBlocked || sending.has(id) });
@@ -348,7 +350,11 @@ function modeFor(each, one) {
     if (reach?.closed) return { closed: reach.closed };
     if (isProfileOnly(each)) return { closed: t('composer.closed.profileOnly') };
     const isCompleted = each.state === 'completed';
-    if (isCompleted && !one.reopening) return { closed: t('composer.closed.completed') };
+    if (isCompleted && !one.reopening) {
+        const closed = t('composer.closed.completed');
+        // If the session cannot be reopened, the agent must be able to copy the draft.
+        return one.wasNotReopened && one.draft ? { warning: closed } : { closed };
+    }
     if (isCompleted || isMine(each)) return { place: t('composer.place.reply', { name }) };
     if (each.state === 'bot') {
         return each.canClaim ? {

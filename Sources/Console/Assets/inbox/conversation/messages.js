@@ -4,7 +4,7 @@
 import { ask } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { expectDialog } from '../latedialog.js';
+import { loadForDialog } from '../latedialog.js';
 import { paragraph } from '../../lib/richtext/format.js';
 import { alertNotLoaded } from '../../lib/notice.js';
 import { canDelete, canSend, isBeforeUpgrade } from './obstacles.js';
@@ -96,12 +96,13 @@ function ownTools(item, session, revision, album) {
 const address = (item, session) => `/sessions/${session}/messages/${item.ordinal}`;
 
 export async function changeDialog(item, now, session) {
-    const mayOpen = expectDialog();
     try {
-        const { editMessage } = await import('./editdialog.js');
-        if (translates(session)) await loadTranslation();
+        const loaded = await loadForDialog(import('./editdialog.js').then(async (module) => {
+            if (translates(session)) await loadTranslation();
+            return module;
+        }));
         if (translates(session) && !translation) alertNotLoaded();
-        else if (mayOpen()) editMessage(session, address(item, session), now);
+        else loaded?.editMessage(session, address(item, session), now);
     } catch {
         alertNotLoaded();
     }

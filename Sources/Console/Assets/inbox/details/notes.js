@@ -45,8 +45,10 @@ function tagList(each) {
     if (!set.length && !others.length) return null;
     const toggle = (tag, isSet) => h(isSet ? 'button.tag.set' : 'button.tag', {
         type: 'button', 'aria-pressed': String(isSet), disabled: !mayTag || !isWritable(),
-        // The field that the agent is typing in keeps the focus.
-        onmousedown: (event) => event.preventDefault(),
+        onmousedown: (event) => {
+            // The field in use keeps the focus, unless its note has just been saved.
+            if (!field.isSaved || field.text.value) event.preventDefault();
+        },
         onclick: async (click) => {
             const alert = alertsAbout(each.id);
             const button = click.currentTarget;
@@ -65,7 +67,7 @@ function tagList(each) {
         set.map((tag) => toggle(tag, true)), others.map((tag) => toggle(tag, false)));
 }
 
-/** Where one writes about the session that is shown: { one, text, isOn }. */
+/** Where one writes about the session that is shown: { one, text, isOn, isSaved }. */
 let field = null;
 
 function writing(each) {
@@ -74,6 +76,7 @@ function writing(each) {
         rows: 2, maxlength: 1000, dir: 'auto', 'aria-label': t('notes.field'),
         placeholder: t('notes.placeholder'),
         oninput: () => { one.about = text.value; },
+        onfocus: () => { field.isSaved = false; },
         onkeydown: (event) => {
             if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
             event.preventDefault();
@@ -81,7 +84,7 @@ function writing(each) {
         },
     });
     text.value = one.about;
-    field = { one, text, isOn: isWritable() };
+    field = { one, text, isOn: isWritable(), isSaved: false };
     const write = (kind) => () => {
         const words = text.value.trim();
         if (!words) {
@@ -90,6 +93,7 @@ function writing(each) {
         }
         // What is written from now on is another note.
         redraft(one, '');
+        field.isSaved = true;
         send(one, kind, words, each);
     };
     const isOff = !isWritable();

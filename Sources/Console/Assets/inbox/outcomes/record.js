@@ -4,15 +4,14 @@ import { t } from '../../lib/i18n.js';
 import { inform } from '../../lib/notice.js';
 import { isWritable } from '../../state/store.js';
 import { outcomesFeature } from '../features.js';
-import { expectDialog } from '../latedialog.js';
+import { loadForDialog } from '../latedialog.js';
 import { mayRecord } from './permissions.js';
 
 /** Opens the dialog, if the agent may. */
 export async function startRecording(session) {
     if (!mayRecord(session) || !isWritable()) return;
-    const mayOpen = expectDialog();
-    await outcomesFeature(session.project).loading;
-    if (!mayOpen()) return;
+    const { loading } = outcomesFeature(session.project);
+    if (await loadForDialog(Promise.resolve(loading)) === null) return;
     const { data, module, retry } = outcomesFeature(session.project);
     if (data?.types.length) module.recordOutcome(session, data.types);
     else if (retry) {
