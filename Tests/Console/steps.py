@@ -43,6 +43,13 @@ def read_session(page, name):
     expect(page.locator(".message.theirs").last).to_be_visible()
 
 
+def wait_indexed(office):
+    """Waits until search finds everything stored so far. The index is written in the background."""
+    index = int(office.admin.get("/api/v1/me")["index"])
+    wait_until("the search index is current", lambda: int(
+        office.admin.get("/api/v1/search", text="a")["searchIndex"]) >= index)
+
+
 def shows(office, text, **fields):
     """Sends a customer's message of any kind, and returns Ana's page with it open."""
     office.add_agent("Ana")

@@ -2,7 +2,7 @@
 
 from outages import act, lose, reply_box
 from playwright.sync_api import expect
-from steps import hold, read_session, send, tell_desk
+from steps import hold, read_session, send, tell_desk, wait_indexed
 from test_finishing import button, stop_clock
 from test_finishing_races import expect_open, notices
 from two_sessions import TwoSessions
@@ -117,6 +117,7 @@ def test_notes_work_while_the_panel_loads_and_after_it_has_failed(office):
 
 def test_a_search_does_not_go_into_the_reply(office):
     desk, let_go = with_slow(office, "**/inbox/search.js")
+    wait_indexed(office)
     page, search = desk.page, desk.page.get_by_role("searchbox")
     page.keyboard.press("Alt+s")
     page.keyboard.type("Sec")

@@ -7,7 +7,7 @@ from connected_chats import business_account, client_group, forum, new_person
 from office import Office
 from playwright.sync_api import Page, expect
 from shared_console import Inbox
-from steps import read_session, send
+from steps import read_session, send, wait_indexed
 
 
 def choose(page: Page, author: str, *buttons: str) -> None:
@@ -105,6 +105,7 @@ def test_search_results_name_the_author_and_the_kind_of_chat(inbox: Inbox) -> No
     client_group(inbox, "Northwind").write(ada, "The invoice is wrong.")
     business_account(inbox, "Maria Lopez").customer_writes(ada, "Hello")
     expect(page.locator(".session")).to_have_count(2)
+    wait_indexed(inbox)
     page.get_by_role("searchbox").fill("Byron")
     results = page.locator(".result")
     expect(results.locator(".about-result")).to_contain_text(["Via Maria Lopez", "Group"])
