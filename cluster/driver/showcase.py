@@ -1,9 +1,13 @@
-"""The menu, customer profiles, segment and ratings of the demo's first project."""
+"""The menu, customer profiles, segment, ratings and first customer of the demo's first project."""
 
 import datetime
 
+from .chats import set_name
+from .history import BOT
 from .menus import Json, buttons, end, handover, publish, question, store_picture
 from .seeding import Seeded
+from .standin import StandIn
+from .waiting import wait_until
 
 PHONE_SETTINGS = {"pushNotifications": True, "phoneAvailabilitySeconds": 8 * 3600}
 SCHEMA = {
@@ -16,6 +20,7 @@ SCHEMA = {
         {"key": "phone", "label": "Phone", "type": "text"}],
     "tags": [{"name": "VIP"}, {"name": "Reseller"}]}
 PROFILES = 60
+FIRST_CUSTOMER = 6_000_000_020
 
 
 def both(english: str, chinese: str) -> dict[str, str]:
@@ -57,6 +62,27 @@ def demo_menu(picture: str, link: str) -> Json:
             end("returns", both("Returns are free for 30 days. Send /start for the menu.",
                                 "30 天内免费退货。发送 /start 返回菜单。")),
             handover("person", person)]}
+
+
+def add_first_customer(seeded: Seeded, standin: StandIn) -> None:
+    """Queues a customer whom only the demo's user can get, as soon as their console opens.
+
+    Call it before `add_showcase`, whose menu would answer first.
+    """
+    admin, user = seeded.admin, seeded.agents[0]
+    pool = admin.post(f"/api/v1/projects/{seeded.project}/pools",
+                      {"name": f"{user['name']}'s customers", "only": {"agents": [user["id"]]}})
+    link = admin.post("/api/v1/links", {
+        "name": f"{user['name']}'s email signature", "code": "signature",
+        "project": seeded.project, "pool": pool["id"]})
+    set_name(standin, FIRST_CUSTOMER, "Emma Clarke")
+    standin.set_language(FIRST_CUSTOMER, "en")
+    question = "Hello! My order was due on Tuesday. Can you tell me where it is?"
+    for text in (f"/start {link['code']}", question):
+        standin.customer_writes(BOT, FIRST_CUSTOMER, text)
+    wait_until("the first customer is waiting", lambda: any(
+        (session.get("lastMessage") or {}).get("text") == question
+        for session in admin.sessions("waiting")))
 
 
 def add_showcase(seeded: Seeded) -> None:

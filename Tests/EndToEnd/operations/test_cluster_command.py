@@ -15,6 +15,7 @@ import pytest
 from clusters import shim_library
 from driver.api import Api
 from driver.configuration import STANDIN_OFFSET, node_ports
+from driver.consoles import Consoles
 from driver.processes import ROOT, Cluster, binary, get_json, get_status
 from driver.waiting import free_base, wait_until
 from push_service import PushService
@@ -158,6 +159,12 @@ def test_the_demo_runs_and_ctrl_c_leaves_nothing(tmp_path, prepend):
             s for s in api.get("/api/v1/sessions", list="all", limit=20)["items"]
             if s["state"] == "assigned" and s["lastMessage"]
             and s["lastMessage"]["from"] == "agent"])
+        # They have left the first customer for the demo's user.
+        [first] = [s["id"] for s in api.sessions("waiting")
+                   if s["customer"]["name"] == "Emma Clarke"]
+        with Consoles([api], urls):
+            wait_until("the first customer is assigned", lambda: first in [
+                s["id"] for s in api.sessions("mine")])
         chats = api.get(f"{project}/chats")["items"]
         assert {(each["kind"], each["status"]) for each in chats} == {
             ("business", "approved"), ("group", "approved")}
