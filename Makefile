@@ -13,11 +13,12 @@ AGAINST ?= $(lastword $(shell cluster/build-previous --list))
 PYTHON := .venv/bin/python
 PROBES := swift build -q -c release --static-swift-stdlib --product
 SWIFT_PATHS := Package.swift Sources Tests chaos
+FAKED_CLOCK = $(if $(MIDNIGHT),--midnight '$(MIDNIGHT)')
 
 .PHONY: help run build check test lagging sim mutations failover chaos bench scale catchup crowd
 .PHONY: bench-console bench-desk bench-reports limits upgrade-test fuzz lint format clean venv
 .PHONY: bench-compare bench-program bench-broadcast soak sizing test-long release-check
-.PHONY: bench-group bench-import bench-instructions bench-sustained
+.PHONY: bench-group bench-import bench-instructions bench-sustained test-all venv-quick
 .PHONY: install uninstall package package-test tarball-test kubernetes-test translation-test
 
 define HELP
@@ -27,11 +28,14 @@ Run
   make clean            remove build products and all local clusters
 
 Develop
-  make check            run the tests whose file, suite or name matches T=<pattern> (debug build)
+  make check            run the tests whose file, suite or name matches T=<pattern>;
+                        OPTIMISED=1 uses the build of make test-all
   make format           format the Swift sources
   make lint             run swift format and TidyTests, plus ruff, mypy and Biome for new files
-  make test             run all tests except the long ones; the last line gives the totals
-  make test MIDNIGHT=5  the same under a faked clock that reaches midnight UTC after 5 minutes
+  make test             run the quick tier: most Swift tests and each feature's main path
+  make test-all         run all tests except the long ones, on an optimised build
+  make test-all MIDNIGHT=5
+                        the same under a faked clock that reaches midnight UTC after 5 minutes
   make test-long        run all tests, with more cases in the random ones
   make translation-test test with LibreTranslate and llama.cpp; needs micromamba
   make release-check    run every check of a release; resumes after an interruption
@@ -113,21 +117,35 @@ translation-test: venv
 	@cluster/prepare translation-test
 	@Tests/EndToEnd/real_translators/run
 
+# The Debian and Python packages of all tests, and those of the quick tier.
 venv: .venv/.done
-.venv/.done: Tests/requirements.txt
 	@cluster/prepare test
-	@Tests/venv
+
+venv-quick: .venv/.quick
+	@cluster/prepare quick-test
+
+.venv/.done: Tests/requirements.txt
+	@cluster/prepare python
+	@Tests/venv $< && touch $@
+
+.venv/.quick: Tests/requirements-quick.txt Tests/requirements.txt
+	@cluster/prepare python
+	@Tests/venv $< && touch $@
 
 check:
 	@cluster/prepare build
-	@python3 Tests/check.py "$$T"
+	@python3 Tests/check.py $(if $(filter-out 0,$(OPTIMISED)),--optimised) -- "$$T"
 
 test:
 	@cluster/prepare build
-	@python3 Tests/run.py $(if $(MIDNIGHT),--midnight '$(MIDNIGHT)')
+	@python3 Tests/run.py $(or $(FAKED_CLOCK),--quick)
+
+test-all:
+	@cluster/prepare build
+	@python3 Tests/run.py $(FAKED_CLOCK)
 
 test-long:
-	@ROUNDHOUSE_LONG=1 $(MAKE) --no-print-directory test
+	@ROUNDHOUSE_LONG=1 $(MAKE) --no-print-directory test-all
 
 release-check:
 	@python3 Tests/release_check.py
@@ -151,7 +169,6 @@ failover: build
 	@python3 chaos/failover/failover.py --kills $(KILLS)
 
 upgrade-test: build venv
-	@cluster/prepare test
 	@for release in $${ROUNDHOUSE_PREVIOUS_BIN:-$$(cluster/build-previous --list)}; do \
 	    previous=$${ROUNDHOUSE_PREVIOUS_BIN:-$$(cluster/build-previous $$release)} && \
 	    ROUNDHOUSE_PREVIOUS_BIN=$$previous ROUNDHOUSE_BIN=$${ROUNDHOUSE_BIN:-.build/release} \
@@ -241,7 +258,7 @@ fuzz:
 	@cluster/prepare build
 	@chaos/fuzz/run
 
-lint: venv
+lint: .venv/.done
 	@cluster/prepare build
 	@$(PYTHON) Tests/Lint/lint.py $(SWIFT_PATHS)
 

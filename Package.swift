@@ -10,13 +10,20 @@ let strict: [SwiftSetting] = [
     .enableUpcomingFeature("ExistentialAny"),
     // The rooms call each other in small steps on the hot path; optimised together they inline.
     .unsafeFlags(["-cross-module-optimization"], .when(configuration: .release)),
-    // Run-time checks of exclusive access cost a tenth of the event loop. `make test` keeps them.
+    // Run-time checks of exclusive access cost a tenth of the event loop. Test builds keep them.
     .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
+    // These shorten a debug build: line numbers but no variables for a debugger, fewer compiler
+    // processes (each parses the whole module), no index of the SDK, and no self-checks of LLVM.
+    .unsafeFlags(
+        [
+            "-Xfrontend", "-gline-tables-only", "-driver-batch-size-limit", "200",
+            "-index-ignore-system-modules", "-Xfrontend", "-disable-llvm-verify",
+        ], .when(configuration: .debug)),
 ]
 
-/// A pure room is optimised in debug builds, too: `make mutations` and a plain `swift test` run
-/// whole simulated clusters in it.
-let pure = strict + [.unsafeFlags(["-O"], .when(configuration: .debug))]
+/// Modules that loop over every byte of a message, database page or console file. They are
+/// optimised in debug builds too, where those loops would take half of a node's time.
+let byteLoops = strict + [.unsafeFlags(["-O"], .when(configuration: .debug))]
 
 /// Modules in which a webhook, click or reply spends little or no time. That includes `Server`,
 /// whose handlers only pass them on. Optimising for size compiles them a quarter faster.
@@ -26,7 +33,10 @@ let small = strict + [.unsafeFlags(["-Osize"], .when(configuration: .release))]
 func room(
     _ name: String, _ dependencies: [Target.Dependency] = [], _ settings: [SwiftSetting] = strict
 ) -> Target {
-    .target(name: name, dependencies: dependencies, swiftSettings: settings)
+    .target(
+        name: name, dependencies: dependencies, swiftSettings: settings,
+        // The toolchain's own linker is faster than the default one.
+        linkerSettings: [.unsafeFlags(["-use-ld=lld"], .when(configuration: .debug))])
 }
 
 /// A test target under Tests. Tests are many lines that run once: optimising them costs more time
@@ -56,21 +66,21 @@ let package = Package(
             name: "CSQLite", pkgConfig: "sqlite3", providers: [.apt(["libsqlite3-dev"])]),
         .systemLibrary(name: "COpenSSL", pkgConfig: "openssl", providers: [.apt(["libssl-dev"])]),
         // The pure modules: no clock, no I/O.
-        room("Wire", ["CChecksum"], pure),
-        room("Raft", ["Wire"], pure),
-        room("RoutingModel", ["Wire"], pure),
-        room("Routing", ["RoutingModel", "Wire"], pure),
-        room("HTTP", ["Wire"], pure),
-        room("Telegram", ["Wire"], pure),
-        room("Replica", ["Raft", "Routing", "Wire"], pure),
+        room("Wire", ["CChecksum"], byteLoops),
+        room("Raft", ["Wire"]),
+        room("RoutingModel", ["Wire"]),
+        room("Routing", ["RoutingModel", "Wire"]),
+        room("HTTP", ["Wire"]),
+        room("Telegram", ["Wire"]),
+        room("Replica", ["Raft", "Routing", "Wire"]),
         // The operating system, OpenSSL and SQLite.
         room("Crypto", ["COpenSSL"]),
         room("Transport", ["CLinux", "COpenSSL"]),
-        room("Storage", ["CLinux", "CSQLite", "HTTP", "Raft", "Routing", "Wire"]),
+        room("Storage", ["CLinux", "CSQLite", "HTTP", "Raft", "Routing", "Wire"], byteLoops),
         // The console's files, compiled into the binary.
         .plugin(name: "EmbedAssets", capability: .buildTool(), path: "Sources/EmbedAssets"),
         .target(
-            name: "Console", exclude: ["README.md", "Assets"], swiftSettings: strict,
+            name: "Console", exclude: ["README.md", "Assets"], swiftSettings: byteLoops,
             plugins: ["EmbedAssets"]),
         // The node and its command-line client.
         room("Base", ["Crypto", "Raft", "Transport", "Wire"]),
@@ -130,7 +140,7 @@ let package = Package(
         // What breaks the house on purpose.
         .target(
             name: "Simulation", dependencies: ["Replica", "Raft", "Routing", "Wire"],
-            path: "chaos/simulation", swiftSettings: pure),
+            path: "chaos/simulation", swiftSettings: strict),
         .executableTarget(
             name: "roundhouse-sim", dependencies: ["Simulation"], path: "chaos/roundhouse-sim",
             swiftSettings: strict),
@@ -189,10 +199,19 @@ let package = Package(
     ]
 )
 
-// `swift build` builds either one product or everything. `cluster/build` sets this variable to make
-// everything the demo's three programs, which then compile side by side.
-if Context.environment["ROUNDHOUSE_DEMO_PROGRAMS"] != nil {
-    package.targets.removeAll {
-        $0.isTest || $0.path?.hasPrefix("Sources") == false && $0.name != "state-filler"
+// `swift build` builds either one product or everything, and `swift test` every test target.
+// This variable narrows the package to a comma-separated list of targets and their dependencies.
+if let names = Context.environment["ROUNDHOUSE_TARGETS"], !names.isEmpty {
+    var wanted = names.split(separator: ",").map(String.init)
+    var kept: Set<String> = []
+    while let name = wanted.popLast() {
+        guard let target = package.targets.first(where: { $0.name == name }) else {
+            fatalError("ROUNDHOUSE_TARGETS names \(name), which is not a target")
+        }
+        guard kept.insert(name).inserted else { continue }
+        for case .byNameItem(let dependency, _) in target.dependencies { wanted.append(dependency) }
+        for case .plugin(let plugin, _) in target.plugins ?? [] { wanted.append(plugin) }
     }
+    package.targets.removeAll { !kept.contains($0.name) }
+    package.products.removeAll { !kept.contains($0.name) }
 }

@@ -58,7 +58,7 @@ def has_shared_memory():
 def chromium():
     """The system's Chromium without its windows, which would cost most of a short test's time."""
     if not os.environ.get("CHROMIUM") and not os.path.exists(SYSTEM_CHROMIUM):
-        raise NeedsRoot("to install chromium-headless-shell (cluster/prepare test)")
+        raise NeedsRoot("to install chromium-headless-shell (cluster/prepare quick-test)")
     with contextlib.ExitStack() as running:
         with batch_scheduling():
             playwright = running.enter_context(sync_playwright())

@@ -1,4 +1,4 @@
-"""Runs every test of the project, stage by stage, and counts them at the end.
+"""Runs every test of the project, or the quick tier, stage by stage, and counts them at the end.
 
 Full output goes to .build/test-logs; the terminal shows one line per stage and, for a stage that
 failed, its reasons. The linters and TidyTests are not run here but by `make lint`.
@@ -17,15 +17,13 @@ import time
 import xml.etree.ElementTree as ElementTree
 
 import builds
+import catalogue
 import durations
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 LOGS = ROOT / ".build" / "test-logs"
 PROGRAMS = builds.OPTIMISED
 PYTHON = ROOT / ".venv" / "bin" / "python"
-# The compiler and the simulation spend a tenth of their time in malloc. Nodes have their own.
-QUICK_MALLOC = ["GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=4000"
-                ":glibc.malloc.top_pad=67108864"]
 # Without a place for it, each process of pytest spends ten seconds on rewriting assertions.
 BYTECODE = {"PYTHONPYCACHEPREFIX": str(ROOT / ".build" / "pycache"), "PYTHONDONTWRITEBYTECODE": ""}
 # The stages use the programs of the stage "build" and do not build them again.
@@ -48,6 +46,7 @@ CONSOLE = ["Tests/Console"]
 ENGINES = "Tests/Console/engines"
 # The Swift tests that only compute: they pass however long they wait for a processor.
 UNTIMED_SWIFT = r"^(Raft|Replica|Routing)Tests\.(?!ModeratorTests)"
+QUICK_PROGRAMS = {"roundhouse", "telegram-standin", "state-filler", "roundhouse-sim"}
 SHOWN_FAILURE_LINES = 60
 RECAP_TESTS, RECAP_LINES = 5, 6
 # `make test-long` adds the tests marked `long`, and more random cases.
@@ -55,6 +54,7 @@ IS_LONG = os.environ.get("ROUNDHOUSE_LONG") == "1"
 SHARED, ALONE = (each if IS_LONG else f"{each} and not long" for each in ("not alone", "alone"))
 # Short seeded runs. Long runs belong to `make sim` and `make chaos`.
 SIMULATED_SEEDS, SIMULATED_SECONDS = 100 if IS_LONG else 30, 30
+QUICK_SEEDS, QUICK_SECONDS = 4, 2
 CHAOS_SEED, CHAOS_MINUTES = 1, 1
 # What is fair on a busy machine; safety knows no such bound.
 CHAOS_RESUME_SECONDS = 45
@@ -178,21 +178,19 @@ def pytest_stage(name, options, folders):
         report)
 
 
-def build_stage():
-    """Builds the programs and the Swift tests at once: the programs alone leave a core idle."""
-    # The tests' index for editors costs more and must stay: the package manager finds tests by it.
-    arguments = builds.ARGUMENTS[PROGRAMS]
-    return Stage("build", [*QUICK_MALLOC, "swift", "build", *arguments, "--build-tests"])
-
-
-def swift_stage(name, *options, prefix=()):
+def swift_stage(name, *options, prefix=(), build=PROGRAMS):
     """Some of the Swift tests, which must be built."""
     report = LOGS / (name.replace(" ", "-") + ".xml")
+    return Stage(name, [*prefix, *builds.swift_tests_command(build, report), *options], report)
+
+
+def simulation_stage(name: str, build: pathlib.Path, seeds: int, seconds: int) -> Stage:
+    """Simulated clusters under random faults, at idle priority."""
     return Stage(
         name,
-        [*QUICK_MALLOC, *prefix, "swift", "test", *builds.LOCATION_OF_OPTIMISED, "--skip-build",
-         "--disable-xctest", *options, "--xunit-output", report],
-        report)
+        [*builds.QUICK_MALLOC, *IDLE, build / "roundhouse-sim",
+         "--seeds", str(seeds), "--seconds", str(seconds), "--jobs", "2"],
+        is_test=True)
 
 
 def collection_stage():
@@ -229,11 +227,7 @@ def rounds_after_build(timed_files):
     conformance = pytest_stage("conformance", ["-m", SHARED], CONFORMANCE)
     others = pytest_stage("checkers and packaging", ["-m", SHARED], OTHER_FOLDERS)
     alone = pytest_stage("one by one", ["-m", ALONE], timed_files)
-    simulation = Stage(
-        "simulation",
-        [*QUICK_MALLOC, *IDLE, PROGRAMS / "roundhouse-sim",
-         "--seeds", str(SIMULATED_SEEDS), "--seconds", str(SIMULATED_SECONDS), "--jobs", "2"],
-        is_test=True)
+    simulation = simulation_stage("simulation", PROGRAMS, SIMULATED_SEEDS, SIMULATED_SECONDS)
     # The end-to-end tests depend on timing, so only stages of idle priority run beside them.
     yield [[end_to_end, console, engines, alone], [untimed, simulation]]
     yield [[chaos], [conformance], [others], [units]]
@@ -258,7 +252,9 @@ def fake_midnight(minutes: float) -> None:
 
 def run_everything(midnight):
     """Runs every stage that can run, and gives them."""
-    build, packages = build_stage(), Stage("packages", ["make", "venv"])
+    # The programs and the Swift tests are built at once: the programs alone leave a core idle.
+    build = Stage("build", builds.build_command(PROGRAMS))
+    packages = Stage("packages", ["make", "venv"])
     # No search, which would not be the same twice: the fuzzer builds, and its first inputs pass.
     fuzzer = Stage(
         "fuzzer", [*IDLE, "chaos/fuzz/run", "-runs=0", ".build/fuzz/seeds"], is_test=True)
@@ -277,25 +273,69 @@ def run_everything(midnight):
     return done
 
 
+def quick_pytest_stage(name: str, tests: list[catalogue.Entry], *options: str) -> Stage:
+    """Collects only the files of these tests, because the others need more packages."""
+    files = sorted({str(test.file) for test in tests if test.is_quick})
+    return pytest_stage(name, ["-m", "quick", *options], files)
+
+
+def run_quick_tier(swift: list[catalogue.Entry], python: list[catalogue.Entry]) -> list[Stage]:
+    """Runs the quick ones of these tests on the debug build, and returns the stages."""
+    BINARIES.update({"ROUNDHOUSE_BIN": str(builds.DEBUG), builds.BUILT: ",".join(QUICK_PROGRAMS)})
+    targets = QUICK_PROGRAMS | {test.suite for test in swift}
+    done = run_side_by_side([
+        [Stage("quick build", builds.build_command(builds.DEBUG, targets))],
+        [Stage("quick packages", ["make", "venv-quick"])]])
+    if any(stage.failed for stage in done):
+        return done
+    slow = catalogue.swift_filters(test for test in swift if not test.is_quick)
+    skips = [word for each in slow for word in ("--skip", each)]
+    units = swift_stage("quick swift", *skips, "--skip", UNTIMED_SWIFT, build=builds.DEBUG)
+    untimed = swift_stage(
+        "quick state machines", *skips, "--filter", UNTIMED_SWIFT, prefix=IDLE, build=builds.DEBUG)
+    simulation = simulation_stage("quick simulation", builds.DEBUG, QUICK_SEEDS, QUICK_SECONDS)
+    end_to_end = quick_pytest_stage(
+        "quick end to end", [test for test in python if test.suite != "Console"],
+        "-n", "4", "--dist", "loadfile")
+    console = quick_pytest_stage(
+        "quick console", [test for test in python if test.suite == "Console"],
+        "-n", "3", "--dist", "worksteal")
+    return done + run_side_by_side([[units, end_to_end, console], [untimed, simulation]])
+
+
+def left_out(tests: list[catalogue.Entry]) -> str:
+    """Counts functions, because the cases of a test are unknown until its file is imported."""
+    count = sum(not test.is_quick for test in tests)
+    return f"{count} of {len(tests)} test functions were left out; `make test-all` runs the rest"
+
+
 def main():
     """Runs the stages and gives the exit status."""
     # Ctrl-C ends the runner at once, and with it the stages of idle priority.
     signal.signal(signal.SIGINT, signal.SIG_DFL)
     parser = argparse.ArgumentParser(description="Runs every test of the project.")
-    parser.add_argument(
+    tier = parser.add_mutually_exclusive_group()
+    tier.add_argument("--quick", action="store_true", help="run only the quick tier")
+    tier.add_argument(
         "--midnight", type=float, metavar="MINUTES",
         help="fake the clock, so that midnight UTC passes this long after the build")
     options = parser.parse_args()
     LOGS.mkdir(parents=True, exist_ok=True)
     begun = time.monotonic()
-    done = run_everything(options.midnight)
+    print(f"Building and testing. Each stage writes a log in {LOGS.relative_to(ROOT)}.", flush=True)
+    if options.quick:
+        swift = [test for test in catalogue.swift_tests(ROOT) if test.suite != "TidyTests"]
+        python = list(catalogue.python_tests(ROOT))
+        done, notes = run_quick_tier(swift, python), [left_out(swift + python)]
+    else:
+        done, notes = run_everything(options.midnight), []
     # Swift starts all its tests at once, so their wall times say nothing.
     reports = [stage.report for stage in done if "pytest" in stage.command and stage.report]
     table = LOGS / "durations.tsv"
     print(*durations.record(reports, table), f"all durations: {table.relative_to(ROOT)}", sep="\n")
     minutes, seconds = divmod(int(time.monotonic() - begun), 60)
     print(f"took {minutes} min {seconds} s")
-    print(*recap(done), summary(done), sep="\n", flush=True)
+    print(*notes, *recap(done), summary(done), sep="\n", flush=True)
     return 1 if any(stage.failed for stage in done) else 0
 
 

@@ -53,6 +53,7 @@ def test_typing_never_changes_a_session(desk):
     assert (desk.url, changes) == (address, [])
 
 
+@pytest.mark.quick
 def test_a_session_is_handled_without_a_mouse(desk):
     desk.keyboard.type("jj")
     expect(desk.locator(".session", has_text="Second One")).to_be_focused()

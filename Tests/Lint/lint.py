@@ -106,6 +106,7 @@ def main(swift_paths: list[str]) -> int:
     typed = [file for file in python if not is_test(ROOT, file)]
     passed = [
         not problems,
+        run("quick tier", "env", "PYTHONPATH=Tests", sys.executable, f"{HERE}/quick_coverage.py"),
         run("ruff", sys.executable, "-m", "ruff", "check", f"--config={HERE}/ruff.toml", *python),
         run("mypy", sys.executable, "-m", "mypy", f"--config-file={HERE}/mypy.ini", *typed),
         lint_javascript(new_files(ROOT, exempt, "javascript")),

@@ -1,6 +1,6 @@
 """`make package-test`: installs the contents of dist/ in a clean Debian system under systemd.
 
-The file's name keeps it out of `make test`, because it needs root, a mirror and several minutes.
+The file's name keeps it out of `make test-all`: it needs root, a mirror and several minutes.
 """
 
 import json

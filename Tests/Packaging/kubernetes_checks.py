@@ -1,7 +1,7 @@
 """`make kubernetes-test`: rollouts against a real API server and controller manager.
 
 There is no kubelet, so the tests report each pod's readiness. The file's name keeps it out of
-`make test`, because it needs etcd, kube-apiserver, kube-controller-manager and kubectl on PATH.
+`make test-all`: it needs etcd, kube-apiserver, kube-controller-manager and kubectl on PATH.
 """
 
 import contextlib

@@ -4,7 +4,7 @@ import Testing
 
 /// Whole clusters under faults drawn from seeds. A seed that ever failed stays in `kept`; many
 /// whole seeds are run by `make sim`, which the tests call, too.
-@Suite struct SimulationTests {
+@Suite(.tags(.slow)) struct SimulationTests {
     /// Seeds that found something, and what.
     static let kept: [(seed: UInt64, found: String)] = [
         (6, "a tail that begins just after the applied index was refused"),

@@ -147,7 +147,8 @@ struct StateFaultTests {
         return (models, acknowledged, nil)
     }
 
-    @Test func `whichever operation fails, rows and mark stay together`() throws {
+    @Test(.tags(.slow))
+    func `whichever operation fails, rows and mark stay together`() throws {
         let batches = stateScript(batches: 4, seed: 3)
         var number = 0
         var isOver = false
@@ -168,7 +169,8 @@ struct StateFaultTests {
         #expect(number > 20)
     }
 
-    @Test func `a power cut may make the rows old, never inconsistent`() throws {
+    @Test(.tags(.slow))
+    func `a power cut may make the rows old, never inconsistent`() throws {
         let batches = stateScript(batches: 4, seed: 4)
         var number = 0
         var isOver = false

@@ -124,7 +124,7 @@ struct InstallTests {
         }
     }
 
-    @Test(arguments: [false, true], [false, true])
+    @Test(.tags(.slow), arguments: [false, true], [false, true])
     func `whichever operation of an installation fails, the start finds one state whole`(
         isInLog: Bool, isPowerCut: Bool
     ) throws {

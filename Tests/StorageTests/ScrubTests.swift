@@ -112,7 +112,7 @@ struct ScrubTests {
         again.close()
     }
 
-    @Test(arguments: RowTable.allCases)
+    @Test(.tags(.slow), arguments: RowTable.allCases)
     func `a row that vanishes, comes from nowhere or changes is found`(table: RowTable) throws {
         let changes: [(sql: String, finding: String)] = [
             ("DELETE FROM T WHERE major = 2", "1 rows are missing"),

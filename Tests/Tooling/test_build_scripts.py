@@ -76,9 +76,9 @@ def test_a_shallow_clone_is_named_as_the_reason(checkout, tmp_path):
 
 def test_the_demo_uses_the_release_build_only_while_it_is_current(checkout, swift_calls):
     def build():
-        return run(checkout, "cluster/build", "--demo").stdout, "-Onone" in swift_calls()[-1]
+        return run(checkout, "cluster/build", "--demo").stdout, "-c debug" in swift_calls()[-1]
 
-    quick = (f"{checkout}/.build/demo/release\n", True)
+    quick = (f"{checkout}/.build/debug\n", True)
     assert build() == quick
     add_program(checkout / ".build/release")
     assert build() == (f"{checkout}/.build/release\n", False)

@@ -63,7 +63,11 @@ import Testing
 
     @Test(arguments: [1, 7, 4096, 65536, 1_000_000])
     func `much data keeps its order through partial writes`(chunk: Int) throws {
-        let total = chunk == 1 ? 20_000 : 6_000_000
+        #if DEBUG
+            let total = min(chunk * 20_000, 6_000_000)
+        #else
+            let total = chunk == 1 ? 20_000 : 6_000_000
+        #endif
         let data = pattern(total)
         let loop = try EventLoop()
         var limits = ListenerLimits()

@@ -16,8 +16,8 @@ from .configuration import make_joiner
 from .waiting import wait_until
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
-# Of `make build`, of `make test`, of a plain `swift build`, and of `make run`.
-BUILDS = [ROOT / ".build" / each for each in ("release", "tests/release", "debug", "demo/release")]
+# Of `make build`, of `make test-all`, and of `make run`, `make check` and `make test`.
+BUILDS = [ROOT / ".build" / each for each in ("release", "tests/release", "debug")]
 START_SECONDS = 30
 STOP_SECONDS = 15
 

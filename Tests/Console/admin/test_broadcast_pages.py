@@ -3,6 +3,7 @@
 import os
 import subprocess
 
+import pytest
 from accessibility import COLOUR_RULES, violations
 from driver import menus
 from driver.processes import binary
@@ -65,6 +66,7 @@ def check_page(page, name):
             page.screenshot(path=f"{folder}/broadcast-{name}-{scheme}.png")
 
 
+@pytest.mark.quick
 def test_a_member_with_only_the_permission_sends_and_an_agent_sees_the_answer(office):
     office.add_agent("Ana")
     office.add_agent("Bo", permissions=["broadcast"])

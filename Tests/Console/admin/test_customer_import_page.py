@@ -4,6 +4,7 @@ import csv
 import json
 
 import accessibility
+import pytest
 from office import Office
 from playwright.sync_api import Locator, Page, Route, expect
 from test_every_page import ALLOW_NOTIFICATIONS
@@ -36,6 +37,7 @@ def expect_counts(page: Page, *counts: int) -> None:
     expect(page.locator(".tiles dd")).to_have_text([str(count) for count in counts])
 
 
+@pytest.mark.quick
 def test_a_manager_imports_a_list_into_an_empty_project(office: Office) -> None:
     page = office.desk_of_admin(
         width=1440, height=1240, prepare=lambda page: page.add_init_script(ALLOW_NOTIFICATIONS))

@@ -62,6 +62,7 @@ def expect_step(page, name):
     expect(page.locator("[aria-current=step]")).to_contain_text(name)
 
 
+@pytest.mark.quick
 def test_from_the_printed_link_to_a_message_by_polling(node, visit, standin):
     token = f"660001:{SECRET}"
     standin.post("/standin/bots", {"token": token, "username": "acme_bot", "name": "Acme"})

@@ -41,6 +41,7 @@ def save(page):
     reopen(page)
 
 
+@pytest.mark.quick
 def test_a_link_is_created_disabled_and_printed(office, link):
     page = office.desk_of("Ana", at="#/admin/links")
     page.get_by_role("button", name="New link").click()

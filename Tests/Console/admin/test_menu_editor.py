@@ -56,6 +56,7 @@ def press(office, user, text):
                     "chat": {"id": user, "type": "private"}}}})
 
 
+@pytest.mark.quick
 def test_a_manager_extends_a_template_fixes_its_problems_and_publishes(office):
     path = f"/api/v1/projects/{office.project}/menu"
     link = office.admin.post("/api/v1/links", {"project": office.project, "name": "Flyer"})["id"]

@@ -4,6 +4,7 @@ import datetime
 import re
 
 import accessibility
+import pytest
 from chart_steps import chart, chart_csv, downloaded, tile
 from driver.history import start_with_history
 from office import Office
@@ -82,6 +83,7 @@ def test_charts_tables_and_files_agree_with_the_api(new_cluster, standin, chromi
     office.close()
 
 
+@pytest.mark.quick
 def test_a_new_project_long_ranges_and_failures(office):
     office.add_agent("Ana")
     office.customer_writes("Marta Kowalska", "Hello")

@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from accessibility import violations
 from playwright.sync_api import expect
 
@@ -111,6 +112,7 @@ def test_the_list_leads_to_settings_that_save_only_what_was_edited(office):
     assert {name: project.get(name) for name in expected} == expected
 
 
+@pytest.mark.quick
 def test_unsaved_edits_and_concurrent_changes_are_protected(office):
     page = open_tab(office, "team")
     seats = field(page, "Seats")

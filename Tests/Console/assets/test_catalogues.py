@@ -6,6 +6,8 @@ import re
 import pytest
 from asset_files import FOLDER, LOCALES, SCRIPTS, static_imports, texts
 
+pytestmark = pytest.mark.quick
+
 CATALOGUES = sorted(LOCALES.rglob("*.json"))
 LANGUAGES = sorted(path.stem for path in LOCALES.glob("*.json"))
 FEATURES = {path.stem for path in LOCALES.glob("*/*.json")}

@@ -5,6 +5,8 @@ import re
 import pytest
 from asset_files import FOLDER, SCRIPTS, texts
 
+pytestmark = pytest.mark.quick
+
 # The modules that build a Problem and that show it.
 SHOW_DETAIL = {"lib/api.js", "lib/notice.js"}
 READS_DETAIL = re.compile(r"\b(?:problem|error|failure|body)\??\.detail\b")

@@ -2,8 +2,11 @@
 
 import re
 
+import pytest
 import yaml
 from asset_files import FOLDER
+
+pytestmark = pytest.mark.quick
 
 
 def test_the_table_of_renderers_has_exactly_the_kinds_of_the_api():

@@ -8,6 +8,8 @@ import pytest
 from asset_files import FOLDER as ASSETS
 from asset_files import SCRIPTS, STATIC_IMPORT, static_imports
 
+pytestmark = pytest.mark.quick
+
 # The layers that each layer may import besides itself. "entry" is the top of the Assets folder.
 LOWER_LAYERS = {
     "entry": {"inbox", "admin", "state", "lib"},

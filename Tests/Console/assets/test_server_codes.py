@@ -8,6 +8,8 @@ import re
 import pytest
 from asset_files import FOLDER, texts
 
+pytestmark = pytest.mark.quick
+
 MODELS = FOLDER.parents[1] / "APIModels"
 ENGLISH = texts("en")
 WORD = r'case [^\n]*: "(\w+)"'

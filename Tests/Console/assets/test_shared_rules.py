@@ -2,7 +2,10 @@
 
 import json
 
+import pytest
 from asset_files import FOLDER
+
+pytestmark = pytest.mark.quick
 
 CASES = FOLDER.parents[2] / "Tests/Fixtures/rules.json"
 APPLY = """async (inputs) => {

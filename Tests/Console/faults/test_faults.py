@@ -89,6 +89,7 @@ def test_an_uncertain_message_is_repeated_only_by_a_person(desk, office):
     expect(bubble.get_by_role("button", name="Send again")).to_have_count(0)
 
 
+@pytest.mark.quick
 def test_a_lost_connection_is_shown_and_everything_missed_arrives_once(wire, office):
     desk = wire.page
     reply_box(desk).fill("a draft")
@@ -108,6 +109,7 @@ def test_a_lost_connection_is_shown_and_everything_missed_arrives_once(wire, off
     expect(reply_box(desk)).to_have_js_property("value", "a draft")
 
 
+@pytest.mark.quick
 def test_a_reply_with_an_unknown_outcome_is_looked_for_and_never_doubled(desk, office):
     sent, pending = desk.locator(".message.ours:not(.pending)"), desk.locator(".message.pending")
     keys = []

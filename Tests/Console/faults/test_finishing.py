@@ -109,6 +109,7 @@ def test_a_late_error_of_a_reply_names_the_customer(office):
         expect(page.locator(".notice.bad")).to_contain_text("First One")
 
 
+@pytest.mark.quick
 def test_a_message_that_overtakes_complete_keeps_the_session_open(office):
     desk = TwoSessions(office, is_wired=True)
     page = desk.page

@@ -1,5 +1,6 @@
 """What an agent types stays in the field and the session that it was meant for."""
 
+import pytest
 from outages import act, lose, reply_box
 from playwright.sync_api import expect
 from steps import hold, read_session, send, tell_desk, wait_indexed
@@ -31,6 +32,7 @@ def with_slow(office, address):
     return desk, releases[0]
 
 
+@pytest.mark.quick
 def test_a_note_that_has_lost_the_focus_gets_the_next_keys(office):
     tell_desk(office, tags=["vip"])
     desk = TwoSessions(office)

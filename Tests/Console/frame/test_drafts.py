@@ -26,6 +26,7 @@ def sign_in(office, page, name):
     expect(page.locator(".message.theirs")).to_have_count(1)
 
 
+@pytest.mark.quick
 def test_a_draft_survives_a_reload_and_a_closed_tab_until_it_is_sent(desk):
     desk.locator(".panel textarea").fill("Likes tea")
     message = desk.locator(".message.theirs")

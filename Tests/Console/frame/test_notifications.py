@@ -1,5 +1,6 @@
 """Sounds, toasts and desktop notifications."""
 
+import pytest
 from accessibility import violations
 from driver.waiting import wait_until
 from playwright.sync_api import expect
@@ -36,6 +37,7 @@ def spied(office, at=""):
     return page
 
 
+@pytest.mark.quick
 def test_sessions_transfers_and_messages_are_announced_except_the_open_one(office):
     ana = office.add_agent("Ana", newPerMinute=0)
     page = spied(office)

@@ -35,6 +35,7 @@ def uploads(chat, count):
     return [(each["kind"], each["text"]) for each in chat.received(count)]
 
 
+@pytest.mark.quick
 def test_a_picture_goes_with_the_text_as_its_caption(chat):
     page = chat.page
     expect(page.get_by_role("button", name="Attach files")).to_be_enabled()

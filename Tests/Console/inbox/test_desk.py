@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 from steps import hold, open_session
 
@@ -32,6 +33,7 @@ def test_sessions_go_in_turn_and_only_to_their_agent(office):
     expect(wei.locator(".session")).to_contain_text("Second One")
 
 
+@pytest.mark.quick
 def test_what_customers_write_stays_text(inbox):
     page = inbox.ana
     name = "<img src=x onerror=document.title='broken'>"

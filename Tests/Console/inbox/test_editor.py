@@ -1,5 +1,6 @@
 """The reply box: links, the clipboard, drops, input methods, keys and the emoji picker."""
 
+import pytest
 from accessibility import violations
 from chatting import Chat, requested_urls
 from playwright.sync_api import expect
@@ -130,6 +131,7 @@ PAGES = [
 ]
 
 
+@pytest.mark.quick
 def test_pasted_html_keeps_links_and_formatting_and_runs_nothing(chat):
     page = chat.page
     with requested_urls(page) as requests:

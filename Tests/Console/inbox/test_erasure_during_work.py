@@ -1,5 +1,6 @@
 """What an agent is sending or editing when the customer is erased does not return to the page."""
 
+import pytest
 from chatting import set_rules
 from driver.waiting import wait_until
 from playwright.sync_api import expect
@@ -28,6 +29,7 @@ def assert_nothing_is_left(page):
     expect(page.locator(".attached li")).to_have_count(0)
 
 
+@pytest.mark.quick
 def test_an_upload_and_its_caption(inbox):
     chat = inbox.open_chat()
     let_go = hold(chat.page, "**/files?*")

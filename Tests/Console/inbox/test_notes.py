@@ -1,5 +1,6 @@
 """Private notes, team notes and tags in the customer panel, and the page "My notes"."""
 
+import pytest
 from playwright.sync_api import expect
 from steps import hold, open_session, shows, tell_desk, wait_connected
 
@@ -8,6 +9,7 @@ def about(page):
     return page.locator(".panel .card", has_text="Tags and notes")
 
 
+@pytest.mark.quick
 def test_a_private_note_is_read_by_its_author_alone(office):
     office.add_agent("Ana")
     office.add_agent("Mia", permissions=("view", "reply", "manage"))
@@ -84,6 +86,7 @@ def test_a_tag_that_a_manager_adds_is_set_and_removed_without_a_reload(inbox):
     expect(page.locator(".session")).not_to_contain_text("vip")
 
 
+@pytest.mark.quick
 def test_notes_are_written_and_saved_from_the_keyboard(office):
     page = shows(office, "Hello")
     keys, note = page.keyboard, about(page).get_by_role("textbox")

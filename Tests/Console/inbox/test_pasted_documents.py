@@ -3,6 +3,7 @@
 import json
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 PASTE = """(field, formats) => {
@@ -141,6 +142,7 @@ LISTS = [
 ]
 
 
+@pytest.mark.quick
 def test_comments_deletions_and_hidden_text_are_left_out(chat):
     assert [paste(chat.field, html) for html, _ in UNSEEN] == [text for _, text in UNSEEN]
     paste(chat.field, REVIEWED)

@@ -14,6 +14,7 @@ CANNED = [
 ]
 
 
+@pytest.mark.quick
 def test_opening_a_session_focuses_the_composer_and_each_draft_is_kept(inbox):
     chat = inbox.open_chat()
     page = chat.page
@@ -44,6 +45,7 @@ def test_a_touch_screen_keeps_its_keyboard_down_and_shows_tools_on_tap(office):
     expect(chat.page.locator(".composer .answers")).to_contain_text("Hello")
 
 
+@pytest.mark.quick
 def test_replies_are_shown_and_delivered_once_each(chat):
     texts = ["Good morning <b>Marta</b>", "ok", "ok"]
     for text in texts:

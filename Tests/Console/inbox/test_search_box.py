@@ -1,5 +1,6 @@
 """The search box above the session list."""
 
+import pytest
 from accessibility import violations
 from driver.api import request
 from driver.waiting import wait_until
@@ -7,6 +8,7 @@ from playwright.sync_api import expect
 from steps import tell_desk
 
 
+@pytest.mark.quick
 def test_a_search_finds_customers_and_messages_and_leads_to_their_session(office):
     office.add_agent("Ana")
     tell_desk(office, tags=["vip"])

@@ -1,5 +1,6 @@
 """Claiming, transferring, taking over, unassigning and completing sessions, and Undo."""
 
+import pytest
 from accessibility import violations
 from chatting import reply_box
 from driver.waiting import wait_until
@@ -71,6 +72,7 @@ def test_a_waiting_session_is_claimed_by_button_or_by_reply(office):
     expect(wei.get_by_role("link", name="Mine")).to_have_attribute("aria-current", "page")
 
 
+@pytest.mark.quick
 def test_transfers_to_nobody_to_an_absent_agent_and_with_a_note(inbox):
     inbox.add_agent("Wei")
     page, (marta, tom) = desk_with(inbox, MARTA, TOM, page=inbox.ana)
@@ -98,6 +100,7 @@ def test_transfers_to_nobody_to_an_absent_agent_and_with_a_note(inbox):
     assert [owner(inbox, user) for user in (marta, tom)] == ["Wei", "Wei"]
 
 
+@pytest.mark.quick
 def test_completing_moves_on_and_undo_restores_the_session_and_its_draft(inbox):
     page, (marta, _) = desk_with(inbox, MARTA, TOM, page=inbox.ana)
     reply_box(page).fill("half a thought")

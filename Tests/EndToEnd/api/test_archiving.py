@@ -56,6 +56,7 @@ def acts(api, subject):
             if line["subject"]["id"] == subject]
 
 
+@pytest.mark.quick
 def test_archiving_a_project_completes_its_sessions_and_restoring_resumes(desk, node):
     admin, path = desk.admin, f"{V1}/projects/{desk.id}"
     desk.open_console("Ana")

@@ -29,6 +29,7 @@ def lines(api, **query):
     return api.get("/api/v1/audit", fresh=1, **query)["items"]
 
 
+@pytest.mark.quick
 def test_a_change_is_told_at_every_node_with_before_and_after(new_desk, three_nodes):
     desk = managed(new_desk, three_nodes)
     desk.browser("Ana", 2).put(f"/api/v1/projects/{desk.id}", {"mode": "onlineFirst", "seats": 2})
@@ -53,6 +54,7 @@ def test_a_token_is_named_in_what_it_did(desk):
     assert [each["field"] for each in line["changes"]] == ["claimOnly"]
 
 
+@pytest.mark.quick
 def test_no_secret_is_shown(desk):
     # A project takes a new token of its own bot alone.
     secret = desk.token.partition(":")[0] + ":AAthisIsTheTokenOfABot"

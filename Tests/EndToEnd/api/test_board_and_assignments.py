@@ -66,6 +66,7 @@ def test_the_rotation_predicts_the_assignments(new_desk, balance):
     assert [s["owner"]["name"] for s in own] == ["Ana", "Ana"]
 
 
+@pytest.mark.quick
 def test_records_name_each_cause_and_forget_an_erased_customer(new_desk):
     desk = new_desk("Ana", "Wei", project={"mode": "onlineFirst", "assignOffline": "never"},
                     permissions=("view", "reply", "transfer"))

@@ -28,6 +28,7 @@ def listed(shop: Shop, path: str, **query: object) -> list[int]:
     return [int(each["telegramId"]) for each in page["items"]]
 
 
+@pytest.mark.quick
 def test_only_an_explicit_audience_selects_everybody(shop: Shop) -> None:
     for field, audience in [
             ("segmentId", {}), ("segmentId", {"filter": None, "segmentId": "0"}),

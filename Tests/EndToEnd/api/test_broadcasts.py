@@ -163,6 +163,7 @@ def test_a_scheduled_broadcast_is_what_its_author_confirmed_and_is_audited(shop)
         {"field": "text", "before": "Sale", "after": "Other", "secret": False}]
 
 
+@pytest.mark.quick("Broadcasts")
 def test_answers_sales_and_unsubscribes_reach_the_agent_and_the_report(shop):
     standin, bot = shop.desk.standin, shop.desk.bot
     standin.configure(bot, rate_limited=False)

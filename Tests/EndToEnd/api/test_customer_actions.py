@@ -64,6 +64,7 @@ def shop(new_desk: Callable[..., Desk]) -> Shop:
     return Shop(new_desk("Ana", "Wei"))
 
 
+@pytest.mark.quick("CustomerActions")
 def test_actions_change_exactly_the_listed_customers(shop: Shop) -> None:
     shop.add(10)
     assert shop.run("addTag", tag="Late", filter={"tags": ["VIP"]}) == (5, 5)

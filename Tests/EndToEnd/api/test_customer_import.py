@@ -84,6 +84,7 @@ def shop(new_desk: Callable[..., Desk]) -> Shop:
     return Shop(new_desk("Ana"))
 
 
+@pytest.mark.quick
 def test_a_list_is_previewed_imported_and_repeated(shop: Shop) -> None:
     preview = shop.attempt(LIST, preview=1).json()
     assert (preview["valid"], preview["existing"], preview["newTags"]) == (3, 0, ["vip", "late"])
@@ -102,6 +103,7 @@ def test_a_list_is_previewed_imported_and_repeated(shop: Shop) -> None:
     assert shop.admin.get(f"{shop.path}/customers/11/profile") == profile
 
 
+@pytest.mark.quick
 def test_row_numbers_beside_a_chat_id_are_not_taken_for_telegram_ids(shop: Shop) -> None:
     def ids(file: str, **query: str) -> list[str]:
         preview = shop.attempt(file.encode(), preview=1, **query).json()
@@ -130,6 +132,7 @@ def test_an_import_is_in_no_inbox_and_no_report(shop: Shop) -> None:
     assert reports() == before
 
 
+@pytest.mark.quick
 def test_the_export_imports_back_and_moves_to_another_project(
         shop: Shop, new_desk: Callable[..., Desk]) -> None:
     shop.send(LIST)

@@ -54,6 +54,7 @@ def shop(new_desk):
     return Shop(new_desk("Ana", "Wei", links=["ad"]))
 
 
+@pytest.mark.quick
 def test_every_node_lists_filters_and_pages(new_desk, three_nodes):
     shop = Shop(new_desk("Ana", on=three_nodes))
     anna = shop.customer("Anna", tags=["VIP"], fields={"balance": 12.5, "trial": False})

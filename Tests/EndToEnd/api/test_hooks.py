@@ -84,6 +84,7 @@ def complete(desk, session):
         f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
 
 
+@pytest.mark.quick("Webhooks")
 def test_a_session_is_told_when_it_is_given_and_when_it_ends(desk, receiver, add_hook):
     hook = add_hook(receiver)
     assert hook["secret"].startswith("rhs_") and hook["waiting"] == 0

@@ -41,6 +41,7 @@ def session(desk):
     return desk.session_of(user)
 
 
+@pytest.mark.quick
 def test_a_token_acts_for_its_agent_at_every_node_until_it_is_revoked(desk):
     made = make_token(desk, "read")
     assert made["agent"]["name"] == "Ana" and made["token"].startswith("rh_")
@@ -79,6 +80,7 @@ def test_a_token_with_an_end_counts_until_then(desk):
     assert past.status == 422 and "expiresAt" in past.json()["detail"]
 
 
+@pytest.mark.quick
 def test_a_scope_bounds_what_a_token_may_do(desk):
     tokens = {scope: make_token(desk, scope)["token"] for scope in ("read", "sessions", "manage")}
     waiting = session(desk)
@@ -96,6 +98,7 @@ def test_a_scope_bounds_what_a_token_may_do(desk):
                 assert answer.status == 403 and answer.json()["code"] == "needs_scope"
 
 
+@pytest.mark.quick
 def test_a_token_never_exceeds_its_agent_nor_makes_tokens(desk):
     token = make_token(desk, "read", "sessions", "manage")["token"]
     body = {"login": "new", "name": "New", "password": "long enough"}
@@ -110,6 +113,7 @@ def test_a_token_never_exceeds_its_agent_nor_makes_tokens(desk):
     assert answer.status == 403 and answer.json()["code"] == "forbidden"
 
 
+@pytest.mark.quick
 def test_a_token_reads_no_private_notes(desk):
     path = f"/api/v1/sessions/{session(desk)['id']}"
     desk.browsers["Ana"].post(f"{path}/notes", {"text": "drinks tea at five"})

@@ -32,6 +32,7 @@ def of(found, name):
     return part
 
 
+@pytest.mark.quick
 def test_the_numbers_of_a_morning_are_the_same_at_every_node(new_desk, three_nodes):
     desk = staffed(new_desk, three_nodes)
     ana = desk.browser("Ana")

@@ -31,6 +31,7 @@ def refund(amount, name, **changes):
     return {**SALE, "type": "refund", "amount": amount, "refundId": name, **changes}
 
 
+@pytest.mark.quick("Revenue")
 def test_an_order_has_a_lead_a_sale_and_partial_refunds(desk):
     target, receiver = path(desk, new_user()), Receiver()
     desk.admin.post(f"/api/v1/projects/{desk.id}/hooks", {

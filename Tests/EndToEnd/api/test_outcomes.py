@@ -131,6 +131,7 @@ def test_tokens_need_a_scope_that_writes(desk):
     assert (answer.json()["amount"], answer.json()["source"]) == ("20.00", "api")
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("has_program, currency, units, amount", [
     (False, "EUR", 1250, "12.50"), (False, "JPY", 1250, "1250"), (True, "XTR", 50, "50")])
 def test_telegram_payments_and_refunds_count_once(desk, has_program, currency, units, amount):

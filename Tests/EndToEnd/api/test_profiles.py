@@ -52,6 +52,7 @@ def writes(desk, user, node=1):
     return admin.get(f"{desk.project}/customers/{user}/summary", fresh=1)["session"]
 
 
+@pytest.mark.quick("Profiles")
 def test_values_of_every_type_are_set_and_cleared_one_by_one(desk):
     profile = path(desk, new_user())
     assert desk.admin.get(profile)["revision"] is None
@@ -88,6 +89,7 @@ def test_bad_input_names_its_field_and_changes_nothing(desk):
     assert (desk.admin.get(desk.schema), desk.admin.get(profile)) == before
 
 
+@pytest.mark.quick
 def test_a_tag_routes_and_only_its_agent_and_scoped_tokens_edit_the_profile(desk):
     user = new_user()
     desk.admin.put(f"{desk.project}/desk", {

@@ -70,6 +70,7 @@ def last_result(api, status):
     return wait_until(f"a result with {status}", found)
 
 
+@pytest.mark.quick("Push")
 def test_a_push_is_encrypted_signed_and_shows_text_only_if_allowed(desk, service, node):
     import jsonschema
 

@@ -91,6 +91,7 @@ def fresh_name(api, desk):
     return api.attempt("GET", f"/api/v1/projects/{desk.id}?fresh=1").json()["name"]
 
 
+@pytest.mark.quick
 def test_what_was_written_at_one_node_is_read_at_any_other(patient):
     cluster, desk = patient
     apis = [desk.admin.at(node.url) for node in cluster.nodes]
@@ -212,6 +213,7 @@ def links(api, name):
     return sum(link["name"] == name for link in api.get("/api/v1/links", fresh=1)["items"])
 
 
+@pytest.mark.quick
 def test_a_key_makes_repetitions_harmless_at_any_node(patient):
     cluster, desk = patient
     apis = [desk.admin.at(node.url) for node in cluster.nodes]

@@ -1,5 +1,6 @@
 """Search over what was said and what sessions are, through the API of real nodes."""
 
+import pytest
 from desk import new_user
 from driver.waiting import wait_until
 
@@ -27,6 +28,7 @@ def wait_read(desk):
             "/api/v1/search", text="a")["searchIndex"]) >= index, 20)
 
 
+@pytest.mark.quick
 def test_two_chinese_characters_find_their_messages_at_every_node(new_desk, three_nodes):
     desk = new_desk("Ana", on=three_nodes, permissions=ALL)
     users = [new_user() for _ in range(3)]
@@ -41,6 +43,7 @@ def test_two_chinese_characters_find_their_messages_at_every_node(new_desk, thre
             (sessions[2], "退款还没有到"), (sessions[0], "我想申请退款")]
 
 
+@pytest.mark.quick
 def test_who_does_not_see_a_session_does_not_find_it(new_desk):
     desk = new_desk("Ana", "Wei")
     user = new_user()

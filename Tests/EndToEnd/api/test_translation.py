@@ -170,6 +170,7 @@ def test_bad_input_names_its_field(shop):
     assert shop.service.requests() == []
 
 
+@pytest.mark.quick("Translation")
 def test_a_message_is_translated_once_per_language_and_found_in_both(shop):
     shop.writes(GERMAN, "Thank you very much", "12345 👍")
     before = shop.ana.get(shop.path)
@@ -328,6 +329,7 @@ def test_failures_are_refunded_and_the_budget_stops_calls(shop):
     assert shop.service.texts()[2:] == ["de: ja"]
 
 
+@pytest.mark.quick
 def test_a_reply_keeps_the_agents_words_but_sends_and_moderates_the_translation(shop):
     shop.desk.standin.customer_opens(shop.desk.bot, shop.user)
     shop.writes(GERMAN)

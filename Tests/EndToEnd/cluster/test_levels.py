@@ -93,6 +93,7 @@ def old_node(old_cluster):
     return old_cluster[1]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("rows", ["its rows", "its log alone"])
 def test_data_of_level_1_is_opened_served_raised_and_goes_on(old_node, rows):
     if rows == "its log alone":
@@ -143,7 +144,9 @@ def test_data_of_level_1_is_opened_served_raised_and_goes_on(old_node, rows):
     write(new_user() + NEW)
 
 
-@pytest.mark.parametrize("old_cluster", [*LATER, UNRELEASED], ids=name_of, indirect=True)
+@pytest.mark.parametrize(
+    "old_cluster", [*(pytest.param(each, marks=pytest.mark.quick) for each in LATER), UNRELEASED],
+    ids=name_of, indirect=True)
 @pytest.mark.parametrize("rows", ["its rows", "its log alone"])
 def test_data_of_a_later_level_is_opened_served_and_goes_on(old_node, rows):
     kept = json.loads((old_node.data / "expected.json").read_text())
@@ -173,6 +176,7 @@ def test_data_of_a_later_level_is_opened_served_and_goes_on(old_node, rows):
     assert len(facts_of(admin, kept["project"])["sessions"]) == len(kept["facts"]["sessions"]) + 1
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("old_cluster", REPLAYED, ids=name_of, indirect=True)
 def test_a_released_log_gives_the_rows_that_its_release_wrote(old_cluster):
     """Node 1 continues the release's digest of every row change. Node 2 computes its own."""
@@ -247,6 +251,7 @@ def test_the_features_since_level_4_are_found_before_and_after_the_raise(old_nod
         assert level(old_node, "raise").returncode == 0
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("old_cluster", SINCE_LEVEL_4, ids=name_of, indirect=True)
 @pytest.mark.parametrize("raised", [False, True], ids=["at its level", "raised"])
 def test_conversations_in_progress_go_on(old_node, raised):
@@ -284,6 +289,7 @@ def test_conversations_in_progress_go_on(old_node, raised):
     assert act("program", "with the program", text="/agent")["owner"] == "Pat"
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("old_cluster", SINCE_LEVEL_5, ids=name_of, indirect=True)
 @pytest.mark.parametrize("raised", [False, True], ids=["at its level", "raised"])
 def test_the_work_of_level_5_goes_on(old_node, raised):

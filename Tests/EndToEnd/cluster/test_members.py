@@ -156,6 +156,7 @@ def test_a_rolling_restart_loses_no_request(new_cluster):
     desk.close()
 
 
+@pytest.mark.quick
 def test_members_and_transfer_at_any_node(new_cluster):
     cluster = new_cluster(nodes=3)
     leader = cluster.wait_leader()

@@ -66,6 +66,7 @@ def messages(desk, user):
     return [m for s in desk.exported() if s["user"] == str(user) for m in s["messages"]]
 
 
+@pytest.mark.quick
 def test_without_a_quorum_it_says_so_and_goes_on_afterwards(desk):
     user, update = new_user(), new_update_id()
     desk.write(user, "Before", node=1)
@@ -144,6 +145,7 @@ def test_a_link_expires_also_at_a_node_that_is_cut_off(desk):
     assert request(alone.url, "GET", path, BROWSER).status == 410
 
 
+@pytest.mark.quick
 def test_an_update_repeated_across_a_failover_is_one_message(desk):
     """Each update goes to two nodes at once while the leader dies, then once more to each."""
     leader = desk.cluster.wait_leader()
@@ -168,6 +170,7 @@ def test_an_update_repeated_across_a_failover_is_one_message(desk):
     assert [counted.get(update) for update, _ in updates] == [1] * len(updates)
 
 
+@pytest.mark.quick
 def test_every_node_killed_at_once_forgets_nothing(desk):
     users = [new_user() for _ in range(30)]
     for place, user in enumerate(users):

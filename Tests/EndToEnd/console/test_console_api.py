@@ -56,6 +56,7 @@ def test_a_sign_in_counts_at_every_node(desk):
         assert me["agent"]["name"] == "Ana" and me["node"] == str(node)
 
 
+@pytest.mark.quick
 def test_each_sign_in_has_a_cookie_of_its_own_and_sign_out_ends_it_everywhere(desk):
     other = Api(desk.cluster[2].url)
     other.sign_in(login_of(desk, "Ana"), "password of Ana")
@@ -107,6 +108,7 @@ def test_failed_sign_ins_are_throttled_by_login_and_address_together(own_desk):
     assert sign_in(own_desk, other, "password of Ana", "127.0.0.4").status == 200
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("method, path", [
     ("GET", "/api/v1/me"), ("GET", "/api/v1/sessions?list=mine"), ("GET", "/api/v1/sessions/1"),
     ("GET", "/api/v1/projects"), ("POST", "/api/v1/projects"), ("GET", "/api/v1/agents"),
@@ -121,6 +123,7 @@ def test_nothing_is_told_without_a_sign_in(desk, method, path):
         assert answer.headers["Content-Type"].startswith("application/problem+json")
 
 
+@pytest.mark.quick
 def test_agents_may_not_administer(desk):
     ana = desk.browser("Ana")
     assert ana.attempt("POST", "/api/v1/projects", {"name": "x"}).status == 403
@@ -129,6 +132,7 @@ def test_agents_may_not_administer(desk):
     assert ana.attempt("GET", "/api/v1/export/sessions").status == 403
 
 
+@pytest.mark.quick
 def test_other_sites_may_not_act_for_a_signed_in_agent(desk):
     ana = desk.browser("Ana")
     for headers in ({"Origin": "https://evil.example"}, {"Sec-Fetch-Site": "cross-site"},
@@ -141,6 +145,7 @@ def test_other_sites_may_not_act_for_a_signed_in_agent(desk):
     assert ana.get("/api/v1/me")["agent"]["away"] is False
 
 
+@pytest.mark.quick
 def test_secrets_of_a_project_are_never_shown(desk):
     answer = desk.admin.attempt("GET", f"/api/v1/projects/{desk.id}")
     assert answer.json()["hasToken"] is True
@@ -158,6 +163,7 @@ def test_the_page_carries_its_policy(desk):
     assert answer.headers["Referrer-Policy"] == "no-referrer"
 
 
+@pytest.mark.quick
 def test_two_agents_at_two_nodes_see_what_happens_at_a_third(far_desk):
     ana, wei = far_desk.open_console("Ana", node=1), far_desk.open_console("Wei", node=2)
     user = new_user()

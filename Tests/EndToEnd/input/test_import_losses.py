@@ -77,6 +77,7 @@ def changed(document, path, value):
     return document
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("path", "value", "expected"), [
     (("fields", 0, "key"), "Plan", "[0].key: replacing the field plan with Plan deletes 3 values"),
     (("fields", 1, "type"), "text", "[1].type: changing the type of the field seats deletes 1 "),

@@ -82,6 +82,7 @@ def test_nodes_that_race_create_one_of_several_look_alikes(three_nodes):
             assert sorted(answer.status for answer in answers) == [201, 409, 409]
 
 
+@pytest.mark.quick
 def test_pasted_tokens_and_bot_names(api):
     body = {"name": "P", "botUsername": "pasted_bot", "webhookSecret": " s\n"}
     made = api.post("/api/v1/projects", {**body, "token": f"12345:{SECRET}"})

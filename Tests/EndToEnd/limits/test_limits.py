@@ -86,6 +86,7 @@ def test_connections_beyond_the_limit_are_closed_and_others_go_on(node, connect)
     wait_until("room again", lambda: still_serves(node))
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("head, status", [
     (b"GET / HTTP/1.1\r\nHost: x\r\nX-Long: " + b"a" * 5000 + b"\r\n\r\n", 431),
     (b"GET / HTTP/1.1\r\nHost: x\r\n" + b"".join(
@@ -146,6 +147,7 @@ def test_a_client_that_does_not_read_is_closed(node, connect):
     assert still_serves(node)
 
 
+@pytest.mark.quick
 def test_pipelined_requests_are_answered_in_order(node, connect):
     connection = connect()
     connection.sendall(

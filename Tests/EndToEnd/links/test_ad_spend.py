@@ -60,6 +60,7 @@ def shop(node):
     return Shop(node)
 
 
+@pytest.mark.quick
 def test_costs_and_return_name_missing_rates_and_mark_converted_figures(shop):
     user = shop.visit("ad")
     for outcome in [("lead",), ("sale", "150", "USD"), ("sale", "10000", "XTR"),
@@ -146,6 +147,7 @@ def test_utm_values_are_merged_only_on_request(shop):
             for each in merged["outcomes"]["groups"]] == [("Почта", "7.00")]
 
 
+@pytest.mark.quick
 def test_an_import_is_previewed_atomic_and_repeatable(shop):
     def listed(**query):
         return shop.admin.get(f"{shop.path}/spend", **query)

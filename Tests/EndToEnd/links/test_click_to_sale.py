@@ -3,6 +3,7 @@
 import contextlib
 from urllib.parse import quote
 
+import pytest
 from ad_platform import AdPlatform
 from clicks import BROWSER
 from desk import Desk, new_user
@@ -33,6 +34,7 @@ def configure(desk, tracker):
     return project
 
 
+@pytest.mark.quick
 def test_an_ad_click_becomes_revenue_a_postback_and_a_broadcast(new_cluster, standin):
     cluster = new_cluster(nodes=3, telegram=standin.url, changes={"hooks": {"allowPrivate": True}})
     desk = Desk(cluster, standin, ["Ana"], links=["ad"])

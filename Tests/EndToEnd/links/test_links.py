@@ -50,6 +50,7 @@ def link_counts(desk, name):
     return link["humanClicks"], link["otherClicks"], link["starts"]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("node", [1, 2, 3])
 def test_any_node_redirects_to_the_bot_with_a_token(replicated, node):
     desk = replicated
@@ -64,6 +65,7 @@ def test_every_click_has_a_token_of_its_own(replicated):
     assert len({token_of(click(replicated, n % 3 + 1)) for n in range(12)}) == 12
 
 
+@pytest.mark.quick
 def test_a_token_that_comes_back_at_another_node_is_attributed(replicated):
     desk = replicated
     user, name = new_user(), desk.add_link()
@@ -119,6 +121,7 @@ def test_a_token_with_a_changed_character_is_no_token(desk):
     assert desk.session_of(user)["source"] is None
 
 
+@pytest.mark.quick
 def test_people_count_and_machines_do_not(replicated):
     desk = replicated
     name = desk.add_link()
@@ -138,6 +141,7 @@ def test_people_count_and_machines_do_not(replicated):
     assert link_counts(desk, name) == (1, 1 + len(machines), 0)
 
 
+@pytest.mark.quick
 def test_unknown_disabled_and_expired_links_say_so(replicated):
     desk = replicated
     assert request(desk.cluster[1].url, "GET", "/no-such-link", BROWSER).status == 404
@@ -207,6 +211,7 @@ def test_an_edit_says_which_version_it_saw(desk):
     assert desk.admin.get(path)["name"] == "first"
 
 
+@pytest.mark.quick
 def test_a_parameter_rule_sends_the_click_to_the_other_projects_bot(desk, new_desk):
     other = new_desk("Wei", permissions=("view", "reply"))
     link = made(desk, rules=[{"name": "lang", "value": "zh", "project": other.id}])
@@ -423,6 +428,7 @@ def test_clicks_are_listed_page_by_page(desk):
     assert answer.status == 422
 
 
+@pytest.mark.quick
 def test_the_funnel_goes_from_click_to_completed(new_desk):
     desk = new_desk("Ana", permissions=("view", "reply"))
     desk.open_console("Ana")

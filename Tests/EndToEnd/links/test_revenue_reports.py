@@ -131,6 +131,7 @@ def shop(node):
     desk.close()
 
 
+@pytest.mark.quick
 def test_figures_survive_corrections_erasure_and_retention(shop):
     admin, cluster = shop.desk.admin, shop.desk.cluster
     shop.compare()

@@ -4,7 +4,10 @@ import functools
 import re
 from pathlib import Path
 
+import pytest
 from manual_pages import DOCS, ROOT, anchors, prose, relative_links
+
+pytestmark = pytest.mark.quick
 
 FOLDERS = [".ci", "Sources", "Tests", "chaos", "cluster", "docs"]
 SOURCE_SUFFIXES = {

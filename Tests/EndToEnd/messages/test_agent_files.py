@@ -90,6 +90,7 @@ def node(request, desk):
     return (leader if request.param == "leader" else follower(desk.cluster)).number
 
 
+@pytest.mark.quick
 def test_a_photo_arrives_from_every_node_and_is_seen_at_all(desk, node):
     user, session = begin(desk)
     whole = PNG + bytes(2000)
@@ -262,6 +263,7 @@ def test_a_caption_of_the_longest_characters_fits(desk):
     assert from_bot(desk, user) == [("photo", caption)]
 
 
+@pytest.mark.quick
 def test_under_one_key_a_file_is_sent_once(desk):
     user, session = begin(desk)
     key = {"Idempotency-Key": f"file-{user}"}

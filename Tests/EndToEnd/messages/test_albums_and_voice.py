@@ -74,6 +74,7 @@ def test_a_played_file_arrives_as_one_with_its_duration_and_quote(desk, kind, co
     assert (shown["messageKind"], shown["replyTo"]) == (kind, quoted["ordinal"])
 
 
+@pytest.mark.quick
 def test_an_album_arrives_as_one_group_with_its_caption_and_quote(new_desk, three_nodes):
     desk = new_desk("Ana", permissions=ALL, on=three_nodes)
     user, session, quoted = quotable(desk)

@@ -62,6 +62,7 @@ def deliveries(desk, session):
     return [delivery for _, delivery, _ in outbound(desk, session)]
 
 
+@pytest.mark.quick
 def test_an_answer_reaches_the_customer(desk):
     user, session = begin(desk)
     reply(desk, session, "Hello Kim 👋", follower(desk.cluster).number)
@@ -84,6 +85,7 @@ def fault(desk, effect, **fields):
         f"/standin/bots/{desk.bot}/faults", {"method": "sendMessage", "effect": effect, **fields})
 
 
+@pytest.mark.quick
 def test_what_telegram_asks_to_repeat_is_repeated_once(desk):
     user, session = begin(desk)
     fault(desk, "fail", code=429, description="Too Many Requests: retry after 1", retry_after=1)
@@ -161,6 +163,7 @@ def test_a_reply_that_fails_after_completion_marks_the_session_until_it_is_dismi
     assert session["id"] not in [each.get("session") for each in evidence]
 
 
+@pytest.mark.quick
 def test_an_answer_whose_fate_is_unknown_is_never_repeated_by_itself(desk):
     user, session = begin(desk)
     fault(desk, "drop_afterwards")
@@ -276,6 +279,7 @@ def test_what_has_no_connection_yet_when_the_leader_stops_is_for_the_next_one(ne
         assert outbound(desk, session, other)[0][1] in ("queued", "sending")
 
 
+@pytest.mark.quick
 def test_what_was_being_sent_when_the_leader_died_is_uncertain(desk):
     desk = Desk(desk.cluster, desk.standin, ["Ana"], permissions=ALL)
     _, others, session = held_by_the_leader(desk, 20_000)

@@ -61,6 +61,7 @@ def lookups(desk):
         re.MULTILINE)))
 
 
+@pytest.mark.quick
 def test_nothing_is_stored_before_the_approval(desk):
     account, group = business_account(desk, approve=False), client_group(desk, approve=False)
     text, name = new_marker(), new_marker()
@@ -84,6 +85,7 @@ def test_a_group_asks_with_its_first_message_once_the_setting_is_on(new_desk):
     assert group.listed()["status"] == "requested"
 
 
+@pytest.mark.quick
 def test_each_writer_of_a_business_chat_is_told_apart(desk):
     account, ada = business_account(desk), new_person(desk, "Ada Byron")
     desk.write(ada, "To the bot")
@@ -177,6 +179,7 @@ def test_strangers_cause_few_calls_and_delay_nothing(new_desk):
     assert send([f"other{number}" for number in range(30)]) == 1
 
 
+@pytest.mark.quick
 def test_each_writer_of_a_group_is_told_apart(desk):
     group, ada = client_group(desk), new_person(desk, "Ada Byron")
     group.join(ada)
@@ -220,6 +223,7 @@ def test_moderation_reads_a_clients_message(new_desk):
     assert not on_disk(desk.cluster, {"blocked": marker})
 
 
+@pytest.mark.quick
 def test_each_topic_is_a_customer(desk):
     group, ada = forum(desk), new_person(desk)
     topic = group.create_topic("Bills")

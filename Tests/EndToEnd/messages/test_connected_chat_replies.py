@@ -85,6 +85,7 @@ def calls(desk: Desk, method: str) -> list[Json]:
     return [call for call in desk.standin.calls(desk.bot) if call["method"] == method.lower()]
 
 
+@pytest.mark.quick
 def test_everything_goes_out_as_the_business_account(desk: Desk) -> None:
     account, person = business_account(desk, "Maria Lopez"), new_person(desk)
     # The same person also has a chat with the bot, which must stay empty.
@@ -151,6 +152,7 @@ def test_an_accounts_obstacles_are_explained_live_and_clear_again(desk: Desk) ->
     assert calls(desk, "readBusinessMessage") == []
 
 
+@pytest.mark.quick
 def test_replies_go_to_their_topic_with_the_agents_name(desk: Desk) -> None:
     group, person = forum(desk, signsReplies=True), new_person(desk)
     topic = group.create_topic("Billing")

@@ -2,6 +2,7 @@
 
 import json
 
+import pytest
 from desk import Desk, new_user
 from hurrying import hurry_until
 
@@ -30,6 +31,7 @@ def claim(desk, session, name="Ana"):
         f"/api/v1/sessions/{session['id']}/claim", {"version": session["version"]})
 
 
+@pytest.mark.quick
 def test_a_private_note_is_its_authors_alone_wherever_the_session_goes(new_desk, three_nodes):
     desk = new_desk("Ana", "Wei", on=three_nodes)
     _, session = begin(desk)
@@ -72,6 +74,7 @@ def test_an_authors_other_page_is_told_the_words_of_a_note_and_a_managers_is_not
         assert event["item"].get("text") == words
 
 
+@pytest.mark.quick
 def test_remarks_and_tags_are_seen_by_all_who_see_the_session(new_desk):
     desk = new_desk("Ana", "Mia", permissions=("view", "reply"))
     tell_desk(desk, tags=["vip", "refund"])
@@ -91,6 +94,7 @@ def test_remarks_and_tags_are_seen_by_all_who_see_the_session(new_desk):
     assert project["tags"] == ["vip", "refund"]
 
 
+@pytest.mark.quick
 def test_canned_replies_are_filled_in_for_customer_and_agent(new_desk):
     desk = new_desk("Ana")
     tell_desk(desk, cannedReplies=[

@@ -121,6 +121,7 @@ def test_formatting_that_can_not_be_is_named(desk, entity, said):
     assert refused.status == 422 and said in refused.json()["detail"]
 
 
+@pytest.mark.quick
 def test_a_message_is_changed_and_both_texts_stay_in_the_history(desk):
     user, session = begin(desk)
     ordinal = sent(desk, session, "old words")
@@ -133,6 +134,7 @@ def test_a_message_is_changed_and_both_texts_stay_in_the_history(desk):
     assert item(desk, session, ordinal)["text"] == "old words"
 
 
+@pytest.mark.quick
 def test_a_message_is_deleted_once(desk):
     user, session = begin(desk)
     ordinal = sent(desk, session, "a mistake")

@@ -41,6 +41,7 @@ def fetch(desk, session, item, name="Ana", node=1, size=None):
         "GET", f"/api/v1/sessions/{session}/messages/{item['ordinal']}/file{query}")
 
 
+@pytest.mark.quick
 def test_a_photo_comes_from_every_node_in_two_sizes(new_desk, three_nodes):
     desk = with_webhook(new_desk("Ana", on=three_nodes))
     whole = PNG + bytes(500)
@@ -76,6 +77,7 @@ def test_a_file_is_never_a_page_of_the_console(desk):
     assert desk.token.split(":")[1] not in str(headers)
 
 
+@pytest.mark.quick
 def test_only_who_sees_the_session_gets_its_files(desk):
     session, item = sends(desk, new_user(), kind="voice", bytes=b"OggS" + bytes(50))
     assert fetch(desk, session, item).headers["Content-Type"] == "audio/ogg"

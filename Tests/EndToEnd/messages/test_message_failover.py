@@ -29,6 +29,7 @@ def cluster(three):
     return three
 
 
+@pytest.mark.quick
 def test_a_broadcast_continues_and_repeats_nobody(cluster):
     desk = Desk(cluster, cluster.standin, ["Ana"])
     mailing = Mailing(desk, 70, fileId=store_picture(desk.admin, desk.id, "sale.png"))
@@ -79,6 +80,7 @@ def test_a_new_leader_sends_pictures_and_removes_the_commands(cluster):
     shop.wait_commands(user)
 
 
+@pytest.mark.quick
 def test_polling_loses_and_doubles_nothing(cluster):
     bot = Intake(cluster, cluster.standin)
     bot.admin.post(f"{bot.path}/polling", {})

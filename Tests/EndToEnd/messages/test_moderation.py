@@ -47,6 +47,7 @@ def texts(desk, session, who, node=1):
             if i["kind"] == "message" and i["from"] == who]
 
 
+@pytest.mark.quick("Moderation")
 def test_customers_texts_are_flagged_or_blocked_at_every_node(desk_on_three):
     desk, user = desk_on_three, new_user()
     desk.write(user, "see T.me/evil_BOT", node=2)
@@ -62,6 +63,7 @@ def test_customers_texts_are_flagged_or_blocked_at_every_node(desk_on_three):
     assert {i["moderation"]["version"] for i in history if "moderation" in i} == {desk.version}
 
 
+@pytest.mark.quick
 def test_an_agents_text_is_confirmed_or_not_sent(desk):
     user = new_user()
     desk.write(user, "Hello")

@@ -135,6 +135,7 @@ def test_a_query_may_have_text_that_is_not_percent_encoded(program):
     assert answer_on(connect(program, f"GET /healthz?{text} HTTP/1.1")).status == 400
 
 
+@pytest.mark.quick
 def test_every_way_to_send_arguments_reaches_telegram_and_the_history(program):
     user, send = program.customer(), f"{program.path}/sendMessage"
 
@@ -319,6 +320,7 @@ def test_a_notification_opens_no_conversation(program):
     assert program.session(user)["state"] == "completed"
 
 
+@pytest.mark.quick
 def test_request_agent_routes_the_chat_and_a_late_answer_is_refused(cluster, standin):
     program = Program(cluster, standin, duringHandover="refuse")
     admin, api, user = program.desk.admin, program.api(), program.customer()

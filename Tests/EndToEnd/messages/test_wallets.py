@@ -17,6 +17,7 @@ def moderation(desk):
     return f"/api/v1/projects/{desk.id}/moderation"
 
 
+@pytest.mark.quick
 def test_only_approved_addresses_reach_a_customer(new_desk):
     desk = new_desk("Ana", permissions=ALL)
     user, session = begin(desk)

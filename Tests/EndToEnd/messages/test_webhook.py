@@ -11,6 +11,8 @@ from driver.api import request
 from driver.seeding import SECRET
 from driver.waiting import wait_until
 
+pytestmark = pytest.mark.quick
+
 WATCHING = ("view", "reply", "transfer")
 
 

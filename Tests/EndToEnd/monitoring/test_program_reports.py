@@ -47,6 +47,7 @@ def bot_cells(rows):
     return [(row["botAlone"], row["botReachedPerson"]) for row in rows]
 
 
+@pytest.mark.quick
 def test_statistics_count_the_bots_conversations_apart(desk):
     path = f"/api/v1/projects/{desk.id}/numbers"
     numbers = desk.admin.get(path)

@@ -79,6 +79,7 @@ def test_things_are_listed_as_a_table_and_as_json(admin, desk):
     assert admin.json("link", "show", desk.links["ad"])["project"] == desk.id
 
 
+@pytest.mark.quick
 def test_things_are_made_and_changed(admin, desk, tmp_path):
     made = admin.json("agent", "create", f"wei-{desk.id}", "Wei")
     signed_in = Api(desk.cluster[2].url)
@@ -254,6 +255,7 @@ def test_an_api_token_serves_as_well_and_no_sign_in_stays(admin, desk, tmp_path)
     assert "[needs_scope]" in run("agent", "offline", "1", *words, code=EX_NOPERM)
 
 
+@pytest.mark.quick
 def test_a_configuration_goes_to_another_cluster_and_comes_twice_for_nothing(
         admin, desk, new_cluster, tmp_path):
     desk.admin.post(f"/api/v1/projects/{desk.id}/pools", {
@@ -306,6 +308,7 @@ def test_a_configuration_goes_to_another_cluster_and_comes_twice_for_nothing(
     assert "the document lacks" in other("import", file, code=EX_DATAERR)
 
 
+@pytest.mark.quick
 def test_a_backup_is_made_of_a_running_node_and_becomes_a_new_cluster(new_cluster, tmp_path):
     cluster = new_cluster(nodes=3)
     desk = Desk(cluster, None, ["Ana"], permissions=("view", "reply", "transfer"))

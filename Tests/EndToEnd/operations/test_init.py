@@ -32,6 +32,7 @@ def listeners(configuration):
     return [configuration[name]["listen"] for name in ("public", "peer", "operations")]
 
 
+@pytest.mark.quick
 def test_each_folder_is_complete_and_private(tmp_path):
     done = roundhouse("init", "--cluster", "support", "Desk.Example.com.", "10.0.0.2", "[FD00::3]",
                       cwd=tmp_path)

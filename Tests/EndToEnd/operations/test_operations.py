@@ -30,6 +30,7 @@ def fetch(node, path):
         return answer.headers, answer.read().decode()
 
 
+@pytest.mark.quick
 def test_health_and_readiness(three_nodes):
     for node in three_nodes.nodes:
         for path in ("/healthz", "/readyz"):
@@ -46,6 +47,7 @@ def test_status_tells_roles_and_indexes(three_nodes):
         assert status["applied"] <= status["commit"] <= status["last"]
 
 
+@pytest.mark.quick
 def test_the_status_command_shows_a_table(three_nodes):
     addresses = ",".join(node.operations for node in three_nodes.nodes)
     shown = roundhouse("status", "--operations", addresses)

@@ -118,6 +118,7 @@ def pool():
         yield executor
 
 
+@pytest.mark.quick("Programs")
 def test_every_kind_arrives_once_and_intact(nodes, standin):
     shop, user = Shop(nodes, standin), new_user()
     sent = [
@@ -322,6 +323,7 @@ def test_the_default_kinds_include_subscriptions_and_stopped_drafts(nodes, stand
         assert [update[kind] for update in shop.program.poll(timeout=10)] == [content]
 
 
+@pytest.mark.quick
 def test_a_persons_conversation_is_withheld_except_for_payments_and_presses(nodes, standin):
     shop, user = Shop(nodes, standin), new_user()
 

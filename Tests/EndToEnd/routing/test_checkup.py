@@ -69,6 +69,7 @@ def members(desk, **changes):
         for name in desk.browsers])
 
 
+@pytest.mark.quick
 def test_the_ten_checks_are_good_at_every_node(three):
     desk = Desk(three, three.standin, ["Ana", "Wei"], permissions=ALL, links=["poster"])
     desk.open_consoles()

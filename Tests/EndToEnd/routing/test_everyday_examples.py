@@ -10,6 +10,8 @@ from desk import new_user
 from driver.api import ApiError, request
 from driver.waiting import wait_until
 
+pytestmark = pytest.mark.quick
+
 ALL = ("view", "reply", "transfer", "manage")
 AGENT = ("reply", "transfer")
 NAMES = ("Ana", "Wei", "Lena")

@@ -61,6 +61,7 @@ def test_the_setting_is_merged_audited_exported_and_imported(node, desk, tmp_pat
     assert desk.admin.get(path)["botProgram"] == wanted
 
 
+@pytest.mark.quick
 def test_a_conversation_is_listed_apart_until_the_customer_asks_for_a_person(desk):
     desk.open_console("Ana")
     ana, user = desk.browser("Ana"), new_user()

@@ -107,6 +107,7 @@ def report(desk, node=1, **query):
         for step in found["steps"]}
 
 
+@pytest.mark.quick("Menus")
 def test_answers_reach_the_profile_and_the_agent_sees_the_path(desk):
     desk.open_console("Ana")
     menu = shop(desk)

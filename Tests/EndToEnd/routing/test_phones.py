@@ -61,6 +61,7 @@ def test_a_refusal_says_what_is_missing(phones, standin):
     assert "phoneUntil" not in ana.put(AVAILABILITY, {"seconds": 0})["agent"]
 
 
+@pytest.mark.quick
 def test_unopened_sessions_move_on_and_everything_explains_it(phones, standin):
     cluster, service = phones
     desk = Desk(cluster, standin, ["Ana", "Wei"], project={**ALLOWED, "phoneOpenSeconds": 8})

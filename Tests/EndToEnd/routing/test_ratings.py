@@ -50,6 +50,7 @@ def steps(api, session):
     return [item["rating"] for item in api.history(session["id"]) if item["kind"] == "rating"]
 
 
+@pytest.mark.quick("Ratings")
 def test_a_poor_rating_reaches_the_report_the_managers_and_a_webhook(node, standin):
     desk, receiver = make_desk(node, standin), Receiver()
     path = f"/api/v1/projects/{desk.id}"

@@ -92,6 +92,7 @@ def test_a_link_with_a_pool_leads_to_its_agents_alone(new_desk):
     assert desk.admin.get(f"/api/v1/projects/{desk.id}/pools")["items"] == []
 
 
+@pytest.mark.quick
 def test_why_a_session_waits_and_what_would_release_it(new_desk):
     desk = new_desk("Ana", "Wei", permissions=ALL, project={"hiddenGraceSeconds": 0})
     desk.open_console("Ana")
@@ -105,6 +106,7 @@ def test_why_a_session_waits_and_what_would_release_it(new_desk):
     wait_until("it is released", lambda: owner(desk, user) == "Ana")
 
 
+@pytest.mark.quick
 def test_hours_hold_what_a_mode_would_give(new_desk):
     desk = new_desk("Ana", permissions=ALL)
     desk.open_console("Ana")
@@ -140,6 +142,7 @@ def test_a_manager_takes_over_and_a_leaver_hands_over(new_desk):
     assert desk.admin.history(session["id"])[-1]["kind"] == "handedOver"
 
 
+@pytest.mark.quick
 def test_what_a_blocked_customer_writes_is_kept_and_nothing_is_opened(new_desk):
     desk = new_desk("Ana", permissions=ALL)
     desk.open_console("Ana")

@@ -2,6 +2,7 @@
 
 from datetime import UTC, datetime, timedelta
 
+import pytest
 from desk import Desk, new_user
 from held_levels import outcome, start_at
 
@@ -21,6 +22,7 @@ def own_session(desk, name):
     return user, desk.session_of(user, name=name)
 
 
+@pytest.mark.quick
 def test_a_snooze_frees_capacity_until_the_customer_writes(new_desk):
     desk = new_desk("Ana", project={"openLimit": 1})
     desk.open_console("Ana")
@@ -50,6 +52,7 @@ def test_a_snooze_frees_capacity_until_the_customer_writes(new_desk):
         {"until": snoozed["snoozedUntil"]}, {"wokenBy": "customer"}]
 
 
+@pytest.mark.quick
 def test_a_mention_needs_access_and_goes_when_read_or_erased(new_desk):
     desk = new_desk("Ana", "Wei")
     feed = desk.open_console("Ana")

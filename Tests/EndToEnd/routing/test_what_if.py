@@ -93,6 +93,7 @@ def test_rules_as_they_were_give_what_was_at_every_node(story):
         assert report["record"] == {"compared": 5, "different": 0}
 
 
+@pytest.mark.quick
 def test_another_mode_gives_what_it_would_have_chosen_at_every_node(story):
     desk, sessions = story
     for node in NODES:

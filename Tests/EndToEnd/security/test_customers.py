@@ -20,6 +20,7 @@ def data(desk, user, node=1):
     return api.get(f"/api/v1/projects/{desk.id}/customers/{user}", fresh=1)
 
 
+@pytest.mark.quick
 def test_a_customers_data_is_had_at_every_node_with_clicks_and_without_others(desk):
     user, other = new_user(), new_user()
     answer = request(desk.cluster[1].url, "GET", f"/{desk.links['poster']}?utm_source=mail", {

@@ -103,6 +103,7 @@ def test_a_message_that_moderation_hides_is_translated_only_once_revealed(node, 
         "languages": ["de"], "ordinals": ordinals[:1], "revealed": ordinals[1:]}).status == 422
 
 
+@pytest.mark.quick
 def test_a_token_without_manage_sees_only_the_hosts_of_urls(node, standin):
     shop = Shop(node, standin)
     url = f"{standin.url}/s3cret"

@@ -94,6 +94,7 @@ def words_in(node):
     return found
 
 
+@pytest.mark.quick
 def test_nothing_that_was_said_is_found_at_any_node_or_in_any_file(desk):
     user, other = new_user(), new_user()
     session = talk(desk, user)

@@ -43,6 +43,7 @@ def without_indexes(value):
     return [without_indexes(item) for item in value] if isinstance(value, list) else value
 
 
+@pytest.mark.quick
 def test_reads_give_the_same_answers_after_eviction_and_a_restart(new_cluster, standin):
     cluster = new_cluster(nodes=1, telegram=standin.url)
     [node] = cluster.nodes

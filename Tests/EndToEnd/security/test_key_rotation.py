@@ -159,6 +159,7 @@ def test_three_nodes_rotate_under_traffic(make_desk, standin):
     assert acts.count("rotatedKey") == 1
 
 
+@pytest.mark.quick
 def test_secrets_outlive_the_retired_keys_and_backups_need_the_new_key(
         make_desk, standin, tmp_path):
     desk = make_desk(1)

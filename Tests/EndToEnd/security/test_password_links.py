@@ -8,6 +8,7 @@ import re
 import time
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
 from driver.api import Api, Seen
 from driver.seeding import administrator
 from driver.waiting import wait_until
@@ -111,6 +112,7 @@ def test_a_follower_creates_the_administrator_of_its_bootstrap_setting(new_clust
     assert printed(cluster[3]) == []
 
 
+@pytest.mark.quick
 def test_an_invitation_works_once_and_a_new_one_replaces_it(three_nodes):
     cluster = three_nodes
     admin = administrator(cluster[1].url, cluster.admin_password)

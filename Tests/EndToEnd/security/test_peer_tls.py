@@ -117,6 +117,7 @@ def guarded(new_cluster):
     return cluster
 
 
+@pytest.mark.quick
 def test_a_cluster_over_tls_serves_and_fails_over(guarded, standin):
     desk = Desk(guarded, standin, ["Ana"], permissions=("view", "reply"))
     leader = guarded.wait_leader()

@@ -118,6 +118,7 @@ def test_the_qr_code_is_that_of_another_implementation(team, login):
     assert offer["qr"] in map(symbol, range(8))
 
 
+@pytest.mark.quick
 def test_enrolment_needs_the_password_and_a_code_within_one_step(team):
     ana, elsewhere = team.agent(), team.browser(2)
     elsewhere.sign_in(ana.login, PASSWORD)

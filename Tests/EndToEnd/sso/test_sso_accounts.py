@@ -12,6 +12,7 @@ def permissions(browser):
     return {permission for project in projects for permission in project["permissions"]}
 
 
+@pytest.mark.quick
 def test_an_email_address_links_nothing(company):
     ana = company.local("ana@acme.example")
     person = company.provider.add("ana", preferred_username=None)
@@ -31,6 +32,7 @@ def test_a_person_is_their_subject(company):
     assert refused(company.employee, successor) == "sso_login_taken"
 
 
+@pytest.mark.quick
 def test_an_owner_links_and_an_administrator_unlinks(company):
     ana, person = company.local(), company.provider.add()
     assert not ana.get(f"{API}/me")["sso"]["linked"]
@@ -126,6 +128,7 @@ def test_a_rule_matches_only_a_verified_email_address(own):
     assert permissions(own.employee(own.provider.add("ana"))) == {"reply"}
 
 
+@pytest.mark.quick
 def test_rules_take_back_only_what_they_gave(own):
     own.change(claim="realm_access.roles", rules=[
         own.rule, {**own.rule, "value": "leads", "permissions": ["view", "manage"]}])

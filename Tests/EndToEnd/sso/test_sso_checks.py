@@ -18,6 +18,7 @@ def assignees(company):
     return [(session["owner"] or {}).get("id") for session in sessions]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("mode", ["roundRobin", "onlineFirst"])
 def test_a_disabled_person_loses_everything_until_they_sign_in_again(own, mode):
     # Being signed out is then not enough to get no sessions.

@@ -24,6 +24,7 @@ def assert_refused(company, code, /, **changes):
     assert not [each for each in (*company.provider.issued, returned["state"]) if each in lines]
 
 
+@pytest.mark.quick("SSO")
 def test_a_round_trip_signs_in_and_returns_to_the_page(company):
     browser, person = company.browser(), company.person(name="Ana Díaz")
     started = browser.send("POST", START, {"returnTo": "#/admin/board?project=1"})
@@ -44,6 +45,7 @@ def test_each_attempt_has_its_own_state_nonce_and_challenge(company):
         "state", "nonce", "code_challenge"}
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("claims", [
     {"iss": "https://other.example"}, {"iss": None},
     {"aud": "other"}, {"aud": ["other"]}, {"aud": []}, {"aud": None},
@@ -83,6 +85,7 @@ SIGNATURES = {
 }
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("name", SIGNATURES)
 def test_a_wrong_algorithm_or_signature_is_refused(company, name):
     company.provider.faults.header = {"alg": name.split()[0]}
@@ -131,6 +134,7 @@ def test_the_code_of_another_attempt_is_refused(company):
         company, "sso_code_rejected", code=company.browser().begin(company.person())["code"])
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("accepts_replays", "code"), [
     (False, "sso_code_rejected"), (True, "sso_expired")])
 def test_a_replay_is_refused_even_after_a_sign_out(company, accepts_replays, code):

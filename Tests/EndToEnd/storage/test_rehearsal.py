@@ -81,6 +81,7 @@ def back_up(node, file):
     return file
 
 
+@pytest.mark.quick
 def test_a_rehearsal_calls_no_service_after_a_restart(new_cluster, outside, copy_of, tmp_path):
     production = new_cluster(nodes=1, telegram=outside.url,
                              changes={"hooks": {"allowPrivate": True}})

@@ -86,6 +86,7 @@ def full_conversation(desk, user):
     return session
 
 
+@pytest.mark.quick
 def test_a_session_is_deleted_everywhere_and_its_customer_starts_again(new_cluster, standin):
     cluster = new_cluster(nodes=3, telegram=standin.url, changes=SHORT_LOG)
     desk = Desk(cluster, standin, ["Ana"], permissions=ALL, links=["ad"], limits=NO_LIMITS)

@@ -69,6 +69,7 @@ def threads(node):
     return [path.read_text().strip() for path in tasks.glob("*/comm")]
 
 
+@pytest.mark.quick
 def test_a_node_that_was_away_through_a_compaction_comes_back_by_a_snapshot(desk):
     leader = desk.cluster.wait_leader()
     away = next(node for node in desk.cluster.nodes if node is not leader)

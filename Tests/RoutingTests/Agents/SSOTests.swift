@@ -104,7 +104,7 @@ import Wire
         #expect(signIn().isDone)
     }
 
-    @Test(arguments: UInt64(1)...12)
+    @Test(arguments: seeds(1...12))
     func `Random use keeps the state consistent, stored and replayable`(seed: UInt64) throws {
         var random = RandomWorld(seed: 2 * seed)
         (random.hasSSO, random.archives) = (true, seed.isMultiple(of: 3))

@@ -115,7 +115,8 @@ import Wire
         try team.world.checkRestart()
     }
 
-    @Test func `Managers list a limited number of people, whom the audit log does not name`() {
+    @Test(.tags(.slow))
+    func `Managers list a limited number of people, whom the audit log does not name`() {
         var team = Team()
         #expect(team.list(7, by: team.ana) == .refused(.forbidden))
         #expect(team.list(-7) == .refused(.invalid("telegramId")))

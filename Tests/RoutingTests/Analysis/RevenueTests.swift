@@ -160,7 +160,7 @@ import Wire
         return sums
     }
 
-    @Test(arguments: [UInt64](1...3))
+    @Test(arguments: seeds(1...3))
     func `Revenue follows corrections, and stays after retention and a rebuild`(seed: UInt64) throws
     {
         var shop = Shop(seed: seed)

@@ -7,7 +7,7 @@ import Testing
 
 /// The statistics in reports.db equal a full scan, whatever happens to the sessions and the files.
 @Suite struct StatisticsIndexTests {
-    @Test(arguments: UInt64(1)...8)
+    @Test(.tags(.slow), arguments: seeds(1...8))
     func `Random work and faults leave the aggregates equal to a scan`(seed: UInt64) throws {
         var random = RandomWorld(seed: seed)
         var dice = Dice(seed: seed)
@@ -69,7 +69,8 @@ import Testing
         }
     }
 
-    @Test func `More rows than one comparison covers, and a history of many pages`() throws {
+    @Test(.tags(.slow))
+    func `More rows than one comparison covers, and a history of many pages`() throws {
         var world = World.newest
         let ana = world.agent("ana")
         let project = world.project([ana])

@@ -11,12 +11,12 @@ import Wire
     /// Commands before the base, between base and stretch, and in the stretch.
     private static let steps = (warmUp: 40, before: 20, stretch: 100)
 
-    @Test(arguments: isLongRun ? 1...500 : worlds)
+    @Test(arguments: seeds(isLongRun ? 1...500 : worlds))
     func `Unchanged rules give the decisions that were made, in both passes`(seed: UInt64) throws {
         try expectSameDecisions(seed: seed, hasChats: false)
     }
 
-    @Test(arguments: [4, 8, 10, 12, 16, 20, 24] as [UInt64])
+    @Test(arguments: seeds([4, 8, 10, 12, 16, 20, 24]))
     func `They also do with Business chats and groups`(seed: UInt64) throws {
         try expectSameDecisions(seed: seed, hasChats: true)
     }

@@ -51,7 +51,7 @@ import Wire
         world.state = try world.rebuilt()
     }
 
-    @Test(arguments: [UInt64](1...40))
+    @Test(arguments: seeds(1...40))
     func `Counts differ by at most one among the same candidates, whoever leads`(seed: UInt64)
         throws
     {
@@ -68,7 +68,7 @@ import Wire
         }
     }
 
-    @Test(arguments: [UInt64](1...150))
+    @Test(arguments: seeds(1...150))
     func `Nobody is overtaken`(seed: UInt64) throws {
         let turns = try turns(seed: 900 + seed, steps: 80, isSteady: false)
         for (first, turn) in turns.enumerated() {

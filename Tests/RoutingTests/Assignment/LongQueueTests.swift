@@ -70,7 +70,8 @@ import Wire
         }
     }
 
-    @Test func `A long queue is given out within every limit, and nobody waits who need not`() {
+    @Test(.tags(.slow))
+    func `A long queue is given out within every limit, and nobody waits who need not`() {
         var filled = 0
         for seed in 1...300 as ClosedRange<UInt64> {
             var desk = Desk(seed: seed)

@@ -308,7 +308,7 @@ private struct Team {
         #expect(team.world.state.signIns.isEmpty && team.served(1) == team[0])
     }
 
-    @Test(arguments: [UInt64](1...(isLongRun ? 400 : 30)))
+    @Test(arguments: seeds(1...(isLongRun ? 400 : 30)))
     func `Invariants hold in random worlds, and rows rebuild the state`(seed: UInt64) throws {
         var random = RandomWorld(seed: 37_000 + 2 * seed, hasBots: seed % 7 == 0)
         random.archives = seed % 3 == 0

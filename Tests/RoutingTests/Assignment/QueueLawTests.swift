@@ -5,7 +5,7 @@ import Wire
 @testable import RoutingModel
 
 @Suite struct QueueLawTests {
-    @Test(arguments: [UInt64](1...300))
+    @Test(arguments: seeds(1...300))
     func `After due deadlines no session waits while it has a candidate`(seed: UInt64) {
         var random = RandomWorld(seed: seed)
         for _ in 0..<60 {
@@ -57,7 +57,7 @@ import Wire
         #expect(twin == world.state)
     }
 
-    @Test(arguments: [UInt64](1...60))
+    @Test(arguments: seeds(1...60))
     func `A state rebuilt from rows equals the one that wrote them, and goes on alike`(
         seed: UInt64
     ) throws {

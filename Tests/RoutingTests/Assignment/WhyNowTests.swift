@@ -233,7 +233,7 @@ import Wire
         }
     }
 
-    @Test(arguments: [UInt64](1...80))
+    @Test(arguments: seeds(1...80))
     func `In random worlds each change that is named releases the session that waits alone`(
         seed: UInt64
     ) {

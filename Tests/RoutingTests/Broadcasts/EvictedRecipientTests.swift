@@ -258,7 +258,7 @@ extension Mailing {
         }
     }
 
-    @Test(arguments: [UInt64](1...30))
+    @Test(arguments: seeds(1...30))
     func `Eviction changes no message and no report`(seed: UInt64) throws {
         var (plain, evicting, dice) = (Mailing(), Mailing(), Dice(seed: seed))
         plain.begin()

@@ -68,7 +68,7 @@ extension World {
         }
     }
 
-    @Test(arguments: 0..<UInt64(isLongRun ? 150 : 60))
+    @Test(arguments: seeds(0..<(isLongRun ? 150 : 60)))
     func `Eviction changes no outcome, row, event or list of a random world`(seed: UInt64) throws {
         var random = RandomWorld(seed: 700_000 + 2 * seed, hasBots: seed % 5 == 0)
         random.hasTranslation = seed % 5 == 2

@@ -285,7 +285,8 @@ import Wire
         }
     }
 
-    @Test func `Random traffic keeps the invariants, and a what-if replays it exactly`() throws {
+    @Test(.tags(.slow))
+    func `Random traffic keeps the invariants, and a what-if replays it exactly`() throws {
         var causes: Set<HandoverCause> = []
         for seed in 0..<16 as Range<UInt64> {
             var random = RandomWorld(seed: 35_000 + 2 * seed, hasBots: seed % 4 == 3)

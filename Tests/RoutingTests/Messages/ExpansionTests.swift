@@ -40,7 +40,8 @@ import Wire
         #expect(Text("{v}-{v}!").filled([Placeholder("v", value)]) == Text("a\(kept)-!"))
     }
 
-    @Test func `Splitting piece by piece gives the parts of the whole text`() {
+    @Test(.tags(.slow))
+    func `Splitting piece by piece gives the parts of the whole text`() {
         var dice = Dice(seed: 3)
         let words = ["a", " ", "\n", "word ", "钱", "e\u{301}", "👩\u{200d}", "🇩🇪", "\t"]
         var outcomes = Set<Bool>()

@@ -294,7 +294,7 @@ import Wire
         }
     }
 
-    @Test(arguments: [UInt64](1...8))
+    @Test(.tags(.slow), arguments: seeds(1...8))
     func `The state stays consistent, whatever is written in connected chats`(seed: UInt64) throws {
         var random = RandomWorld(seed: 52_000 + 2 * seed, hasBots: seed > 6)
         if seed == 1 { random.allowPhones() }

@@ -353,7 +353,7 @@ extension World {
         #expect(desk.world.state.erasedThrough(at: 2) == last)
     }
 
-    @Test(arguments: [UInt64](1...10))
+    @Test(arguments: seeds(1...10))
     func `Whenever customers are erased, the rows rebuild the state`(seed: UInt64) throws {
         var random = RandomWorld(seed: 60_000 + 2 * seed, hasBots: seed > 6)
         random.hasTranslation = seed % 4 == 1

@@ -6,7 +6,7 @@ import Wire
 
 /// An erasure can replace every user ID that the journal has.
 @Suite struct JournalCustomersTests {
-    @Test(arguments: 1...6 as ClosedRange<UInt64>)
+    @Test(arguments: seeds(1...6))
     func `A replay under aliases makes the same decisions`(seed: UInt64) throws {
         var random = RandomWorld(seed: 41_000 + seed, hasBots: seed > 3)
         for _ in 0..<60 { random.step() }

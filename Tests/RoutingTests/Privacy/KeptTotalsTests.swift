@@ -48,7 +48,7 @@ import Testing
         }
     }
 
-    @Test(arguments: [UInt64](1...6))
+    @Test(arguments: seeds(1...6))
     func `Reports read the same after retention, and after a rebuild`(seed: UInt64) throws {
         var random = RandomWorld(seed: seed * 2)
         let start = KeptTotals.quarter(of: random.world.time.milliseconds) * Self.quarter
@@ -137,7 +137,8 @@ import Testing
         try world.checkRestart()
     }
 
-    @Test func `A busy quarter is rounded, and its percentiles stay the same`() throws {
+    @Test(.tags(.slow))
+    func `A busy quarter is rounded, and its percentiles stay the same`() throws {
         var (world, ana, project) = team()
         for user in Int64(1)...2_600 {
             let id = world.write(project, user: user)

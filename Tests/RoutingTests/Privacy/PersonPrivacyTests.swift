@@ -321,7 +321,7 @@ import Wire
             ])
     }
 
-    @Test(arguments: [UInt64](1...4))
+    @Test(arguments: seeds(1...4))
     func `Whoever is blocked or erased, the rows rebuild the state`(seed: UInt64) throws {
         var random = RandomWorld(seed: 61_000 + 2 * seed, hasBots: seed > 2)
         random.commit(.raiseLevel(to: .newest))

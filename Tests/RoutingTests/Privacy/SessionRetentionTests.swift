@@ -148,7 +148,7 @@ import Wire
         #expect(outcome == .refused(.needsLevel(.third)))
     }
 
-    @Test(arguments: [UInt64](1...20))
+    @Test(arguments: seeds(1...20))
     func `Whenever sessions are deleted, the rows rebuild the state`(seed: UInt64) throws {
         var random = RandomWorld(seed: 70_000 + seed, hasBots: seed > 12)
         random.hasTranslation = seed % 6 == 2

@@ -405,7 +405,7 @@ import Wire
         #expect(team.findings() == nil)
     }
 
-    @Test(arguments: [UInt64](1...8))
+    @Test(arguments: seeds(1...8))
     func `Random changes of chats keep the invariants and survive a restart`(seed: UInt64) throws {
         var random = RandomWorld(seed: 52_000 + 2 * seed)
         random.serveConnectedChats()

@@ -187,7 +187,7 @@ import Wire
         #expect(team.contentRows == 0)
     }
 
-    @Test(arguments: [1, 4096])
+    @Test(.tags(.slow), arguments: [1, 4096])
     func `a flood of messages displaces only messages`(bytes: Int) throws {
         var team = Team([.assigned, .completed, HookEvents(of: .messageReceived)])
         team.world.show(team.ana)

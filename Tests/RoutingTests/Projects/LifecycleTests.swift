@@ -73,7 +73,7 @@ import Wire
                 == .refused(.invalid("the last administrator")))
     }
 
-    @Test(arguments: [UInt64](1...40))
+    @Test(.tags(.slow), arguments: seeds(1...40))
     func `Invariants hold under random traffic`(seed: UInt64) throws {
         var random = RandomWorld(seed: 80_000 + 2 * seed, hasBots: seed > 30)
         random.hasTranslation = seed % 8 == 1

@@ -226,7 +226,8 @@ import Wire
         try shop.check()
     }
 
-    @Test func `A full session refuses outcomes while it is open, and is not reopened`() throws {
+    @Test(.tags(.slow))
+    func `A full session refuses outcomes while it is open, and is not reopened`() throws {
         var shop = Shop()
         let session = shop.world.write(shop.project, user: 1)
         for number in 0..<OutcomeLimits.perSession { shop.record(id: Text("\(number)")) }

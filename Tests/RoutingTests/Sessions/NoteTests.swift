@@ -133,7 +133,7 @@ import Wire
             world.apply(.setDeskBook(ProjectID(9999), by: nil, book)) == .refused(.notFound))
     }
 
-    @Test(arguments: [UInt64](1...8))
+    @Test(arguments: seeds(1...8))
     func `A random world with notes, tags and texts equals its rows`(seed: UInt64) throws {
         var random = RandomWorld(seed: 500 + seed)
         for _ in 0..<60 {

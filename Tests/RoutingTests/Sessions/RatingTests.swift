@@ -420,7 +420,8 @@ import Wire
         }
     }
 
-    @Test func `random worlds reach comments, which their journals replay`() throws {
+    @Test(.tags(.slow))
+    func `random worlds reach comments, which their journals replay`() throws {
         var comments = 0
         for seed in stride(from: UInt64(4), to: 120, by: 6) {
             var random = RandomWorld(seed: seed, hasBots: seed > 90)

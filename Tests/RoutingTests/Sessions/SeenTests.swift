@@ -94,7 +94,7 @@ import Wire
         }
     }
 
-    @Test(arguments: [UInt64](1...30))
+    @Test(arguments: seeds(1...30))
     func `Rows agree with what is kept while time passes`(seed: UInt64) {
         var dice = Dice(seed: seed)
         var seen = SeenIntervals(lifetimeMilliseconds: 10, capacity: 50)
@@ -123,7 +123,7 @@ import Wire
         #expect(seen.intervals.map(\.first) == [5, 10])
     }
 
-    @Test(arguments: [UInt64](1...30))
+    @Test(arguments: seeds(1...30))
     func `Intervals and their rows agree with a plain set`(seed: UInt64) {
         var dice = Dice(seed: seed)
         var seen = SeenIntervals(lifetimeMilliseconds: 1 << 40, capacity: 1000)

@@ -68,7 +68,7 @@ import Wire
             }.joined() == hex)
     }
 
-    @Test(arguments: [UInt64](1...12))
+    @Test(arguments: seeds(1...12))
     func `Rows come back from their bytes, and from no part of them`(seed: UInt64) throws {
         var random = RandomWorld(seed: 700 + seed, hasBots: seed > 8)
         random.hasTranslation = seed == 4
@@ -133,7 +133,7 @@ import Wire
         }
     }
 
-    @Test(arguments: [UInt64](1...20))
+    @Test(arguments: seeds(1...20))
     func `Noise never traps a decoder`(seed: UInt64) {
         var dice = Dice(seed: seed)
         for command in Samples.commands {

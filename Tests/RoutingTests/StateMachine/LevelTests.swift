@@ -113,7 +113,7 @@ import Wire
                 == Connection.leaseMilliseconds)
     }
 
-    @Test(arguments: [UInt64](1...6))
+    @Test(arguments: seeds(1...6))
     func `A world raised in the middle goes on, and equals its rows`(seed: UInt64) throws {
         var random = RandomWorld(seed: 2 * seed + 1)
         for _ in 0..<60 { random.step() }

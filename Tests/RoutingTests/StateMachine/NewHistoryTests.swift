@@ -76,7 +76,7 @@ import Wire
         #expect(record("refund", "new", in: &restored) == lost[1])
     }
 
-    @Test(arguments: UInt64(0)..<10) func `Any state goes on from its rows`(seed: UInt64) throws {
+    @Test(arguments: seeds(0..<10)) func `Any state goes on from its rows`(seed: UInt64) throws {
         var random = RandomWorld(seed: 470_000 + seed, hasBots: seed % 4 == 0)
         random.hasMenus = seed % 4 == 2
         for _ in 0..<200 { random.step() }

@@ -15,9 +15,9 @@ import Wire
         seed < 10 * worldsPerBatch ? 200 : 50
     }
 
-    @Test(arguments: batches)
+    @Test(arguments: seeds(batches))
     func `The laws hold after each command of random worlds`(batch: UInt64) {
-        for seed in batch * Self.worldsPerBatch..<(batch + 1) * Self.worldsPerBatch {
+        for seed in seeds(batch * Self.worldsPerBatch..<(batch + 1) * Self.worldsPerBatch) {
             let (laws, index) = play(seed)
             #expect(laws.broken.isEmpty, "seed \(seed) at \(index)")
         }

@@ -24,7 +24,7 @@ import Wire
         world.state.trail.marks.filter { $0.actor == actor }.map(\.index)
     }
 
-    @Test(arguments: [FeatureLevel.second, .third])
+    @Test(.tags(.slow), arguments: [FeatureLevel.second, .third])
     func `Renames evict other accounts' audit lines only at level 2`(level: FeatureLevel) throws {
         var world = world(at: level)
         let ana = world.agent("ana")
@@ -53,7 +53,7 @@ import Wire
         #expect(add(30_001, by: 1, .throughToken).isEmpty && add(30_002, by: 2, .direct).isEmpty)
     }
 
-    @Test(arguments: [FeatureLevel.second, .third])
+    @Test(.tags(.slow), arguments: [FeatureLevel.second, .third])
     func `Clicks displace session events only at level 2`(level: FeatureLevel) throws {
         var world = world(at: level)
         let ana = world.agent("ana")

@@ -77,7 +77,7 @@ import Wire
 
     @Test(arguments: 0..<4 as Range<UInt64>)
     func `Random worlds stay consistent, and no timer is left in the future`(batch: UInt64) throws {
-        for seed in batch * 25..<batch * 25 + 25 {
+        for seed in seeds(batch * 25..<batch * 25 + 25) {
             var random = RandomWorld(seed: 70_000 + seed, hasBots: batch == 0)
             random.hasMenus = batch == 1 && random.isNewest
             random.commit(.raiseLevel(to: .newest))

@@ -49,7 +49,7 @@ import Testing
         }
     }
 
-    @Test(arguments: [0, 3, 150, 900, 2500] as [Int64])
+    @Test(.tags(.slow), arguments: [0, 3, 150, 900, 2500] as [Int64])
     func `A bot never calls more than 30 times in a second, however long a commit takes`(
         commit: Int64
     ) {

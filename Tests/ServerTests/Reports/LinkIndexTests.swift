@@ -9,7 +9,7 @@ import Wire
 
 /// Link reports from reports.db agree with a full scan, whatever happened to the rows.
 @Suite struct LinkIndexTests {
-    @Test(arguments: [1, 2, 3] as [UInt64])
+    @Test(.tags(.slow), arguments: [1, 2, 3] as [UInt64])
     func `Reports equal a full scan after random changes, restarts and a lost file`(
         seed: UInt64
     ) throws {
