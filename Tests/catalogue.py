@@ -10,8 +10,9 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import NamedTuple
 
+# A top-level type or extension, from its `@Suite` attribute if it has one.
 SWIFT_TYPE = re.compile(
-    r"^(?P<suite>@Suite\b.*\s)?(?:final )?(?:struct|class|enum|extension) (?P<name>\w+)",
+    r"^(?:@Suite\b[^{]*?)?(?:@?\w+ )*?\b(?:struct|class|actor|enum|extension) (?P<name>\w+)",
     re.MULTILINE)
 # From the attribute to the function: an optional display name, then the function's name.
 SWIFT_TEST = re.compile(
@@ -44,7 +45,7 @@ class Entry(NamedTuple):
 
 
 def swift_tests(root: Path) -> Iterator[Entry]:
-    """A Swift test is quick unless it or its suite has the tag `slow`."""
+    """A Swift test is quick unless it, or its suite in the same file, has the tag `slow`."""
     for path in sorted(root.glob("Tests/*Tests/**/*.swift")):
         text = path.read_text()
         types = list(SWIFT_TYPE.finditer(text))
@@ -53,28 +54,31 @@ def swift_tests(root: Path) -> Iterator[Entry]:
             above = [each for each in types if each.start() < test.start()]
             if above and test[0].startswith(" "):
                 names.insert(0, above[-1]["name"])
-                attributes += above[-1][0]
+                attributes += "".join(each[0] for each in types if each["name"] == names[0])
             yield Entry(
                 path.relative_to(root), "::".join(filter(None, names)),
                 is_quick=SLOW_TAG not in attributes, line=text.count("\n", 0, test.start()) + 1)
 
 
 def python_tests(root: Path) -> Iterator[Entry]:
-    """A Python test is quick if it or its file's `pytestmark` has the marker `quick`."""
+    """A Python test is quick if it, a case of it or its file's `pytestmark` has the marker `quick`."""
     for path in sorted(root.glob("Tests/*/**/test_*.py")):
         module = ast.parse(path.read_text(), path).body
         shared = [
-            marker for node in module
-            if isinstance(node, ast.Assign) and ast.unparse(node.targets[0]) == "pytestmark"
-            for marker in getattr(node.value, "elts", [node.value])]
+            node.value for node in module
+            if isinstance(node, ast.Assign) and ast.unparse(node.targets[0]) == "pytestmark"]
         for node in module:
             if isinstance(node, DEFINITIONS) and node.name.startswith(("test", "Test")):
-                quick = [
-                    marker for marker in [*shared, *node.decorator_list]
-                    if ast.unparse(getattr(marker, "func", marker)) == QUICK_MARKER]
+                parts = [part for each in shared + node.decorator_list for part in ast.walk(each)]
                 features = tuple(
-                    ast.literal_eval(name) for each in quick for name in getattr(each, "args", []))
-                yield Entry(path.relative_to(root), node.name, bool(quick), features=features)
+                    ast.literal_eval(name) for part in parts
+                    if isinstance(part, ast.Call) and _is_quick(part.func) for name in part.args)
+                is_quick = any(map(_is_quick, parts))
+                yield Entry(path.relative_to(root), node.name, is_quick, features=features)
+
+
+def _is_quick(node: ast.AST) -> bool:
+    return isinstance(node, ast.Attribute) and ast.unparse(node) == QUICK_MARKER
 
 
 def swift_filters(tests: Iterable[Entry]) -> list[str]:

@@ -36,8 +36,8 @@ def run(*command: str) -> int:
 
 def run_swift(tests: list[Entry], build: Path) -> bool:
     """Builds the targets of these tests and runs the tests; returns whether they passed."""
-    if build == builds.DEBUG and not all(test.is_quick for test in tests):
-        print("Some of these tests are slow without optimisation; consider adding OPTIMISED=1.",
+    if build == builds.DEBUG:
+        print("Without OPTIMISED=1, random tests try few seeds and long simulations are slow.",
               flush=True)
     if run(*builds.build_command(build, {test.suite for test in tests})):
         return False

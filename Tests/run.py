@@ -54,7 +54,7 @@ IS_LONG = os.environ.get("ROUNDHOUSE_LONG") == "1"
 SHARED, ALONE = (each if IS_LONG else f"{each} and not long" for each in ("not alone", "alone"))
 # Short seeded runs. Long runs belong to `make sim` and `make chaos`.
 SIMULATED_SEEDS, SIMULATED_SECONDS = 100 if IS_LONG else 30, 30
-QUICK_SEEDS, QUICK_SECONDS = 4, 2
+QUICK_SEEDS, QUICK_SECONDS = 6, 2
 CHAOS_SEED, CHAOS_MINUTES = 1, 1
 # What is fair on a busy machine; safety knows no such bound.
 CHAOS_RESUME_SECONDS = 45
@@ -306,7 +306,7 @@ def run_quick_tier(swift: list[catalogue.Entry], python: list[catalogue.Entry]) 
 def left_out(tests: list[catalogue.Entry]) -> str:
     """Counts functions, because the cases of a test are unknown until its file is imported."""
     count = sum(not test.is_quick for test in tests)
-    return f"{count} of {len(tests)} test functions were left out; `make test-all` runs the rest"
+    return f"{count} of {len(tests)} test functions were left out; for more, run `make test-all`"
 
 
 def main():

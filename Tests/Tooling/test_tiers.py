@@ -14,11 +14,16 @@ FILES = {
     "Sources/Routing/Features/Menus/Menu.swift": "",
     "Sources/Routing/Features/Features.swift": "",
     "Tests/RaftTests/Cases.swift": """\
-@Suite(.tags(.slow)) struct Seeded {
+@Suite(
+    .tags(.slow))
+struct Seeded {
     @Test func many() {}
 }
+extension Seeded {
+    @Test func more() {}
+}
 @Test func outside() {}
-@Suite struct Rules {
+private struct Rules {
     @Test(
         .tags(.slow), arguments: 1...9)
     func random(seed: Int) {}
@@ -34,6 +39,8 @@ def test_in_a_string(): pass
 def test_main_path(case): pass
 # @pytest.mark.quick
 def test_edge(): pass
+@pytest.mark.parametrize("case", [1, pytest.param(2, marks=pytest.mark.quick)])
+def test_one_case(case): pass
 ''',
     "Tests/Console/inbox/test_all.py": "pytestmark = pytest.mark.quick\ndef test_shift(): pass",
     "Tests/Console/engines/test_firefox.py": "def test_keys(): pass"}
@@ -54,8 +61,8 @@ def root(tmp_path):
 def test_tags_and_markers_decide_the_tier(root):
     tests = [*catalogue.swift_tests(root), *catalogue.python_tests(root)]
     assert [test.name for test in tests if test.is_quick] == [
-        "outside", "Rules::example", "test_shift", "test_main_path"]
-    assert re.match("4 of 8 .*make test-all", run.left_out(tests))
+        "outside", "Rules::example", "test_shift", "test_main_path", "test_one_case"]
+    assert re.match("5 of 10 .*make test-all", run.left_out(tests))
     assert quick_coverage.problems(root) == []
 
 
