@@ -61,7 +61,7 @@ def swift_tests(root: Path) -> Iterator[Entry]:
 
 
 def python_tests(root: Path) -> Iterator[Entry]:
-    """A Python test is quick if it, a case of it or its file's `pytestmark` has the marker `quick`."""
+    """A Python test is quick if it, one of its cases or its file has the marker `quick`."""
     for path in sorted(root.glob("Tests/*/**/test_*.py")):
         module = ast.parse(path.read_text(), path).body
         shared = [
