@@ -4,7 +4,7 @@ import Transport
 
 extension Stores {
     /// How long a query waits for the indexer.
-    private static let reportTimeout: Duration = .seconds(20)
+    package static let reportTimeout: Duration = .seconds(20)
 
     /// `StateWriter.flush` with a completion on the loop.
     package func awaitState(

@@ -22,7 +22,8 @@ struct StatisticsHandlers: Handlers {
         let query = try statisticsQuery(call, project)
         let coverage = CoverageQuery(.sessions, of: project, in: state, at: query.now)
         try call.hold(quotas.reports)
-        call.readReport(acceptsPartial: csv == nil) { store throws(StorageError) in
+        call.readReport(withTotals: true, acceptsPartial: csv == nil) {
+            store throws(StorageError) in
             let gaps = try coverage.gaps(of: [query.span, query.previous], in: store)
             return (try query.totals(in: store), gaps)
         } completion: { (found: (Numbers, [[ReportGap]]), isWhole) in
@@ -47,7 +48,8 @@ struct StatisticsHandlers: Handlers {
         let coverage = CoverageQuery(.sessions, of: project, in: state, at: query.now)
         let hasTarget = project.settings.replyTargetMilliseconds != nil
         let hasBot = state.hasBot(project.id)
-        call.readReport(acceptsPartial: csv == nil) { store throws(StorageError) in
+        call.readReport(withTotals: true, acceptsPartial: csv == nil) {
+            store throws(StorageError) in
             let periods = interval.periods(of: query.span, in: zone)
             let gaps = try coverage.gaps(of: periods, in: store)
             return (try query.series(periods, of: agent, in: store), gaps)

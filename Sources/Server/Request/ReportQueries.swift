@@ -7,25 +7,33 @@ import Storage
 extension APICall {
     /// Queries reports.db on a worker thread once it includes everything applied so far, and
     /// responds to failures. If the indexer fails or times out, the request gets 503, unless it
-    /// `acceptsPartial` results.
+    /// `acceptsPartial` results. A query that adds retention's totals must say `withTotals`.
     func readReport<Value: Sendable>(
-        acceptsPartial: Bool = false,
+        withTotals: Bool = false, acceptsPartial: Bool = false,
         _ body: @escaping @Sendable (ReportStore) throws(StorageError) -> Value,
         completion: @escaping (Value, _ isWhole: Bool) -> Void
     ) {
-        let store = stores.reports
+        typealias Reading = (value: Value, isReached: Bool, isWhole: Bool)
+        let (store, start) = (stores.reports, loop.now)
         func attempt(isLast: Bool) {
             stores.awaitReports(through: appliedIndex, on: loop) { index, isTimedOut in
-                offLoop(in: workers.reports) { () -> Result<(Value, Bool), StorageError> in
-                    Result { () throws(StorageError) -> (Value, Bool) in
-                        let isWhole = store.includes(index)
-                        return (try body(store), isWhole && store.includes(index))
+                offLoop(in: workers.reports) { () -> Result<Reading, StorageError> in
+                    Result { () throws(StorageError) -> Reading in
+                        let wasWhole = store.includes(index, withTotals: withTotals)
+                        return (
+                            try body(store), store.includes(index),
+                            wasWhole && store.includes(index, withTotals: withTotals)
+                        )
                     }
                 } completion: { result in
-                    let isLast = isLast || isTimedOut
+                    let isLate = isTimedOut || .nanoseconds(loop.now - start) > Stores.reportTimeout
+                    let isLast = isLast || isLate
                     switch result {
-                    case .success(let (value, isWhole)):
-                        if isWhole || isLast && acceptsPartial { return completion(value, isWhole) }
+                    case .success(let reading):
+                        if reading.isWhole { return completion(reading.value, true) }
+                        // The indexer works, and was in the middle of one of retention's steps.
+                        if reading.isReached, !isLate { return attempt(isLast: isLast) }
+                        if isLast, acceptsPartial { return completion(reading.value, false) }
                     case .failure(let error):
                         log.warning("report index error", ["reason": .text(error.description)])
                         stores.reportIndexer.poke()

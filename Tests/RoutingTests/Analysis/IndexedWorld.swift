@@ -66,10 +66,18 @@ final class IndexedWorld {
 
     func step() throws { _ = try store.step(changes, reader, rows: 7) }
 
+    /// Completes a round that began before `meanwhile` wrote, and so reads the newer rows.
+    func overtakeRound(_ meanwhile: () throws -> Void) throws {
+        let earlier = changes
+        changes = ChangedRows(after: index, limit: changeLimit)
+        try meanwhile()
+        while try store.step(earlier, reader, rows: 50) == nil {}
+    }
+
     func catchUp() throws {
         // The first round may have begun before the last write.
         for _ in 1...2 { while try store.step(changes, reader, rows: 50) == nil {} }
-        #expect(store.includes(index))
+        #expect(store.includes(index, withTotals: true))
     }
 
     /// Loses the changes that were not indexed, as a crash does.

@@ -53,7 +53,8 @@ struct LinkReportHandlers: Handlers {
         let revenueQuery = revenueQuery(query.scope, question, hasSpend: !spend.isEmpty, call)
         let index = "\(appliedIndex)"
         // CSV has no field that could mark a result as partial.
-        call.readReport(acceptsPartial: question.table == nil) { store throws(StorageError) in
+        call.readReport(withTotals: true, acceptsPartial: question.table == nil) {
+            store throws(StorageError) in
             var report = try ClickReport.read(
                 store, query, by: question.property, zone: question.zone, series: question.series,
                 ignoresCase: question.ignoresCase)

@@ -29,7 +29,8 @@ struct RatingHandlers: Handlers {
         let interval = try call.interval(over: span)
         let coverage = CoverageQuery(.sessions, of: managed, in: state, at: logTime)
         try call.hold(quotas.reports)
-        call.readReport(acceptsPartial: csv == nil) { store throws(StorageError) in
+        call.readReport(withTotals: true, acceptsPartial: csv == nil) {
+            store throws(StorageError) in
             let totals = try RatingTotals(of: id, in: interval.periods(of: span, in: zone), store)
             return (totals, try coverage.gaps(of: [span], in: store)[0])
         } completion: { (found: (RatingTotals, [ReportGap]), isWhole) in

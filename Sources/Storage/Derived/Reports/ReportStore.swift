@@ -9,10 +9,11 @@ public final class ReportStore: Sendable {
         file = DerivedFile(path: path, identity: identity, options: .reports)
     }
 
-    /// Whether the aggregates include every entry up to a log index.
-    public func includes(_ index: UInt64) -> Bool {
+    /// Whether the aggregates include every entry up to a log index. While retention runs, a
+    /// session can briefly count both itself and in the kept totals; `withTotals` excludes that.
+    public func includes(_ index: UInt64, withTotals: Bool = false) -> Bool {
         let isReached = try? file.use { (file) throws(StorageError) in
-            file.index.map { $0 >= max(index, file.totalsIndex) }
+            file.index.map { $0 >= max(index, withTotals ? file.totalsIndex : 0) }
         }
         return isReached ?? false
     }
