@@ -2184,6 +2184,57 @@ paths:
         '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/sessions/{id}/notes/{ordinal}:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - {$ref: '#/components/parameters/Ordinal'}
+    put:
+      operationId: changeNote
+      tags: [sessions]
+      summary: Edit a note
+      description: |
+        Replaces the text of a team note (`remarked`) or a private note (`noted`). Only the author can edit a note, and
+        an API token cannot edit a private one. Needs feature level 6.
+
+        The item keeps its place in the history and gains `noteChange`. The earlier text is not kept. The mentions stay
+        as they were, and nobody is notified. If a note of the same session is changed at the same moment, the request
+        can fail with 409 `version_conflict`; repeat it.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/About'}}}
+      responses: &noteChanged
+        '204':
+          description: The note was changed.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '500': {$ref: '#/components/responses/Storage'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+    delete:
+      operationId: deleteNote
+      tags: [sessions]
+      summary: Delete a note
+      description: >-
+        Removes a note's text and mentions. Its item stays in the history, and `noteChange` says who deleted it. The
+        author can delete a note, and a manager can delete any team note. An API token cannot delete a private note.
+        Changing a deleted note fails with 409 `wrong_state`. Needs feature level 6.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses: *noteChanged
+
   /api/v1/sessions/{id}/remarks:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -9704,6 +9755,16 @@ components:
           type: array
           items: {type: string, pattern: '^[0-9]+$'}
           description: In `messagesDeleted`, the `number` of each deleted message. Empty after an erasure.
+        noteChange:
+          type: object
+          description: >-
+            In `noted` and `remarked`, the note's last edit or its deletion. The `text` of a deleted note is empty or
+            absent.
+          required: [action, agent, at]
+          properties:
+            action: {type: string, enum: [edited, deleted]}
+            agent: {$ref: '#/components/schemas/Named'}
+            at: {$ref: '#/components/schemas/Time'}
         bot:
           type: object
           description: >-

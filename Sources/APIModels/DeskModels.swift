@@ -28,6 +28,18 @@ extension API {
         }
     }
 
+    /// The last edit of a note, or its deletion.
+    struct NoteChangeView: Encodable {
+        var action: String
+        var agent: Named
+        var at: String
+
+        init(_ change: NoteChange, by agent: Named) {
+            action = change.isDeletion ? "deleted" : "edited"
+            (self.agent, at) = (agent, change.at.text)
+        }
+    }
+
     /// `POST .../tags`.
     package struct TagsBody: Decodable {
         /// A project's tags, and those of the session that the project no longer has.

@@ -509,6 +509,7 @@ package enum API {
         var staff: StaffDetails?
         /// Telegram's numbers of the messages that were deleted in a Business chat.
         var numbers: [String]?
+        var noteChange: NoteChangeView?
         package var decision: Decision?
 
         package func writeFields(to json: inout JSONWriter) {
@@ -566,6 +567,7 @@ package enum API {
             json.field("author", encoding: author)
             json.field("staff", encoding: staff)
             json.field("numbers", texts: numbers)
+            json.field("noteChange", encoding: noteChange)
             json.field("decision", object: decision)
         }
     }

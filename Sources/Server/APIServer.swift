@@ -74,6 +74,7 @@ package final class APIServer: NodeDelegate {
                 incarnation: services.incarnation),
             DeskHandlers(context: context, moderation: moderation),
             MentionHandlers(context: context),
+            NoteChangeHandlers(context: context),
             SearchHandlers(context: context),
             LiveHandlers(context: context, live: services.live),
             account, signIns, agents, projects, intake, segments, links, profiles, monitoring,

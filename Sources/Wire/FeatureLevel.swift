@@ -21,8 +21,10 @@ public struct FeatureLevel: RawRepresentable, Hashable, Comparable, Sendable {
     public static let fourth = FeatureLevel(4)
     /// The format of release 0.4.0.
     public static let fifth = FeatureLevel(5)
+    /// The format of release 0.5.0.
+    public static let sixth = FeatureLevel(6)
     /// The highest level that this release applies.
-    public static let newest = FeatureLevel.fifth
+    public static let newest = FeatureLevel.sixth
 
     /// The level after this one.
     public var next: FeatureLevel { FeatureLevel(rawValue + 1) }

@@ -572,7 +572,7 @@ final class Workload {
             .setTags(session.id, by: owner, add: ["vip"], remove: []),
             file(in: session.id, by: owner),
         ])
-        try submit(command)
+        try submit(command) { [self] _ in try? changeNote(in: session.id) }
     }
 
     /// A node tells its public URL, or a webhook is pointed at one.

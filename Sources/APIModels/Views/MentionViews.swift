@@ -20,7 +20,7 @@ extension RoutingState {
     /// A mention with the history item that it refers to; nil for another kind of item.
     package func view(_ mention: Mention, of item: HistoryItem) -> API.Mention? {
         let (agent, text, rating): (AgentID, Text, API.RatingDetails?)
-        if case .remarked(let author, let note, _) = item.what {
+        if case .remarked(let author, let note, _, _) = item.what {
             (agent, text, rating) = (author, note, nil)
         } else if case .rating(let poor) = item.what {
             (agent, text, rating) = (poor.agent, "", API.RatingDetails(poor))

@@ -249,8 +249,11 @@ extension RoutingState {
         case .completed(let agent): (view.kind, view.agent) = ("completed", named(agent))
         case .reopened(let agent): (view.kind, view.agent) = ("reopened", named(agent))
         // The text is added for its author, where it is read.
-        case .noted(let agent): (view.kind, view.agent) = ("noted", named(agent))
-        case .remarked(let agent, let text, let mentions):
+        case .noted(let agent, let change):
+            (view.kind, view.agent) = ("noted", named(agent))
+            view.noteChange = change.map { API.NoteChangeView($0, by: named($0.agent)) }
+        case .remarked(let agent, let text, let mentions, let change):
+            view.noteChange = change.map { API.NoteChangeView($0, by: named($0.agent)) }
             (view.kind, view.agent, view.text) = ("remarked", named(agent), text.string)
             view.mentions = mentions.isEmpty ? nil : mentions.map { named($0) }
         case .snoozed(let agent, let until):

@@ -152,8 +152,10 @@ final class ChangeFeed {
                 }
             case .historyAdded(let id, let ordinal):
                 let key = ChangeStream.ItemKey(session: id, ordinal: ordinal)
-                let note = notes[Int64(clamping: index.rawValue)]
-                add(.item(key, row: rows[key] ?? [], note: note), of: id, at: index)
+                let row = rows[key] ?? []
+                // An edited note keeps its first index. A row that does not decode is not sent.
+                let written = notes.isEmpty ? nil : try? HistoryItem(value: row).index
+                add(.item(key, row: row, note: written.flatMap { notes[$0] }), of: id, at: index)
             case .outboxChanged(let id):
                 guard let message = state.outbox(id), message.isInHistory else { continue }
                 let key = ChangeStream.ItemKey(session: message.session, ordinal: message.ordinal)

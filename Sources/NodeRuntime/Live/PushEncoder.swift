@@ -114,7 +114,7 @@ final class PushEncoder {
             let queued = source.outbox.flatMap { state.outbox($0) }?.historyItem
             guard let item = queued ?? (try? HistoryItem(value: source.row)) else { return nil }
             var view = state.view(item, ordinal: key.ordinal)
-            if case .noted(let author) = item.what, author == reader, let note = source.note {
+            if case .noted(let author, _) = item.what, author == reader, let note = source.note {
                 view.text = try? PrivateNote(author: author, index: item.index, value: note)
                     .text.string
             }

@@ -26,14 +26,16 @@ extension HistoryItem {
         try reader.expectEnd()
     }
 
-    /// Whether the history row in a range of bytes is a bot's message, without decoding the rest.
-    public static func isBotMessage(_ bytes: [UInt8], in range: Range<Int>) -> Bool {
+    /// Whether the history row in a range of bytes can have a new text when it replaces another:
+    /// a bot's message or a changed team note. The rest of the row is not decoded.
+    public static func isEditedInPlace(_ bytes: [UInt8], in range: Range<Int>) -> Bool {
         var reader = ByteReader(bytes, range: range)
         do {
             try reader.skipNumbers(2)  // The index and the time.
-            // A bot's message has no decision.
+            // Neither kind has a decision.
             guard try reader.u8() == 0 else { return false }
-            return try reader.u8() == HistoryTag.bot.rawValue
+            let tag = try reader.u8()
+            return tag == HistoryTag.bot.rawValue || tag == HistoryTag.changedTeamNote.rawValue
         } catch {
             // The scrub reports a row that cannot be decoded.
             return false
@@ -96,6 +98,8 @@ private enum HistoryTag: UInt8 {
     case editWithOriginal = 149
     case staff = 175
     case messagesDeleted = 176
+    case changedPrivateNote = 177
+    case changedTeamNote = 178
 }
 
 extension ByteWriter {
@@ -176,10 +180,13 @@ extension HistoryItem.What: Coded {
         case .reopened(let agent): writer.put(.reopened, agent)
         case .blocked(let isBlocked): writer.put(.blocked, isBlocked)
         case .unreachable(let why): writer.put(.unreachable, why)
-        case .noted(let agent): writer.put(.noted, agent)
-        case .remarked(let agent, let text, let mentions) where !mentions.isEmpty:
+        case .noted(let agent, let change?): writer.put(.changedPrivateNote, agent, change)
+        case .noted(let agent, nil): writer.put(.noted, agent)
+        case .remarked(let agent, let text, let mentions, let change?):
+            writer.put(.changedTeamNote, agent, text, mentions, change)
+        case .remarked(let agent, let text, let mentions, nil) where !mentions.isEmpty:
             writer.put(.remarkedWithMentions, agent, text, mentions)
-        case .remarked(let agent, let text, _): writer.put(.remarked, agent, text)
+        case .remarked(let agent, let text, _, nil): writer.put(.remarked, agent, text)
         case .snoozed(let agent, let until): writer.put(.snoozed, agent, until)
         case .woke(let waker): writer.put(.woke, waker)
         case .handover(let handover): writer.put(.handover, handover)
@@ -295,6 +302,11 @@ extension HistoryItem.What: Coded {
         case .remarked: self = .remarked(by: try r.take(), text: try r.take())
         case .remarkedWithMentions:
             self = .remarked(by: try r.take(), text: try r.take(), mentions: try r.take())
+        case .changedPrivateNote: self = .noted(by: try r.take(), change: try NoteChange(from: &r))
+        case .changedTeamNote:
+            self = .remarked(
+                by: try r.take(), text: try r.take(), mentions: try r.take(),
+                change: try NoteChange(from: &r))
         case .snoozed: self = .snoozed(by: try r.take(), until: try r.take())
         case .woke: self = .woke(try r.take())
         case .handover: self = .handover(try r.take())

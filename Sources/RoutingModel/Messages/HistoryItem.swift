@@ -56,9 +56,9 @@ public struct HistoryItem: Hashable, Sendable {
         /// can change that, it ends a waiting session.
         case unreachable(Unreachable)
         /// An agent wrote a private note; its text is in a row of its own, for its author alone.
-        case noted(by: AgentID)
+        case noted(by: AgentID, change: NoteChange? = nil)
         /// An agent wrote a remark for all who see the session.
-        case remarked(by: AgentID, text: Text, mentions: [AgentID] = [])
+        case remarked(by: AgentID, text: Text, mentions: [AgentID] = [], change: NoteChange? = nil)
         /// An agent snoozed the session, or changed the time of its snooze.
         case snoozed(by: AgentID, until: LogTime)
         /// The snooze ended. A transfer or completion ends a snooze without this item.

@@ -184,7 +184,7 @@ extension Session {
         session.last?.messageID = 0
         session.last?.isForwarded = false
         (session.topic, session.lastKey, session.withheldThrough) = (0, nil, 0)
-        (session.translatedThrough, session.replyLanguage) = (0, nil)
+        (session.translatedThrough, session.replyLanguage, session.noteChangedIndex) = (0, nil, 0)
         session.deletedMessages = DeletedMessages()
         (session.recentBotMessages, session.hasMessageUnseenByProgram) = (.init(), false)
         session.menuProgress = menuProgress?.forJournal

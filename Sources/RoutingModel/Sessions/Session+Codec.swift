@@ -111,6 +111,7 @@ extension Session {
         static let chosenLanguage = Extras(rawValue: 1 << 22)
         static let staleContactButton = Extras(rawValue: 1 << 30)
         static let connectedChat = Extras(rawValue: 1 << 31)
+        static let noteChanged = Extras(rawValue: 1 << 32)
     }
 
     private var extras: Extras {
@@ -147,6 +148,7 @@ extension Session {
         if case .some = undelivered { extras.insert(.undelivered) }
         if writtenIndex != 0 { extras.insert(.writtenIndex) }
         if reportedClickAt != nil { extras.insert(.reportedClickAt) }
+        if noteChangedIndex != 0 { extras.insert(.noteChanged) }
         return extras
     }
 
@@ -179,6 +181,7 @@ extension Session {
         if !recentBotMessages.isEmpty { writer.put(recentBotMessages) }
         if !chosenLanguage.isEmpty { writer.text(chosenLanguage) }
         if chatKind != .bot { encodeConnectedChat(into: &writer) }
+        if noteChangedIndex != 0 { writer.put(noteChangedIndex) }
     }
 
     private func encodeConnectedChat(into writer: inout ByteWriter) {
@@ -228,6 +231,7 @@ extension Session {
         if found.contains(.recentBotMessages) { recentBotMessages = try reader.take() }
         if found.contains(.chosenLanguage) { chosenLanguage = try reader.text() }
         if found.contains(.connectedChat) { try takeConnectedChat(from: &reader) }
+        if found.contains(.noteChanged) { noteChangedIndex = try reader.zigzag() }
         isBotOnly = found.contains(.botOnly)
         isImported = found.contains(.imported)
         isSilentSinceHandover = found.contains(.silentSinceHandover)

@@ -168,6 +168,8 @@ public struct Session: Hashable, Sendable {
     /// Telegram's number of the customer's last message that was meant for a person; 0 if none was.
     /// The bot gets no edit of this or an earlier message. For -1, see `withholdAllEdits`.
     package var withheldThrough: Int64 = 0
+    /// The log index at which one of its notes was last edited or deleted; 0 if none was.
+    package var noteChangedIndex: Int64 = 0
     /// The checksums of the program's refused calls since the handover or the last purchase.
     package var refusedCalls: [UInt32] = []
     /// The messages that the program has deleted (level 5).

@@ -52,20 +52,20 @@ struct RowWriter: Sendable {
         } else {
             try put(group, of: first.table, in: packs, report)
             if first.table == .history, !replaced.rows.isEmpty {
-                try moveEditedBotMessages(among: group, in: packs)
+                try moveEditedItems(among: group, in: packs)
             }
         }
         for old in replaced.rows { report(first.table, old.major, old.minor, old.crc, nil) }
         return group.count
     }
 
-    /// A bot's edit replaces its item. The search indexer reads only rows that have newly arrived,
-    /// so the row must arrive again.
-    private func moveEditedBotMessages(
+    /// An edit of a bot's message or of a note replaces its item. The search indexer reads only
+    /// rows that have newly arrived, so the row must arrive again.
+    private func moveEditedItems(
         among rows: ArraySlice<Row>, in packs: [PackedRows]
     ) throws(StorageError) {
         for (pack, change) in rows
-        where HistoryItem.isBotMessage(packs[pack].bytes, in: change.value!)
+        where HistoryItem.isEditedInPlace(packs[pack].bytes, in: change.value!)
             && replaced.rows.contains(where: {
                 ($0.major, $0.minor) == (change.major, change.minor)
             })

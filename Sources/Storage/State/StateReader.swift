@@ -107,7 +107,7 @@ public final class StateReader: Sendable {
 
     /// The rows that came after one into a table with a minor key, in order of arrival: each with
     /// its place in that order, and what `keep` makes of it. A row keeps its place when it is
-    /// replaced, unless it is a bot's message.
+    /// replaced, unless `HistoryItem.isEditedInPlace`.
     func arrivals<Kept: Sendable>(
         _ table: RowTable, after place: Int64, limit: Int, keep: (StateRow) -> Kept?
     ) throws(StorageError) -> [(place: Int64, kept: Kept?)] {

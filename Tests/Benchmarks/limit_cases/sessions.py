@@ -231,6 +231,16 @@ def add_note(world: World, op: Operation) -> None:
     op.over("4,097 bytes", session, body={"text": "a" * 4097})
 
 
+@case("changeNote", "deleteNote")
+def change_note(world: World, op: Operation) -> None:
+    session, longest = world.own_session()["id"], {"text": "a" + ESCAPED * 4095}
+    world.call("POST", f"/sessions/{session}/remarks", longest)
+    ordinal = world.admin.history(session)[-1]["ordinal"]
+    op.worst("4,096 bytes", session, ordinal, body=longest if op.name == "changeNote" else None)
+    if op.name == "changeNote":
+        op.over("4,097 bytes", session, ordinal, body={"text": "a" * 4097})
+
+
 @case("listViewers")
 def list_viewers(world: World, op: Operation) -> None:
     op.worst("1,000 members", world.waiting_session()["id"])

@@ -68,7 +68,7 @@ import Wire
         var chat = Dialogue()
         chat.bot(.sent, "…")
         let rows = chat.shop.world.history(chat.id).map { [9] + $0.encoded() }
-        #expect(rows.map { HistoryItem.isBotMessage($0, in: 1..<$0.count) } == [false, true])
+        #expect(rows.map { HistoryItem.isEditedInPlace($0, in: 1..<$0.count) } == [false, true])
     }
 
     @Test func `Level 4 keeps every edit`() {

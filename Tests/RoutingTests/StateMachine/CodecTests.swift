@@ -162,7 +162,7 @@ extension Session {
         (session.writtenIndex, session.undelivered, session.refusedCalls) = (0, nil, [])
         (session.broadcastBox, session.hasStaleContactButton) = (.none, false)
         (session.menuProgress, session.ratingBox) = (nil, .none)
-        (session.chosenLanguage, session.isImported) = ("", false)
+        (session.chosenLanguage, session.isImported, session.noteChangedIndex) = ("", false, 0)
         session.deletedMessages = DeletedMessages()
         session.recentBotMessages = RecentBotMessages()
         session.forgetHandover()

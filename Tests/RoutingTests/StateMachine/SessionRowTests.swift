@@ -59,7 +59,7 @@ import Wire
         session.replyLanguage = ReplyLanguage()
         session.replyLanguage?.chosen = "es"
         (session.chosenLanguage, session.isImported) = ("fr", true)
-        session.writtenIndex = 32
+        (session.writtenIndex, session.noteChangedIndex) = (32, 43)
         session.deletedMessages.noteMessage(38)
         _ = session.deletedMessages.insert(37)
         (session.refusedCalls, session.hasStaleContactButton) = ([33], true)

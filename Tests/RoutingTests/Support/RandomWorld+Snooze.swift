@@ -12,6 +12,7 @@ extension RandomWorld {
             return .mentions(
                 .mention(session, by: agent, text: "look", colleagues: [dice.pick(agents)]))
         case 3:
+            if let change = changeOfNote(in: session) { return change }
             let index = world.state.unreadMentions(of: agent).first?.index ?? 1
             return .mentions(.markRead(agent, index: index))
         case 4, 5:

@@ -105,6 +105,9 @@ import Wire
             replyTarget: API.TargetResult(since: "z", met: true),
             author: API.Author(Author(id: 7, name: "Ada")),
             staff: API.StaffDetails(role: "owner", isAnswer: true), numbers: ["3"],
+            noteChange: API.NoteChangeView(
+                NoteChange(by: AgentID(1), index: 2, at: .init(milliseconds: 3), isDeletion: true),
+                by: Self.named),
             decision: Self.decision)
         check(
             item,

@@ -43,6 +43,7 @@ public struct FamilyCommand: Hashable, Sendable {
         LegacyReply.self,
         LifecycleCommand.self,
         MentionCommand.self,
+        NoteCommand.self,
         ParkingCommand.self,
         PhoneCommand.self,
         PreferenceCommand.self,

@@ -15,6 +15,8 @@ public enum CustomerTrace: Hashable, Sendable {
     case sparedTracking(ClickKey, at: LogTime)
     /// The command deletes an agent's personal data, which earlier entries still hold.
     case removedAgentData
+    /// The command replaces or deletes a note's text, which an earlier entry still holds.
+    case removedNote
     /// The command does not name its session.
     case unknown
 }
@@ -60,7 +62,7 @@ extension RoutingState {
         // An expired click needs no second compaction, unless its period was extended since.
         case .forgottenClick(let link, let at): hasExpired(clickOn: link, at: at, now: time)
         case .sparedTracking(let key, let at): sparesTracking(of: key, clickedAt: at, at: time)
-        case .removedAgentData, .unknown: false
+        case .removedAgentData, .removedNote, .unknown: false
         }
     }
 

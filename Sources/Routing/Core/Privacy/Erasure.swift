@@ -233,7 +233,7 @@ extension RoutingState {
             items.allSatisfy({ $0 == $0.withoutWords })
         else { return .refused(.invalid("items")) }
         for (number, item) in items.enumerated() {
-            if case .noted(let author) = item.what {
+            if case .noted(let author, _) = item.what {
                 draft.applied.write(.note, author.rawValue, item.index, as: nil)
             }
             forgetClick(of: item)

@@ -20,7 +20,7 @@ public struct HistoryPurge: Hashable, Sendable {
         self.session = session
         self.from = from
         for item in items {
-            if case .noted(let author) = item.what {
+            if case .noted(let author, _) = item.what {
                 notes.append(Note(author: author, index: item.index))
             }
             if case .revised(_, let ordinal, _) = item.what { revisions.append(ordinal) }

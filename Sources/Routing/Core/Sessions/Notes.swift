@@ -74,6 +74,45 @@ extension RoutingState {
         return .done(id: now.index)
     }
 
+    /// Overwrites a note with a new text, or with none to delete it.
+    mutating func changeNote(_ note: NoteReference, by agent: AgentID, to text: Text?) -> Outcome {
+        guard canSee(agent, note.session), var session = sessions[note.session],
+            note.ordinal >= 0, note.ordinal < session.historyCount
+        else { return .refused(.notFound) }
+        let mayRemove = !note.isPrivate && isManager(agent, of: session.project)
+        guard agent == note.author || (text == nil && mayRemove) else {
+            return .refused(.forbidden)
+        }
+        guard !isForgotten(session), !note.isDeleted else { return .refused(.wrongState) }
+        if let text, !isWritable(text) { return .refused(.invalid("text")) }
+        // An edit must not bring back a note that was deleted after it was read.
+        guard text == nil || session.noteChangedIndex <= note.readAt else {
+            return .refused(.versionConflict(owner: session.owner, version: session.version))
+        }
+        let change = NoteChange(by: agent, index: now.index, at: now.time, isDeletion: text == nil)
+        let what: HistoryItem.What
+        if note.isPrivate {
+            let row = text.map {
+                PrivateNote(
+                    author: agent, index: note.index, session: note.session, at: note.at, text: $0)
+            }
+            draft.applied.write(.note, agent.rawValue, note.index, as: row?.encoded())
+            what = .noted(by: agent, change: change)
+        } else if let text {
+            what = .remarked(by: note.author, text: text, mentions: note.mentions, change: change)
+        } else {
+            for colleague in note.mentions {
+                removeMentions(of: colleague) { $0.index == note.index }
+            }
+            what = .remarked(by: note.author, text: "", change: change)
+        }
+        let item = HistoryItem(index: note.index, at: note.at, what: what)
+        write(item, session.id, ordinal: note.ordinal)
+        session.noteChangedIndex = now.index
+        store(session)
+        return .done(id: note.index)
+    }
+
     /// Sets and removes tags. Those to set must be in the project's book; who may answer in the
     /// project or manages it tags what they see.
     mutating func setTags(

@@ -106,7 +106,7 @@ struct DeskHandlers: Handlers {
 extension StateReader {
     /// The private note that a history item tells of, if the reading agent wrote it.
     func note(of item: HistoryItem, for agent: AgentID?) throws(StorageError) -> PrivateNote? {
-        guard let agent, case .noted(by: agent) = item.what else { return nil }
+        guard let agent, case .noted(by: agent, change: _) = item.what else { return nil }
         let row = try row(.note, major: agent.rawValue, minor: item.index)
         return row.flatMap { try? PrivateNote(author: agent, index: item.index, value: $0) }
     }

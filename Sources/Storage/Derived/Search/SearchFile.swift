@@ -167,13 +167,28 @@ struct SearchFile: DerivedConnection {
                 [session, Int64(limit - ids.count)]
             ) { ids.append($0.integer(0)) }
         }
+        try remove(texts: ids)
+        return ids.count
+    }
+
+    /// Deletes the earlier texts of a history item that was overwritten.
+    mutating func removeTexts(
+        at ordinal: Int64, in session: Int64, except current: Int64?
+    ) throws(StorageError) {
+        var ids: [Int64] = []
+        try sql.run("SELECT id FROM items WHERE session = ? AND ordinal = ?", [session, ordinal]) {
+            ids.append($0.integer(0))
+        }
+        try remove(texts: ids.filter { $0 != current })
+    }
+
+    private mutating func remove(texts ids: [Int64]) throws(StorageError) {
         try transact { (file) throws(StorageError) in
             for id in ids {
                 try file.sql.run("DELETE FROM items WHERE id = ?", [id])
                 file.partitions.markStale(id)
             }
         }
-        return ids.count
     }
 
     /// Has the texts of some log entries indexed again, from what state.db holds now.

@@ -125,6 +125,9 @@ struct SearchWork: Following {
             in: place.stamp, applied: applied, erased: erased, purged: purged)
         guard current == begun else { return nil }
         if reader.isTolerant { place.stamp = incomplete }
+        for case let note? in rows.lazy.map(\.kept) where note.isChangedNote {
+            try store.removeTexts(at: note.ordinal, in: note.session, except: note.item?.id)
+        }
         if place != begun { try store.add(batch, place) }
         return isCaughtUp ? applied : nil
     }
@@ -136,10 +139,12 @@ struct SearchWork: Following {
         let item: SearchItem?
         /// The time of a customer's message; nil for other rows.
         var customerWroteAt: Int64?
+        var isChangedNote = false
 
         init(_ row: StateRow, _ history: HistoryItem) {
             (session, ordinal, item) = (row.major, row.minor, SearchItem(history))
             if case .inbound = history.content { customerWroteAt = history.at.milliseconds }
+            if case .remarked(_, _, _, .some) = history.what { isChangedNote = true }
         }
     }
 

@@ -40,6 +40,7 @@ extension HistoryItem {
     /// The log index from which its text is.
     fileprivate var wordsIndex: Int64 {
         if case .outbound(let message) = what { return message.changedAt ?? index }
+        if case .remarked(_, _, _, let change?) = what { return change.index }
         return index
     }
 }
@@ -65,7 +66,7 @@ extension HistoryItem.What {
         case .staff(let message): message.content.searchable
         case .transferred(_, _, _, let remark): (2, remark)
         case .handover(let handover): handover.note.isEmpty ? nil : (2, handover.note)
-        case .remarked(_, let text, _): (3, text)
+        case .remarked(_, let text, _, _): (3, text)
         case .rewritten(_, _, let text, _, let original): (4, text.joined(original?.text ?? ""))
         case .translation(let item): (6, item.text)
         case .bot(let message): (5, message.text.joined(message.extras.enclosureWords))

@@ -84,6 +84,13 @@ public final class SearchStore: Sendable {
         try file.write { (file) throws(StorageError) in try file.remove(sessions, limit: limit) }
     }
 
+    /// See `SearchFile.removeTexts`.
+    func removeTexts(at ordinal: Int64, in session: Int64, except id: Int64?) throws(StorageError) {
+        try file.write { (file) throws(StorageError) in
+            try file.removeTexts(at: ordinal, in: session, except: id)
+        }
+    }
+
     /// See `SearchFile.reindex`.
     func reindex(_ indexes: [ClosedRange<Int64>]) throws(StorageError) {
         try file.write { (file) throws(StorageError) in try file.reindex(indexes) }
