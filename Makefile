@@ -31,7 +31,7 @@ Develop
   make check            run the tests whose file, suite or name matches T=<pattern>;
                         OPTIMISED=1 uses the build of make test-all
   make format           format the Swift sources
-  make lint             run swift format and TidyTests, plus ruff, mypy and Biome for new files
+  make lint             run swift format and TidyTests, plus ruff, mypy, Biome and tsc for new files
   make test             run the quick tier: most Swift tests and each feature's main path
   make test-all         run all tests except the long ones, on an optimised build
   make test-all MIDNIGHT=5
@@ -259,7 +259,7 @@ fuzz:
 	@chaos/fuzz/run
 
 lint: .venv/.done
-	@cluster/prepare build
+	@cluster/prepare lint
 	@$(PYTHON) Tests/Lint/lint.py $(SWIFT_PATHS)
 
 format:

@@ -1,11 +1,13 @@
 """Test steps that several test files share."""
 
+import contextlib
+
 from driver.waiting import wait_until
 from playwright.sync_api import expect
 
 
 def wait_connected(page):
-    """Waits for the live connection, without which the reply box ignores Enter."""
+    """Waits for the live connection, without which no action can be taken."""
     expect(page.locator(".belief")).not_to_have_attribute("data-seen", "unknown")
 
 
@@ -15,6 +17,25 @@ def send(page, text):
     expect(page.locator("dialog[open]")).to_have_count(0)
     page.get_by_role("textbox", name="Reply", exact=True).fill(text)
     page.get_by_role("textbox", name="Reply", exact=True).press("Enter")
+
+
+def note_box(page):
+    """The note field, which is hidden in Reply mode."""
+    return page.locator(".composer .box > textarea")
+
+
+def open_note(page):
+    """Switches the composer to Note, and returns its field."""
+    page.get_by_role("tab", name="Note").click()
+    return note_box(page)
+
+
+@contextlib.contextmanager
+def prompt_responses(page):
+    """Stops the page's clock, because a response that takes over a second moves no focus."""
+    page.evaluate("() => { const now = performance.now(); performance.now = () => now; }")
+    yield
+    page.evaluate("delete performance.now")
 
 
 def select(field, words):

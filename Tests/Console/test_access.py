@@ -34,12 +34,12 @@ def test_typing_never_changes_a_session(desk):
     desk.keyboard.type("e, b")
     desk.locator(".head h1").click()
     desk.keyboard.type("just 1 sec?")
-    expect(reply_box(desk)).to_have_js_property("value", "Yes, suree, bjust 1 sec?")
+    expect(reply_box(desk)).to_have_js_property("value", "Yes, sure")
     # A click on the session that is already open also leads to the composer.
     open_session(desk, "First One")
     expect(reply_box(desk)).to_be_focused()
     assert [url for url in changes if not url.endswith("/typing")] == []
-    # Completing the last session leaves it open, without a composer.
+    # Completing the last session leaves it open, without a reply box.
     desk.keyboard.press("Alt+e")
     expect(desk.get_by_role("heading", name="Second One", level=1)).to_be_visible()
     address = desk.url

@@ -4,7 +4,7 @@ import pytest
 from driver.waiting import wait_until
 from node_control import lead
 from playwright.sync_api import expect
-from steps import read_session, send
+from steps import open_note, read_session, send
 
 MARTA, TOM = "Marta Kowalska", "Tom Okafor"
 
@@ -35,9 +35,8 @@ def test_each_customer_gets_exactly_their_replies(new_office):
 
     read_session(ana, MARTA)
     reply(ana, marta, "Let me check.")
-    notes = ana.locator(".panel .card", has_text="Tags and notes")
-    notes.get_by_role("textbox").fill("The carrier lost it")
-    notes.get_by_role("button", name="Team note").click()
+    open_note(ana).fill("The carrier lost it")
+    ana.get_by_role("button", name="Save team note").click()
     expect(ana.locator(".remark")).to_contain_text("The carrier lost it")
     read_session(wei, TOM)
 

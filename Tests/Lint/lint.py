@@ -1,7 +1,8 @@
 """`make lint`: runs every linter. The arguments are the paths for `swift format`.
 
 ruff, mypy and Biome check the files that are not in exempt.txt. That list names the Python and
-JavaScript files of release 0.1.0, at their current paths.
+JavaScript files of release 0.1.0, at their current paths. tsc checks the console's files that are
+not in untyped.txt, which names those that were written before the console had types.
 """
 
 import re
@@ -14,8 +15,9 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
 FOLDERS = [".ci", "Sources", "Tests", "chaos", "cluster", "docs"]
-# The length of exempt.txt. Lower it when you remove an entry; never raise it.
-EXEMPT_COUNT = 195
+# The lengths of the two lists. Lower one when you remove an entry; never raise it.
+EXEMPT_COUNT = 194
+UNTYPED_COUNT = 341
 BIOME_VERSION = "2.4.10"
 
 
@@ -29,7 +31,7 @@ def exempt_list_problems(root: Path, entries: list[str], count: int) -> list[str
     if len(entries) > count:
         problems.append(f"the list grew from {count} to {len(entries)}: new files are not exempt")
     if len(entries) < count:
-        problems.append(f"the list shrank: set EXEMPT_COUNT in lint.py to {len(entries)}")
+        problems.append(f"the list shrank: set its count in lint.py to {len(entries)}")
     return problems
 
 
@@ -99,9 +101,14 @@ def lint_javascript(files: list[str]) -> bool:
 
 def main(swift_paths: list[str]) -> int:
     exempt = (HERE / "exempt.txt").read_text().splitlines()
-    problems = exempt_list_problems(ROOT, exempt, EXEMPT_COUNT)
+    untyped = (HERE / "untyped.txt").read_text().splitlines()
+    problems = [
+        *(f"exempt.txt: {each}" for each in exempt_list_problems(ROOT, exempt, EXEMPT_COUNT)),
+        *(f"untyped.txt: {each}" for each in exempt_list_problems(ROOT, untyped, UNTYPED_COUNT))]
     for problem in problems:
-        print(f"Tests/Lint/exempt.txt: {problem}")
+        print(f"Tests/Lint/{problem}")
+    console = [
+        file for file in new_files(ROOT, untyped, "javascript") if file.startswith("Sources")]
     python = new_files(ROOT, exempt, "python")
     typed = [file for file in python if not is_test(ROOT, file)]
     passed = [
@@ -110,6 +117,7 @@ def main(swift_paths: list[str]) -> int:
         run("ruff", sys.executable, "-m", "ruff", "check", f"--config={HERE}/ruff.toml", *python),
         run("mypy", sys.executable, "-m", "mypy", f"--config-file={HERE}/mypy.ini", *typed),
         lint_javascript(new_files(ROOT, exempt, "javascript")),
+        run("tsc", sys.executable, f"{HERE}/console_types.py", *console),
         run("swift format", "swift", "format", "lint", "--strict", "--recursive", "--parallel",
             *swift_paths),
         run("TidyTests", "swift", "test", "--disable-xctest", "--package-path", str(HERE),

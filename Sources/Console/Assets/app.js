@@ -18,11 +18,12 @@ import { adoptPreferences, isLanguageStale } from './state/preferences.js';
 import { isInstalled } from './state/serviceworker.js';
 import { chooseProject } from './state/sessions.js';
 import { openSignIn } from './signin.js';
-import { LISTS, changed, onlyBroadcasts, reset, state, watch } from './state/store.js';
+import { changed, isWritable, LISTS, onlyBroadcasts, reset, state, watch } from './state/store.js';
 import { settleCarried } from './lib/theme.js';
 import { fragment, guardNumberFields } from './lib/typed.js';
 import { holdsRoute, mayLeave } from './lib/unsaved.js';
-import { afterSending, describeLosses } from './state/unsent.js';
+import { afterSending, describeLosses, hasWaitingReplies } from './state/unsent.js';
+import { resumeWriting } from './state/focus.js';
 
 const isPasswordLink = () => /^(welcome|invite)\//i.test(fragment().path);
 const isProviderResponse = () => /^#\/sso(\?|$)/.test(location.hash);
@@ -108,8 +109,7 @@ async function enter(luggage) {
         signOut, blocked: () => (onlyBroadcasts() ? [] : notifications?.blockedChannels() ?? []),
     });
     route();
-    // The agent was writing, so the next key belongs to the reply.
-    if (state.talks.get(state.route.id)?.draft) view.write?.();
+    resumeWriting(isMoved ? luggage.writingFor : undefined);
     const loading = import('./state/notifications.js')
         .catch(() => alertOf(new Problem(0, { code: 'module' })));
     whenArrived(async (kind, session) => (await loading)?.notify(kind, session));
@@ -158,6 +158,7 @@ function leave(message, mustEnrol = false) {
 async function signOut() {
     if (!await mayLeave()) return;
     try {
+        if (!isWritable() && hasWaitingReplies()) throw new Problem(0, { code: 'earlierReply' });
         await afterSending();
     } catch (problem) {
         if (state.me) alertOf(problem, t('signin.notSignedOut'));

@@ -100,3 +100,30 @@ class Tab:
         if device == "pointer":
             source["parameters"] = {"pointerType": "mouse"}
         self.command("actions", actions=[source])
+
+
+class ChromiumTab(Tab):
+    """The same keys, clicks and scripts for a Playwright page."""
+
+    def __init__(self, page):
+        super().__init__("chromium", None)
+        self.page = page
+
+    def goto(self, url):
+        self.page.goto(url)
+
+    def resize(self, width, height):
+        self.page.set_viewport_size({"width": width, "height": height})
+
+    def evaluate(self, function, *arguments):
+        return self.page.evaluate(f"(values) => ({function})(...values)", list(arguments))
+
+    def click(self, selector, text=""):
+        self.page.mouse.click(**self.wait(CENTRE, selector, text))
+
+    def type(self, text):
+        self.page.keyboard.type(text)
+
+    def press(self, *shortcuts):
+        for shortcut in shortcuts:
+            self.page.keyboard.press(shortcut)

@@ -7,7 +7,7 @@ from driver import api
 from driver.waiting import wait_until
 from outages import console, expect_moved, reply_box, until, wait_received
 from playwright.sync_api import expect
-from steps import open_session, send
+from steps import open_note, open_session, send
 
 MARTA = 77
 
@@ -114,7 +114,6 @@ def test_a_reply_is_cancelled_or_reported_as_sent(desk, office):
 
 
 def test_files_notes_and_edits_are_settled_at_once(desk, office):
-    note = desk.get_by_label("About this session")
     held = Held(office, desk, "**/files?*", body=b"A file")
     desk.get_by_label("Files to send").set_input_files(
         {"name": "a.txt", "mimeType": "text/plain", "buffer": b"A file"})
@@ -124,6 +123,7 @@ def test_files_notes_and_edits_are_settled_at_once(desk, office):
     desk.get_by_role("button", name="Remove a.txt").click()
 
     held = Held(office, desk, "**/remarks")
+    note = open_note(desk)
     note.fill("Wrong")
     desk.get_by_role("button", name="Team note").click()
     expect(desk.locator(".notice", has_text="Note not saved")).to_be_visible()
@@ -138,7 +138,9 @@ def test_files_notes_and_edits_are_settled_at_once(desk, office):
     desk.reload()
     expect(desk.locator(".notice")).to_contain_text("An interrupted note did arrive")
     expect(note).to_have_value("")
+    expect(desk.locator(".composer .unsaved")).to_be_empty()
 
+    desk.keyboard.press("Alt+r")
     send(desk, "5")
     bubble = desk.locator(".message.ours", has_text="5").last
     expect(bubble.locator(".delivery")).to_have_text("Sent")
@@ -166,9 +168,9 @@ def test_below_level_4_the_page_says_that_a_discarded_reply_may_arrive(new_offic
     expect(page.locator(".message.pending")).to_have_count(0)
 
     held = Held(office, page, "**/remarks")
-    page.get_by_label("About this session").fill("Once")
-    for _ in range(2):
-        page.get_by_role("button", name="Team note").click()
+    open_note(page).fill("Once")
+    for name in ("Save team note", "Try again"):
+        page.get_by_role("button", name=name).click()
         expect(page.locator(".notice")).to_contain_text("It may still arrive")
     assert held.deliver() is None
     history = office.admin.history(office.session_of(MARTA)["id"])

@@ -95,12 +95,13 @@ def test_a_lost_connection_is_shown_and_everything_missed_arrives_once(wire, off
     reply_box(desk).fill("a draft")
     wire.cut()
     expect(desk.locator(".banner")).to_contain_text("Connection lost, read-only.")
-    expect(desk.get_by_role("button", name="Send", exact=True)).to_be_disabled()
     expect(desk.get_by_role("button", name="Complete", exact=True)).to_be_disabled()
     expect(desk.locator(".belief")).to_have_text("Offline")
     desk.get_by_label("Files to send").set_input_files(
         {"name": "a.txt", "mimeType": "text/plain", "buffer": b"A file"})
     expect(desk.get_by_role("list", name="Attached")).to_contain_text("a.txt")
+    reply_box(desk).press("Enter")
+    expect(desk.locator(".notice", has_text="Files need a connection")).to_be_visible()
     office.customer_writes("Marta Kowalska", "Said meanwhile", user=MARTA)
     office.customer_writes("Marta Kowalska", "And this", user=MARTA)
     wire.mend()
@@ -185,8 +186,7 @@ def test_a_transfer_takes_nothing_from_an_agent_who_got_the_session_meanwhile(of
     act(office.admin, office.session_of(MARTA)["id"], "transfer", to=wei, confirm=True)
     expect(page.locator(".head")).to_contain_text("Wei")
     page.get_by_role("dialog").get_by_role("button", name="Assign").click()
-    expect(page.locator(".notice")).to_contain_text("Wei has this session now.")
-    expect(page.get_by_role("dialog")).to_have_count(0)
+    expect(page.get_by_role("dialog")).to_contain_text("Wei has this session now.")
     assert office.session_of(MARTA)["owner"]["id"] == wei
 
 

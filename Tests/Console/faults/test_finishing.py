@@ -176,6 +176,7 @@ def test_complete_is_ignored_for_a_second_after_a_session_opens_by_itself(office
 
 def test_a_transfer_opens_the_next_session_and_then_the_list(office):
     page = TwoSessions(office).page
+    stop_clock(page)
     with online(office, "Wei"):
         transfer_to_wei(page)
         expect(page.locator(".head h1")).to_have_text("Second One")

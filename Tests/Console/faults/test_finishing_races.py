@@ -2,7 +2,7 @@
 
 from outages import expect_no_change, reply_box, until
 from playwright.sync_api import expect
-from steps import enable_program, hold, open_session, read_session, send
+from steps import enable_program, hold, note_box, open_note, open_session, read_session, send
 from test_finishing import button, stop_clock, upload_slowly
 from two_sessions import TwoSessions
 
@@ -69,7 +69,7 @@ def test_a_late_claim_leaves_the_focus_in_a_note_or_a_search(office):
     page = office.desk_of("Ana")
     page.get_by_role("switch", name="Available").click()
     expect(page.locator(".belief")).not_to_have_attribute("data-seen", "receiving")
-    note, search = page.get_by_label("About this session"), page.get_by_role("searchbox")
+    note, search = note_box(page), page.get_by_role("searchbox")
     for verb, width, key, field in [
             ("claim", 1440, "Alt+n", note), ("reply", 1440, "Alt+n", note),
             ("claim", 1000, "Alt+n", note), ("claim", 1440, "Alt+s", search)]:
@@ -110,13 +110,13 @@ def test_a_late_claim_keeps_a_note_out_of_the_reply_while_the_panel_loads(office
     let_go()
     expect(page.locator(".backlink")).to_have_attribute("href", "#/mine")
     page.keyboard.type("money")
-    note = page.get_by_label("About this session")
+    note = note_box(page)
     expect(page.locator(".why-card")).to_have_count(0)
     load_panel()
     expect(page.locator(".why-card")).to_be_visible()
     expect(note).to_have_value("owes money")
     expect(note).to_be_focused()
-    expect(reply_box(page)).to_have_js_property("value", "")
+    expect(page.locator(".composer rich-text")).to_have_js_property("value", "")
 
 
 def test_no_other_session_opens_under_a_note_or_the_file_picker(office):
@@ -129,7 +129,7 @@ def test_no_other_session_opens_under_a_note_or_the_file_picker(office):
         if way == "key":
             page.keyboard.press("Alt+n")
         elif way == "click":
-            page.get_by_label("About this session").click()
+            open_note(page)
         else:
             with page.expect_file_chooser():
                 button(page, "Attach files").click()

@@ -109,10 +109,10 @@ def test_an_election_a_hiccup_and_a_lost_quorum_move_no_page(new_office):
     page.evaluate("dispatchEvent(new Event('online'))")
     expect(banner).to_contain_text("This node is not ready")
     expect(page.locator(".belief")).to_have_text("Read-only")
-    expect(page.get_by_role("button", name="Send", exact=True)).to_be_disabled()
+    expect(page.get_by_role("button", name="Complete", exact=True)).to_be_disabled()
     cluster[2].start()
     expect(banner).to_be_hidden()
-    expect(page.get_by_role("button", name="Send", exact=True)).to_be_enabled()
+    expect(page.get_by_role("button", name="Complete", exact=True)).to_be_enabled()
     assert page.evaluate("window.isSamePage")
 
 

@@ -6,7 +6,7 @@ import signal
 from node_control import elect
 from outages import console, expect_moved, reply_box, until
 from playwright.sync_api import expect
-from steps import open_session, send
+from steps import note_box, open_note, open_session, send
 
 # One grey pixel.
 PNG = base64.b64decode(
@@ -44,7 +44,7 @@ def test_nothing_is_lost_in_a_rolling_restart(new_office):
     second = page.context.new_page()
     second.goto(office.url)
     open_session(second, "Tom Okafor")
-    second.get_by_label("About this session").fill("a note in ")
+    open_note(second).fill("a note in ")
     composer = page.context.new_cdp_session(second)
     composer.send(
         "Input.imeSetComposition", {"text": "mao", "selectionStart": 3, "selectionEnd": 3})
@@ -59,7 +59,7 @@ def test_nothing_is_lost_in_a_rolling_restart(new_office):
     page.keyboard.press("Enter")
     until(page, "the file arrives", lambda: received(office) == [("document", typed)])
     composer.send("Input.insertText", {"text": "猫"})
-    expect(second.get_by_label("About this session")).to_have_value("a note in 猫")
+    expect(note_box(second)).to_have_value("a note in 猫")
     second.get_by_role("button", name="Team note").click()
     expect(second.locator(".log")).to_contain_text("a note in 猫")
     second.close()
@@ -134,7 +134,9 @@ def test_a_forced_move_waits_for_an_attachment_or_says_that_it_is_lost(new_offic
     with page.expect_websocket(lambda socket: office.cluster[1].public not in socket.url):
         office.cluster[1].kill()
     expect(page.locator(".notice")).to_contain_text("Connected through another node")
-    page.get_by_role("button", name="Send", exact=True).click()
+    # With the focus on a button, the move has no lost keys to warn of.
+    expect(page.get_by_role("button", name="Attach files")).to_be_enabled()
+    page.get_by_role("button", name="Send", exact=True).press("Enter")
     until(page, "the file arrives", lambda: len(received(office)) == 1)
     expect_moved(page, office)
 

@@ -5,7 +5,7 @@ import re
 import pytest
 from outages import act, expect_no_change, go_away, lose, refuse, reply_box, until
 from playwright.sync_api import expect
-from steps import hold, open_session, send, tell_desk
+from steps import hold, open_note, open_session, send, tell_desk
 from two_sessions import TwoSessions
 
 HISTORY = re.compile(r"/history\?")
@@ -133,8 +133,9 @@ def test_a_slow_or_lost_note_costs_no_text_and_is_written_once(desk):
     keys = []
     desk.on("request", lambda request: keys.append(request.headers["idempotency-key"])
             if request.url.endswith("/notes") else None)
-    note = desk.locator(".panel textarea")
-    save = desk.get_by_role("button", name=re.compile("Private note|Note for me", re.IGNORECASE))
+    note = open_note(desk)
+    desk.get_by_label("Private").check()
+    save = desk.get_by_role("button", name="Save private note")
     desk.route("**/notes", lambda route: route.abort(), times=1)
     note.fill("Likes tea")
     save.click()

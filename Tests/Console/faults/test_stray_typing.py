@@ -3,16 +3,12 @@
 import pytest
 from outages import act, lose, reply_box
 from playwright.sync_api import expect
-from steps import hold, read_session, send, tell_desk, wait_indexed
+from steps import hold, note_box, open_note, read_session, send, tell_desk, wait_indexed
 from test_finishing import button, stop_clock
 from test_finishing_races import expect_open, notices
 from two_sessions import TwoSessions
 
 PANEL = "**/details/details.js"
-
-
-def note_field(page):
-    return page.get_by_label("About this session")
 
 
 def begin_note(page, text="she is "):
@@ -33,72 +29,136 @@ def with_slow(office, address):
 
 
 @pytest.mark.quick
-def test_a_note_that_has_lost_the_focus_gets_the_next_keys(office):
+def test_an_interrupted_note_never_becomes_a_reply(office):
     tell_desk(office, tags=["vip"])
     desk = TwoSessions(office)
     page = desk.page
-    for cause in desk.cases("tag", "message", "width"):
+    for cause in desk.cases("tag", "message", "save", "reload", "session", "width"):
         begin_note(page)
         if cause == "tag":
             button(page, "vip").click()
             expect(page.locator(".tag.set")).to_be_visible()
         elif cause == "message":
             page.get_by_role("log").get_by_text("Hello").click()
+        elif cause == "save":
+            button(page, "Save team note").click()
+        elif cause == "reload":
+            page.reload()
+            expect(note_box(page)).to_be_focused()
+        elif cause == "session":
+            read_session(page, "Second One")
+            read_session(page, "First One")
         else:
-            page.set_viewport_size({"width": 960, "height": 900})
-            expect(page.locator(".panel")).to_have_css("position", "fixed")
-            expect(note_field(page)).to_be_visible()
+            page.set_viewport_size({"width": 720, "height": 900})
         page.keyboard.type("a fraud")
-        expect_only_in(page, note_field(page), "she is a fraud")
+        expected = {"message": "she is ", "save": "a fraud"}.get(cause, "she is a fraud")
+        expect_only_in(page, note_box(page), expected)
 
 
 def test_an_agent_can_leave_a_note_for_the_reply(office):
-    tell_desk(office, tags=["vip"])
     desk = TwoSessions(office)
     page = desk.page
-    keys = ["Alt+r", "Alt+i", "Escape"]
-    for way in desk.cases(*keys, "hint", "save and tag", "quote", "save", "session"):
+    for way in desk.cases("key", "tab", "quote", "session"):
         begin_note(page)
-        if way in keys:
-            page.keyboard.press(way)
-        elif way == "hint":
-            page.locator("#composer-hint").click()
-        elif way == "save and tag":
-            page.get_by_role("log").get_by_text("Hello").click()
-            page.keyboard.press("Control+Enter")
-            expect(page.get_by_role("log")).to_contain_text("she is")
-            button(page, "vip").click()
+        if way == "key":
+            page.keyboard.press("Alt+r")
+        elif way == "tab":
+            page.get_by_role("tab", name="Reply").click()
         elif way == "quote":
             page.locator(".message.theirs").hover()
             button(page.get_by_role("log"), "Reply").click()
-        elif way == "save":
-            button(page, "Team note").click()
         else:
             read_session(page, "Second One")
         page.keyboard.type("Good day")
         expect(reply_box(page)).to_have_js_property("value", "Good day")
 
 
+def test_gaining_the_right_to_reply_changes_no_mode(office):
+    desk = TwoSessions(office, ("view", "reply"))
+    page = desk.page
+    for mode in desk.cases("Reply", "Note"):
+        page.get_by_role("tab", name=mode).click()
+        page.keyboard.type("Begun")
+        for agent, tabs in [("Wei", ["Note"]), ("Ana", ["Reply", "Note"])]:
+            act(office.admin, desk.session()["id"], "transfer", to=office.ids[agent], confirm=True)
+            expect(page.get_by_role("tab")).to_have_text(tabs)
+            page.keyboard.type("!")
+        expect(page.get_by_role("textbox", name=mode)).to_have_js_property(
+            "value", "Begun" if mode == "Reply" else "Begun!!")
+
+
+def test_a_late_response_moves_no_focus_into_the_next_session(office):
+    page = TwoSessions(office).page
+    stop_clock(page)
+    begin_note(page)
+    let_go = hold(page, "**/complete")
+    with page.expect_request("**/complete"):
+        page.keyboard.press("Alt+e")
+    page.evaluate("window.now += 1001")
+    let_go()
+    expect_open(page, "Second One")
+    page.keyboard.type("a fraud")
+    expect_only_in(page, note_box(page), "")
+
+
+def test_a_transfer_keeps_its_note_after_a_conflict_and_leaks_no_late_keys(office):
+    desk = TwoSessions(office, ("view", "reply", "transfer"))
+    page, dialog = desk.page, desk.page.get_by_role("dialog")
+    page.keyboard.press("Alt+t")
+    dialog.get_by_text("Wei").click()
+    dialog.get_by_label("Team note").fill("Owes money")
+    for agent in ("Wei", "Ana"):
+        act(office.admin, desk.session()["id"], "transfer", to=office.ids[agent], confirm=True)
+    button(dialog, "Transfer").click()
+    expect(dialog.locator(".said")).to_contain_text("The session has changed")
+    button(dialog, "Transfer").click()
+    expect(button(dialog, "Transfer anyway")).to_be_enabled()
+    let_go = hold(page, "**/transfer")
+    with page.expect_request("**/transfer"):
+        button(dialog, "Transfer anyway").click()
+    page.keyboard.type("and")
+    let_go()
+    expect(dialog).to_have_count(0)
+    page.keyboard.type("lies")
+    expect(page.locator(".remark")).to_have_text("Owes money")
+    expect_only_in(page, note_box(page), "")
+
+
+def test_replies_and_notes_wait_apart_for_the_connection(office):
+    desk = TwoSessions(office, is_wired=True)
+    page, waiting = desk.page, desk.page.locator(".message.waiting")
+    desk.wire.cut()
+    page.keyboard.type("One\nWrong\nTwo\n")
+    begin_note(page, "Patient")
+    page.keyboard.press("Control+Enter")
+    expect(waiting).to_contain_text(["Waiting to be sent"] * 3)
+    expect(page.locator(".composer .unsaved")).to_contain_text("Patient")
+    button(waiting.nth(1), "Discard").click()
+    desk.wire.mend()
+    assert desk.wait_received(2) == ["One", "Two"]
+    expect(page.locator(".remark")).to_have_text("Patient")
+
+
 def test_tab_stays_in_a_note_while_the_names_for_a_mention_load(office):
     page = TwoSessions(office).page
     hold(page, "**/viewers")
-    note_field(page).click()
+    open_note(page)
     page.keyboard.type("@Wei")
     expect(page.locator(".mention-picker")).to_contain_text("Loading")
     page.keyboard.press("Tab")
     page.keyboard.type(" she is a fraud")
-    expect_only_in(page, note_field(page), "@Wei she is a fraud")
+    expect_only_in(page, note_box(page), "@Wei she is a fraud")
 
 
 def test_a_note_stays_whole_while_its_session_is_with_a_colleague(office):
     desk = TwoSessions(office)
     page = desk.page
     begin_note(page)
-    for agent, fields, words in [("Wei", 0, "surely "), ("Ana", 1, "a fraud")]:
+    for agent, tabs, words in [("Wei", 1, "surely "), ("Ana", 2, "a fraud")]:
         act(office.admin, desk.session()["id"], "transfer", to=office.ids[agent], confirm=True)
-        expect(note_field(page)).to_have_count(fields)
+        expect(page.get_by_role("tab")).to_have_count(tabs)
         page.keyboard.type(words)
-    expect_only_in(page, note_field(page), "she is surely a fraud")
+    expect_only_in(page, note_box(page), "she is surely a fraud")
 
 
 def test_notes_work_while_the_panel_loads_and_after_it_has_failed(office):
@@ -114,7 +174,7 @@ def test_notes_work_while_the_panel_loads_and_after_it_has_failed(office):
     let_go(lose)
     expect(page.locator(".panel .trouble")).to_be_visible()
     page.keyboard.type("team")
-    expect_only_in(page, note_field(page), "for the team")
+    expect_only_in(page, note_box(page), "for the team")
 
 
 def test_a_search_does_not_go_into_the_reply(office):
@@ -129,14 +189,15 @@ def test_a_search_does_not_go_into_the_reply(office):
     let_go()
     page.locator("a.result").first.focus()
     page.keyboard.type("s")
-    expect_only_in(page, search, "Seconds")
+    expect_only_in(page, search, "Second")
 
     page.keyboard.press("Alt+r")
     page.set_viewport_size({"width": 720, "height": 900})
     expect(search).to_be_hidden()
     page.keyboard.press("Alt+s")
     page.keyboard.type("refund")
-    expect_only_in(page, search, "refund")
+    expect(search).to_have_value("refund")
+    expect(page.locator(".composer")).to_have_count(0)
 
 
 def test_a_reply_after_a_slow_undo_or_reopen_reaches_that_customer_whole(office):
@@ -175,17 +236,18 @@ def test_a_draft_stays_in_view_if_undo_is_too_late(office):
     let_go()
     expect(page.locator(".composer .closed")).to_be_visible()
     page.keyboard.type("pay again")
-    expect(reply_box(page)).to_have_js_property("value", "Do not pay again")
+    expect(page.locator(".composer .kept")).to_have_text("Your unsent reply is kept: Do not")
+    expect(note_box(page)).to_have_value("")
 
 
-def test_text_that_may_be_for_a_loading_dialog_needs_a_second_enter(office):
+def test_text_for_a_loading_dialog_reaches_no_other_field(office):
     desk, _ = with_slow(office, "**/transfer.js")
     page = desk.page
     page.keyboard.press("Alt+t")
     page.keyboard.type("Wei\n")
-    expect(notices(page, "A dialog is still loading")).to_be_visible()
-    page.keyboard.type(" will help you\n")
-    assert desk.wait_received(1) == ["Wei will help you"]
+    page.keyboard.press("Alt+r")
+    page.keyboard.type("One moment\n")
+    assert desk.wait_received(1) == ["One moment"]
 
 
 def test_a_late_dialog_does_not_interrupt_a_note(office):
@@ -198,7 +260,7 @@ def test_a_late_dialog_does_not_interrupt_a_note(office):
     let_go()
     expect(notices(page, "The dialog was not opened")).to_be_visible()
     page.keyboard.type(" her bank")
-    expect_only_in(page, note_field(page), "call her bank")
+    expect_only_in(page, note_box(page), "call her bank")
     page.keyboard.press("Alt+z")
     expect(page.get_by_role("dialog")).to_be_visible()
 
@@ -215,6 +277,6 @@ def test_a_late_moderation_question_does_not_interrupt_a_note(office):
     let_go()
     expect(notices(page, "not sent")).to_be_visible()
     page.keyboard.type("never paid")
-    expect_only_in(page, note_field(page), "she never paid")
+    expect_only_in(page, note_box(page), "she never paid")
     button(page.get_by_role("log"), "Send again").click()
     expect(page.get_by_role("dialog")).to_be_visible()

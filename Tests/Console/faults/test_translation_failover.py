@@ -14,7 +14,8 @@ def test_the_preview_and_the_chosen_language_move_to_another_node(new_office, st
     office.admin.put(f"/api/v1/projects/{office.project}/translation", fake.settings())
     page = console(office)
     [(_, user)] = office.chats
-    language, preview = page.get_by_label("Translate replies"), page.locator(".composer textarea")
+    language = page.get_by_label("Translate replies")
+    preview = page.locator(".translation-preview textarea")
     language.select_option("German")
     send(page, "Glad to help!")
     expect(preview).to_have_value("Gern geschehen!")
@@ -25,7 +26,7 @@ def test_the_preview_and_the_chosen_language_move_to_another_node(new_office, st
     expect_moved(page, office)
     expect(preview).to_have_value("Sehr gern!")
     expect(language).to_have_value("de")
-    expect(page.locator("button.send")).to_be_enabled()
+    expect(page.get_by_role("button", name="Complete", exact=True)).to_be_enabled()
     reply_box(page).press("Enter")
     expect(page.locator(".message.ours:not(.pending) .translated")).to_have_text("Glad to help!")
     wait_until("the reply arrives", lambda: office.chat(user)[-1]["text"] == "Sehr gern!")

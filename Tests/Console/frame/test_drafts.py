@@ -3,7 +3,7 @@
 import pytest
 from office import with_prompt_routes
 from playwright.sync_api import expect
-from steps import hold, open_session, send, style, wait_connected
+from steps import hold, note_box, open_note, open_session, send, style, wait_connected
 
 REPLY = ".composer rich-text"
 STORED = "JSON.stringify(localStorage).includes('half a thought')"
@@ -28,7 +28,7 @@ def sign_in(office, page, name):
 
 @pytest.mark.quick
 def test_a_draft_survives_a_reload_and_a_closed_tab_until_it_is_sent(desk):
-    desk.locator(".panel textarea").fill("Likes tea")
+    open_note(desk).fill("Likes tea")
     message = desk.locator(".message.theirs")
     message.hover()
     message.get_by_role("button", name="Reply").click()
@@ -44,7 +44,7 @@ def test_a_draft_survives_a_reload_and_a_closed_tab_until_it_is_sent(desk):
     expect(page.locator(REPLY)).to_have_js_property("value", "half a thought!")
     expect(page.locator("rich-text strong")).to_contain_text("thought")
     expect(page.locator(".composer")).to_contain_text("In reply to: Where is my parcel?")
-    expect(page.locator(".panel textarea")).to_have_value("Likes tea")
+    expect(note_box(page)).to_have_value("Likes tea")
     send(page, "A whole thought")
     expect(page.locator(".message.ours .delivery")).to_have_text("Sent")
     page.reload()
@@ -59,11 +59,12 @@ def test_a_confirmed_reply_does_not_overwrite_another_tabs_new_draft(desk):
     expect(tab.locator(REPLY)).to_have_js_property("value", "half a thought")
     # The first tab has stored an unconfirmed reply, but not yet its confirmation.
     desk.evaluate("""async () => {
-        const { state, talk } = await import('/assets/state/store.js');
-        const { pending } = talk(state.route.id);
-        pending.push({ key: 'key', text: 'sent', state: 'sending' });
+        const { state, workOn } = await import('/assets/state/store.js');
+        const { addReply, removeReply } = await import('/assets/state/composer/changes.js');
+        const work = workOn(state.route.id);
+        work.applyQuietly(addReply, { key: 'key', text: 'sent', state: 'posting' });
         dispatchEvent(new Event('pagehide'));
-        pending.pop();
+        work.applyQuietly(removeReply, 'key');
     }""")
     tab.wait_for_function("() => JSON.stringify(localStorage).includes('sent')")
     tab.locator(REPLY).fill("a new thought")
@@ -179,3 +180,15 @@ def test_a_closed_tab_s_reply_is_not_kept_once_it_has_arrived(desk):
     desk.locator(REPLY).fill("a new thought")
     desk.wait_for_function("() => Object.values(localStorage).join().includes('a new thought')")
     assert "half a thought" not in desk.evaluate("Object.values(localStorage).join()")
+
+
+def test_the_drafts_of_release_0_4_0_are_kept(desk, office):
+    url = desk.url
+    desk.goto(f"{office.url}/healthz")
+    desk.evaluate("""(id) => localStorage.setItem(`draft.${id}`, JSON.stringify({
+        at: Date.now(),
+        draft: { draft: 'Dear M', draftEntities: [], about: 'Rude', replyTo: null, pending: [] },
+    }))""", url.rsplit("/", 1)[1])
+    desk.goto(url)
+    expect(desk.get_by_role("textbox", name="Note")).to_have_value("Rude")
+    expect(desk.locator(REPLY)).to_have_js_property("value", "Dear M")

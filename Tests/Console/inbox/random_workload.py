@@ -249,6 +249,10 @@ class Workload:
         api.post(f"{path}/notes", {"text": "Call back"})
         api.post(f"{path}/remarks", {"text": "@Mia look", "mentions": [self.office.ids["Mia"]]})
         api.post(f"{path}/tags", {"add": ["order"]})
+        items = api.get(f"{path}/history")["items"]
+        private, team = [each for each in items if each["kind"] in ("noted", "remarked")][-2:]
+        api.send("DELETE", f"{path}/notes/{private['ordinal']}")
+        api.send("PUT", f"{path}/notes/{team['ordinal']}", {"text": "@Mia look again"})
 
     def agent_transfers(self, _project: str, user: int) -> None:
         to = self.office.ids[self.dice.choice(sorted(self.agents))]

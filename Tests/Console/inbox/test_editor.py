@@ -13,8 +13,8 @@ PASTE = """(field, formats) => {
     field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, cancelable: true }));
 }"""
 DRAFT = """async () => {
-    const { state, talk } = await import('/assets/state/store.js');
-    const { draft, draftEntities } = talk(state.route.id);
+    const { state, unsentIn } = await import('/assets/state/store.js');
+    const { text: draft, entities: draftEntities } = unsentIn(state.route.id).reply;
     return [draft, draftEntities.map(({ type, offset, length, url }) => (
         [url ?? type, draft.slice(offset, offset + length)]))];
 }"""
@@ -87,10 +87,10 @@ def test_the_link_dialog_refuses_what_telegram_would_and_a_misleading_label(chat
     address.press("Enter")
     assert draft(page) == ("shop.example", [("https://shop.example/退款", "shop.example")])
     page.evaluate("""async () => {
-        const { changed, state, talk } = await import('/assets/state/store.js');
+        const { state } = await import('/assets/state/store.js');
+        const { restoreDraft } = await import('/assets/state/drafts.js');
         const link = { type: 'text_link', offset: 0, length: 3, url: 'http://wiki/refunds' };
-        Object.assign(talk(state.route.id), { draft: 'old draft', draftEntities: [link] });
-        changed();
+        restoreDraft(state.route.id, { draft: 'old draft', draftEntities: [link] });
     }""")
     expect(chat.field).to_have_text("old draft")
     chat.field.press("Enter")

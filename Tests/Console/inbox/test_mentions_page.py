@@ -3,7 +3,7 @@
 from accessibility import violations
 from playwright.sync_api import expect
 from reading import DIRECTIONS
-from steps import open_session
+from steps import open_note, open_session
 
 
 def test_a_mention_reaches_a_colleague_who_may_see_the_session(inbox):
@@ -12,7 +12,7 @@ def test_a_mention_reaches_a_colleague_who_may_see_the_session(inbox):
     ana = inbox.ana
     marta = inbox.customer_writes("Marta Kowalska", "Hello")
     open_session(ana, "Marta Kowalska")
-    note = ana.get_by_role("textbox", name="About this session")
+    note = open_note(ana)
     save = ana.get_by_role("button", name="Team note")
 
     note.fill("@Mia, look")
@@ -57,7 +57,7 @@ def test_a_mention_reaches_a_colleague_who_may_see_the_session(inbox):
 
 
 NAMED = """async ([texts, names, others]) => {
-    const { AT, namedAt } = await import('/assets/inbox/details/mentionnames.js');
+    const { AT, namedAt } = await import('/assets/inbox/composer/mentionnames.js');
     const colleagues = names.map((name) => ({ name }));
     return Object.fromEntries(texts.map((text) => [text, [...text.matchAll(AT)].flatMap(
         ({ index }) => namedAt(text.slice(index + 1), colleagues, others).map(({ name }) => name),
@@ -91,7 +91,7 @@ def test_a_longer_name_or_a_handle_notifies_nobody_else(inbox):
     for name in ("Liam", "Liam O’Neil", "Jo", "Marta"):
         inbox.add_agent(name, permissions=("view", "reply"))
     page = inbox.open_chat().page
-    note = page.get_by_role("textbox", name="About this session")
+    note = open_note(page)
     note.fill("@Liam O'Neil: @Marta Kowalska is @jo_shop")
     note.press("Control+Enter")
     expect(page.locator(".log")).to_contain_text("Team note by you, mentioning Liam O’Neil")
@@ -102,7 +102,7 @@ def test_a_longer_name_or_a_handle_notifies_nobody_else(inbox):
 def test_a_picked_colleague_is_notified_whatever_word_follows(inbox):
     inbox.add_agent("Liam", permissions=("view", "reply"))
     page = inbox.open_chat().page
-    note = page.get_by_role("textbox", name="About this session")
+    note = open_note(page)
     note.press_sequentially("@Li")
     page.get_by_role("option", name="Liam").click()
     note.press_sequentially("MacBook is broken")

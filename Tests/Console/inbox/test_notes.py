@@ -1,12 +1,12 @@
-"""Private notes, team notes and tags in the customer panel, and the page "My notes"."""
+"""Private notes, team notes and tags, and the page "My notes"."""
 
 import pytest
 from playwright.sync_api import expect
-from steps import hold, open_session, shows, tell_desk, wait_connected
+from steps import hold, note_box, open_note, open_session, shows, tell_desk, wait_connected
 
 
-def about(page):
-    return page.locator(".panel .card", has_text="Tags and notes")
+def tags(page):
+    return page.locator(".panel .tagset")
 
 
 @pytest.mark.quick
@@ -16,10 +16,11 @@ def test_a_private_note_is_read_by_its_author_alone(office):
     page = office.desk_of("Ana")
     office.customer_writes("Marta Kowalska", "Hello")
     open_session(page, "Marta Kowalska")
-    about(page).get_by_role("textbox").fill("Drinks tea, hates phones")
-    about(page).get_by_role("button", name="Private note").click()
+    open_note(page).fill("Drinks tea, hates phones")
+    page.get_by_label("Private").check()
+    page.get_by_role("button", name="Save private note").click()
     expect(page.locator(".remark.private")).to_contain_text("Drinks tea, hates phones")
-    expect(about(page).get_by_role("textbox")).to_have_value("")
+    expect(note_box(page)).to_have_value("")
     mia = office.desk_of("Mia")
     mia.get_by_role("link", name="All").click()
     open_session(mia, "Marta Kowalska")
@@ -49,11 +50,11 @@ def test_who_writes_a_note_goes_on_when_the_session_is_tagged(inbox):
     page = inbox.ana
     user = inbox.customer_writes("Marta Kowalska", "Hello")
     open_session(page, "Marta Kowalska")
-    note = about(page).get_by_role("textbox")
+    note = open_note(page)
     note.press_sequentially("Likes ")
     session = inbox.session_of(user)["id"]
     inbox.admin.post(f"/api/v1/sessions/{session}/tags", {"add": ["vip"]})
-    expect(about(page).get_by_role("button", name="vip")).to_have_attribute("aria-pressed", "true")
+    expect(tags(page).get_by_role("button", name="vip")).to_have_attribute("aria-pressed", "true")
     page.keyboard.type("tea")
     expect(note).to_have_value("Likes tea")
 
@@ -65,8 +66,8 @@ def test_a_remark_is_read_by_all_who_see_the_session(inbox):
     open_session(page, "Marta Kowalska")
     mia.get_by_role("link", name="All").click()
     open_session(mia, "Marta Kowalska")
-    about(mia).get_by_role("textbox").fill("Offer her a refund")
-    about(mia).get_by_role("button", name="Team note").click()
+    open_note(mia).fill("Offer her a refund")
+    mia.get_by_role("button", name="Save team note").click()
     expect(page.locator(".remark")).to_contain_text("Offer her a refund")
     expect(page.locator(".log")).to_contain_text("Mia")
 
@@ -76,7 +77,7 @@ def test_a_tag_that_a_manager_adds_is_set_and_removed_without_a_reload(inbox):
     inbox.customer_writes("Marta Kowalska", "Hello")
     open_session(page, "Marta Kowalska")
     tell_desk(inbox, tags=["refund", "vip"])
-    tag = about(page).get_by_role("button", name="vip")
+    tag = tags(page).get_by_role("button", name="vip")
     tag.click()
     expect(tag).to_have_attribute("aria-pressed", "true")
     expect(page.locator(".session")).to_contain_text("vip")
@@ -89,12 +90,10 @@ def test_a_tag_that_a_manager_adds_is_set_and_removed_without_a_reload(inbox):
 @pytest.mark.quick
 def test_notes_are_written_and_saved_from_the_keyboard(office):
     page = shows(office, "Hello")
-    keys, note = page.keyboard, about(page).get_by_role("textbox")
+    keys, note = page.keyboard, note_box(page)
     reply = page.get_by_role("textbox", name="Reply", exact=True)
     wait_connected(page)
     reply.fill("A draft")
-    expect(note).to_be_visible()
-    keys.press("Alt+i")
     expect(note).to_be_hidden()
     keys.press("Alt+n")
     keys.type("For\nall @")
@@ -127,7 +126,27 @@ def test_a_note_never_starts_in_the_reply_while_the_panel_loads(office):
     page.keyboard.press("Backspace")
     releases[0]()
     expect(page.locator(".why-card")).to_be_visible()
-    expect(about(page).get_by_role("textbox")).to_be_focused()
+    expect(note_box(page)).to_be_focused()
     page.keyboard.type(" note")
-    expect(about(page).get_by_role("textbox")).to_have_value("a secret note")
-    expect(page.get_by_role("textbox", name="Reply", exact=True)).to_have_js_property("value", "")
+    expect(note_box(page)).to_have_value("a secret note")
+    expect(page.locator(".composer rich-text")).to_have_js_property("value", "")
+
+
+def test_an_author_edits_their_notes_and_a_manager_deletes_a_team_note(inbox):
+    inbox.add_agent("Mia", permissions=("view", "manage"))
+    page, mia = inbox.open_chat().page, inbox.desk_of("Mia", at="#/all")
+    open_session(mia, "Marta Kowalska")
+    for text, key in [("Mine", "Control+Shift+Enter"), ("Ours", "Control+Enter")]:
+        open_note(page).fill(f"{text}: card 4111")
+        page.keyboard.press(key)
+        row = page.locator(".event", has_text=f"{text}:")
+        row.get_by_role("button", name="Edit").click()
+        page.get_by_role("dialog").get_by_label("Text").fill(f"{text}: <b>paid</b>")
+        page.keyboard.press("Control+Enter")
+        expect(row).to_contain_text("<b>paid</b>Edited")
+    expect(mia.locator(".remark")).to_have_text(["Ours: <b>paid</b>"])
+    expect(mia.locator(".note-tools button")).to_have_text(["Delete"])
+    mia.locator(".note-tools button").click()
+    mia.get_by_role("dialog").get_by_role("button", name="Delete").click()
+    expect(page.locator(".event").last).to_contain_text("Deleted by Mia")
+    expect(page.locator(".remark")).to_have_text(["Mine: <b>paid</b>"])

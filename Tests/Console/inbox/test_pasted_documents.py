@@ -5,6 +5,7 @@ import re
 
 import pytest
 from playwright.sync_api import expect
+from steps import open_note
 
 PASTE = """(field, formats) => {
     const clipboardData = new DataTransfer();
@@ -184,7 +185,7 @@ def test_plain_pastes_and_plain_fields_are_cleaned_too(chat):
     html = word(f"<b>a</b>{deleted('b')}")
     assert chat.field.evaluate(PASTE, {"text/plain": "ab", "text/html": html}) == "a"
     expect(chat.field.locator("strong")).to_have_count(0)
-    note = chat.page.get_by_role("textbox", name="About this session")
+    note = open_note(chat.page)
     assert paste(note, REVIEWED) == "We refund half."
     assert paste(note, "<ol start=2><li>a<li>b</ol>") == "2. a\n3. b"
 
@@ -197,13 +198,13 @@ def test_messages_copied_from_the_conversation_get_no_numbers(chat):
         getSelection().selectAllChildren(log);
     }""")
     chat.page.keyboard.press("Control+c")
-    note = chat.page.get_by_role("textbox", name="About this session")
+    note = open_note(chat.page)
     note.press("Control+v")
     expect(note).to_have_value(re.compile(r"^Order 4411$", re.MULTILINE))
 
 
 def test_a_paste_that_does_not_fit_a_note_says_so(chat):
-    note = chat.page.get_by_role("textbox", name="About this session")
+    note = open_note(chat.page)
     warning = chat.page.locator(".notice", has_text="up to 1,000 characters")
     paste(note, f"<ol start=2><li>{'a' * 997}</ol>")
     expect(warning).to_have_count(0)

@@ -76,7 +76,7 @@ def test_late_files_and_other_changes_move_nothing(office):
     chat.field.fill("line\n" * 6)
     # Like a font that arrives late.
     message(page, 0).evaluate("node => { node.style.fontSize = '90px'; }")
-    page.set_viewport_size({"width": 1440, "height": 600})
+    page.set_viewport_size({"width": 1440, "height": 640})
     assert page.evaluate(TOP_OF, "message 2") == pytest.approx(top, abs=1)
 
     page.get_by_role("button", name="1 new message").click()

@@ -5,7 +5,7 @@ from accessibility import violations
 from chatting import reply_box
 from driver.waiting import wait_until
 from playwright.sync_api import expect
-from steps import open_session, read_session, send
+from steps import open_session, prompt_responses, read_session, send
 
 MANAGER = ("view", "reply", "manage")
 MARTA, TOM = "Marta Kowalska", "Tom Okafor"
@@ -104,9 +104,10 @@ def test_transfers_to_nobody_to_an_absent_agent_and_with_a_note(inbox):
 def test_completing_moves_on_and_undo_restores_the_session_and_its_draft(inbox):
     page, (marta, _) = desk_with(inbox, MARTA, TOM, page=inbox.ana)
     reply_box(page).fill("half a thought")
-    action(page, "Complete").click()
-    expect(page.locator(".head h1")).to_have_text(TOM)
-    expect(reply_box(page)).to_be_focused()
+    with prompt_responses(page):
+        action(page, "Complete").click()
+        expect(page.locator(".head h1")).to_have_text(TOM)
+        expect(reply_box(page)).to_be_focused()
     assert owner(inbox, marta) == "completed"
     undo(page, "Completed")
     expect(page.locator(".head h1")).to_have_text(MARTA)
@@ -202,9 +203,10 @@ def test_a_manager_steps_in_completes_and_takes_over(office):
     mia.get_by_role("button", name="Cancel").click()
     office.api_of("Ana").put("/api/v1/me/presence", {"away": True})
     expect(mia.locator(".composer .closed")).to_contain_text("assigned to Ana (Away)")
-    action(mia, "Take over").click()
-    expect(mia.locator(".log")).to_contain_text("Taken over by you from Ana")
-    expect(reply_box(mia)).to_be_focused()
+    with prompt_responses(mia):
+        action(mia, "Take over").click()
+        expect(mia.locator(".log")).to_contain_text("Taken over by you from Ana")
+        expect(reply_box(mia)).to_be_focused()
     assert owner(office, tom) == "Mia"
 
 

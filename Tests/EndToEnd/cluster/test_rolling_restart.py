@@ -47,7 +47,8 @@ def test_no_request_fails(new_cluster, standin, chromium, kind, drain_seconds):
         user, session = next(iter(traffic.sessions.items()))
         page = open_browser(chromium, desk, session)
         traffic.online.append("Wei")
-        note, typed = page.get_by_label("About this session"), ""
+        page.get_by_role("tab", name="Note").click()
+        note, typed = page.get_by_role("textbox", name="Note"), ""
         with traffic.running():
             for node in cluster.nodes:
                 before = traffic.requests["upload"]

@@ -6,7 +6,6 @@ import { cancel, defer, DEFERRED, deferred } from '../state/deferred.js';
 import { ask } from '../lib/dialog.js';
 import { dayAndTime } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
-import { loadForDialog } from './latedialog.js';
 import { longestWait } from './list.js';
 import { loadTalk, refreshBlockers } from '../state/load.js';
 import { queued } from '../lib/modules.js';
@@ -15,12 +14,14 @@ import { drawnAt, objectionTo, showNewest } from './onscreen.js';
 import { startRecording } from './outcomes/record.js';
 import {
     absorbSession, changed, forgetSession, hasBot, hasWrittenSince, isConnectedChat, isErased,
-    isInUse, isMine, isWritable, listed, LISTS, may, maySee, project, session as latest, state,
-    talk,
+    isInUse, isMe, isMine, isWritable, listed, LISTS, may, maySee, project, session as latest,
+    state, talk, workOn,
 } from '../state/store.js';
 import { fragment } from '../lib/typed.js';
-import { afterSending, isUploading, noteComposing, noteTyping } from '../state/unsent.js';
+import { afterSending, isUploading, noteComposing } from '../state/unsent.js';
 import { noteSeen } from './unseen.js';
+import { beginAction, go, offerComposer, openSession, openWhenLoaded } from '../state/focus.js';
+import { preferReply } from '../state/composer/changes.js';
 
 const ICONS = {
     claim: 'claim', 'take-over': 'person', transfer: 'transfer', 'give-back': 'back',
@@ -101,6 +102,7 @@ export async function act(session, verb) {
     // The other actions that open the next session ask in a dialog first.
     if (DEFERRED.includes(verb) && hasJustOpened(session)) return;
     if (ENDING.includes(verb) && warnIfUnseen(session, verb)) return;
+    if (verb === 'wake') offerComposer();
     busy.add(session.id);
     try {
         if (verb === 'transfer') await transfer(session, action.name);
@@ -143,9 +145,7 @@ const newMessage = () => new Problem(409, { code: 'customer_wrote' });
 /** Sends an action for the session's version as shown; returns the new state, if visible. */
 async function carryOut({ id, version }, verb, fields) {
     await afterSending(id);
-    const result = post(`/sessions/${id}/${verb}`, { version, ...fields }).then(absorbResult);
-    if (verb === 'reopen') trackReopening(talk(id), result);
-    return result;
+    return post(`/sessions/${id}/${verb}`, { version, ...fields }).then(absorbResult);
 }
 
 function absorbResult({ data, index }) {
@@ -156,19 +156,20 @@ function absorbResult({ data, index }) {
 }
 
 /** The reply box appears at once, so that no first words are lost. Sending awaits the result. */
-function trackReopening(one, result) {
-    one.reopening = Promise.allSettled([result]).then(([{ status }]) => {
+function reopen({ id, version }) {
+    const one = talk(id);
+    const result = post(`/sessions/${id}/reopen`, { version }).then(absorbResult);
+    one.reopening = Promise.allSettled([result]).then(() => {
         one.reopening = null;
-        one.wasNotReopened = status === 'rejected';
         changed();
     });
     changed();
-    dispatchEvent(new CustomEvent('compose'));
+    return result;
 }
 
 function refused(problem, verb, session) {
     if (!state.me) return;
-    const { code, body } = problem;
+    const { code } = problem;
     const { id, customer: { name } } = session;
     const what = t(`action.failed.${verb}`);
     // A session that has gone to a colleague may no longer be visible.
@@ -177,13 +178,13 @@ function refused(problem, verb, session) {
         return;
     }
     if (code === 'customer_wrote') {
-        const run = () => show(isMine(session) ? 'mine' : 'all', id);
+        const run = () => openSession(`#/${isMine(session) ? 'mine' : 'all'}/${id}`);
         inform(what, {
             detail: t('action.newMessage', { name }),
             action: id !== state.route.id && { name: t('notify.view'), run },
         });
     } else {
-        const agent = body.owner?.name ?? body.owner;
+        const agent = ownerAfter(problem, session);
         inform(about(name, what),
             { detail: agent ? t('action.ownedBy', { agent }) : t('action.changed') });
     }
@@ -191,23 +192,12 @@ function refused(problem, verb, session) {
     if (code === 'customer_wrote') showNewest(id);
 }
 
+/** The name of the colleague who has got the session in a conflict, if that was the change. */
+const ownerAfter = ({ body: { owner } }, session) => (
+    owner && !isMe(owner) && owner.id !== session.owner?.id && owner.name);
+
 /** The route, or null if the address has changed and its `hashchange` event is still to come. */
 const settledRoute = () => (fragment().path === state.route.path ? state.route : null);
-
-/** Shows a session, ready for a reply. */
-function show(area, id, { byItself = false } = {}) {
-    autoOpened = byItself ? { id, at: performance.now() } : null;
-    location.hash = `#/${area}/${id}`;
-    dispatchEvent(new CustomEvent('compose'));
-}
-
-/** Returns a function that shows one of the agent's sessions, unless they now type in another. */
-function showLater(id) {
-    const hasTyped = noteTyping();
-    return () => {
-        if (id === state.route.id || !hasTyped()) show('mine', id);
-    };
-}
 
 /** Goes back to the list from a session that the agent has handed on and can no longer see. */
 function leaveIfHidden(id, result) {
@@ -224,65 +214,80 @@ async function take(session, verb) {
             t('action.takeOver.text', { agent: owner.name }), t('action.name.take-over'));
         if (!isSure) return;
     }
-    await carryOut(session, verb);
-    if (settledRoute() === route) show('mine', session.id);
+    const result = verb === 'reopen' ? reopen(session) : carryOut(session, verb);
+    workOn(session.id).apply(preferReply);
+    offerComposer();
+    const action = beginAction();
+    await result;
+    if (settledRoute() === route) go(`#/mine/${session.id}`);
+    // After a take-over, the reply box appears only now.
+    if (action.isPrompt()) offerComposer();
     if (verb !== 'reopen') tell(t('action.taken', { name }));
 }
 
-async function transfer(session, title) {
-    const loaded = await loadForDialog(import('./conversation/transfer.js'));
-    loaded?.openTransfer(session, title, async (fields, dialog) => {
-        if (!await isStillWanted(session, dialog)) return false;
+function transfer(session, title) {
+    let shown = session;
+    const send = async (fields, dialog) => {
+        if (!await isStillWanted(shown, dialog)) return false;
         // A manager who assigns other sessions stays with the one that they are looking at.
-        const moveOn = isMine(session) && state.route.area !== 'all' && moveOnFrom(session);
-        try {
-            const result = await carryOut(session, 'transfer', fields);
-            const isKept = result?.id && isMine(result);
-            if (isKept || !moveOn || !moveOn()) leaveIfHidden(session.id, result);
-            return true;
-        } catch (problem) {
-            if (problem.code !== 'version_conflict') throw problem;
-            refused(problem, 'transfer', session);
-            return false;
-        }
-    }, (problem) => refused(problem, 'transfer', session));
+        const moveOn = isMine(shown) && state.route.area !== 'all' && moveOnFrom(shown, dialog);
+        const result = await carryOut(shown, 'transfer', fields).catch(async (problem) => {
+            if (problem.code !== 'version_conflict' || !dialog.open) throw problem;
+            // The dialog stays open with its note, and the next attempt is for the new version.
+            const agent = ownerAfter(problem, shown);
+            await loadTalk(session.id);
+            shown = latest(session.id) ?? shown;
+            throw new Problem(0,
+                { title: agent ? t('action.ownedBy', { agent }) : t('action.changed') });
+        });
+        const isKept = result?.id && isMine(result);
+        if (isKept || !moveOn || !moveOn()) leaveIfHidden(session.id, result);
+        return true;
+    };
+    return openWhenLoaded(import('./conversation/transfer.js'), ({ openTransfer }) => (
+        openTransfer(session, title, send, (problem) => refused(problem, 'transfer', session))));
 }
 
 /**
  * Notes the session's place in the list. Returns a function that opens the next one to work on, and
  * returns whether it did. It does not if the agent has typed in the meantime.
  */
-function moveOnFrom(session) {
+function moveOnFrom(session, dialog) {
     const { route } = state;
     const ids = LISTS.includes(route.area) ? listed(route.area).map(({ id }) => id) : [];
     const at = ids.indexOf(session.id);
-    const hasTyped = noteTyping();
+    const action = beginAction();
     return () => {
         const isOpen = settledRoute()?.id === session.id && state.route.area === route.area;
-        if (at < 0 || !isOpen || hasTyped()) return false;
+        if (at < 0 || !isOpen || !action.isAwaited()) return false;
         const open = new Set(listed(route.area)
             .filter((each) => each.state !== 'completed' && !deferred(each.id))
             .map(({ id }) => id));
         const next = longestWait(route.area, session.id)
             ?? [...ids.slice(at + 1), ...ids.slice(0, at).reverse(), ...open]
                 .find((id) => id !== session.id && open.has(id));
-        if (next) show(route.area, next, { byItself: true });
-        return Boolean(next);
+        if (!next) return false;
+        const isPrompt = action.isPrompt();
+        dialog?.close();
+        autoOpened = { id: next, at: performance.now() };
+        go(`#/${route.area}/${next}`);
+        if (isPrompt) offerComposer();
+        return true;
     };
 }
 
 const tooLate = (name, detail) => inform(about(name, t('action.tooLate')), { detail });
 const offerUndo = (title, run) => tell(title, { action: { name: t('common.undo'), run } });
 
-async function snooze(session) {
-    const { openSnooze } = await loadForDialog(queued(() => import('./conversation/snooze.js')))
-        .catch(alertNotLoaded) ?? {};
-    if (!openSnooze) return;
+const snooze = (session) => openWhenLoaded(queued(() => import('./conversation/snooze.js')),
+    (loaded) => askSnooze(session, loaded)).catch(alertNotLoaded);
+
+function askSnooze(session, { openSnooze }) {
     const { name } = session.customer;
     const { seen, hasNews } = noteSeen(session);
     openSnooze(session, async (until, dialog) => {
         if (!await isStillWanted(session, dialog)) return;
-        const moveOn = moveOnFrom(session);
+        const moveOn = moveOnFrom(session, dialog);
         const snoozed = await carryOut(session, 'snooze', { until, seen }).catch((problem) => {
             if (!['version_conflict', 'customer_wrote'].includes(problem.code)) throw problem;
             refused(problem, 'snooze', session);
@@ -296,7 +301,7 @@ async function snooze(session) {
         }
         moveOn();
         offerUndo(t('action.snoozed', { name, time: dayAndTime(until) }), () => {
-            show('mine', session.id);
+            openSession(`#/mine/${session.id}`);
             return undo();
         });
     }, (problem) => refused(problem, 'snooze', session));
@@ -304,12 +309,13 @@ async function snooze(session) {
 
 async function wake(session) {
     const { route } = state;
-    const showIt = showLater(session.id);
     await carryOut(session, 'wake').catch((problem) => {
         // It has woken by itself.
         if (problem.code !== 'wrong_state') throw problem;
     });
-    if (isMine(session) && settledRoute() === route) showIt();
+    if (isMine(session) && settledRoute() === route && route.id === session.id) {
+        go(`#/mine/${session.id}`);
+    }
 }
 
 /** Completes the agent's own session at once, because reopening restores it. */
@@ -327,7 +333,7 @@ async function complete(session) {
     const completed = await carryOut(session, 'complete', { seen }) ?? session;
     // Below feature level 5, the cluster ignores `seen`.
     if (completed.state === 'completed' && hasWrittenSince(session, completed)) {
-        await carryOut(completed, 'reopen').then(
+        await reopen(completed).then(
             () => refused(newMessage(), 'complete', session),
             (problem) => refused(problem, 'reopen', session));
         return;
@@ -335,9 +341,10 @@ async function complete(session) {
     moveOn();
     offerUndo(t('action.completed', { name }), async () => {
         // What the agent types next is for this customer, however long the request takes.
-        show('mine', session.id);
+        const reopened = isMine(latest(session.id) ?? completed) || reopen(completed);
+        openSession(`#/mine/${session.id}`);
         try {
-            if (!isMine(latest(session.id) ?? completed)) await carryOut(completed, 'reopen');
+            await reopened;
         } catch (problem) {
             const isLate = ['version_conflict', 'wrong_state', 'not_found'].includes(problem.code);
             if (isLate) tooLate(name, t('action.tooLate.reopened'));
@@ -361,7 +368,7 @@ function actLater(session, verb) {
     const keep = () => deferred(id)?.undo === undo && Boolean(cancel(id));
     const undo = () => {
         isKept ||= keep();
-        if (isKept || isObsolete()) show(area, id);
+        if (isKept || isObsolete()) openSession(`#/${area}/${id}`);
         else tooLate(name, t(`action.tooLate.${verb}`));
     };
     const fail = (problem) => {

@@ -1,11 +1,11 @@
 // Keyboard shortcuts. A key without a modifier never changes a session.
 
-import { t } from '../lib/i18n.js';
 import { offeredLists } from './list.js';
 import { queued } from '../lib/modules.js';
-import { inform } from '../lib/notice.js';
-import { LISTS, session, state, talk } from '../state/store.js';
+import { LISTS, session, state } from '../state/store.js';
 import { choice } from '../lib/theme.js';
+import { isPrintable, leaveField } from '../lib/dom.js';
+import { compose, go } from '../state/focus.js';
 
 /** On Apple keyboards Option alone types letters and accents, so shortcuts also need Control. */
 const IS_APPLE = /Mac|iPhone|iPad/.test(navigator.platform);
@@ -41,11 +41,6 @@ export function pressed(event, desk) {
     run();
 }
 
-function isPrintable(event) {
-    const isShortcut = event.metaKey || (event.ctrlKey && !event.getModifierState('AltGraph'));
-    return !isShortcut && (event.key === 'Dead' || /^\S$/u.test(event.key));
-}
-
 function altCommand(key, desk, isRepeat) {
     const open = session(state.route.id);
     if (ACTIONS[key] && open) return () => isRepeat || desk.act(open, ACTIONS[key]);
@@ -53,7 +48,7 @@ function altCommand(key, desk, isRepeat) {
         const id = desk.list.neighbour(distance);
         if (!id) return;
         go(`#/${state.route.area}/${id}`);
-        desk.write();
+        compose();
     };
     const showList = () => go(`#/${state.route.area}`);
     const search = () => {
@@ -62,8 +57,8 @@ function altCommand(key, desk, isRepeat) {
         desk.list.focusSearch();
     };
     return {
-        j: step(1), k: step(-1), r: desk.write, i: desk.togglePanel, s: search, u: showList,
-        n: state.route.id && desk.writeNote, '/': showKeys,
+        j: step(1), k: step(-1), i: desk.togglePanel, s: search, u: showList,
+        r: () => compose('reply'), n: () => compose('note'), '/': showKeys,
     }[key] ?? tabCommand(key, desk);
 }
 
@@ -71,28 +66,9 @@ function fieldCommand({ key, target }, { list }) {
     const isEmptySearch = target.matches('.finding input') && !target.value;
     const isLeaving = key === 'Escape' || (key === 'ArrowDown' && isEmptySearch);
     return isLeaving && !target.matches('select') && (() => {
-        target.blur();
+        leaveField();
         list.moveFocus(0);
     });
-}
-
-/** Space and Enter keep their meaning on a button or link. */
-const isNoteKey = (event) => isPrintable(event) || event.key === 'Backspace'
-    || ([' ', 'Enter'].includes(event.key) && !event.target.matches('a, button, summary'));
-
-/** Returns the focus to the note field. While there is none, the key goes into the note's draft. */
-function noteCommand(event, desk) {
-    desk.writeNote();
-    const field = document.activeElement.closest('textarea');
-    const { key, ctrlKey, metaKey, shiftKey } = event;
-    if (key === 'Enter' && (ctrlKey || metaKey)) {
-        const save = new KeyboardEvent('keydown', { key, ctrlKey, metaKey, shiftKey });
-        return () => (field ? field.dispatchEvent(save) : inform(t('notes.notSaved')));
-    }
-    if (field) return null;
-    const one = talk(state.route.id);
-    if (key === 'Backspace') return () => { one.about = one.about.replace(/.$/su, ''); };
-    return () => { one.about += { Enter: '\n', Dead: '' }[key] ?? key; };
 }
 
 /** J and K move in the list. */
@@ -102,17 +78,10 @@ function moveCommand(event, { list }) {
     return distance && isInList && isPrintable(event) && (() => list.moveFocus(distance));
 }
 
-/** A key outside the fields. The browser types it into one that gets the focus here. */
+/** Single keys work only while no session is open, so stray text cannot run them. */
 function bareCommand(event, desk) {
-    const { key, target } = event;
-    if (desk.isWritingNote() && isNoteKey(event)) return noteCommand(event, desk);
-    if (!isPrintable(event)) return null;
-    if (state.route.id) {
-        if (state.isSearching && target.closest('.list')) desk.list.focusSearch(true);
-        else desk.write();
-        return null;
-    }
-    return choice('shortcuts') === 'yes'
+    const { key } = event;
+    return !state.route.id && isPrintable(event) && choice('shortcuts') === 'yes'
         && ({ '/': desk.list.focusSearch, '?': showKeys }[key] ?? tabCommand(key, desk));
 }
 
@@ -127,13 +96,6 @@ function tabCommand(key, { list }) {
         focused.blur();
         list.moveFocus(0);
     });
-}
-
-/** Shows an address at once. Setting `location.hash` would leave the next key to the old view. */
-function go(address) {
-    if (location.hash === address) return;
-    history.pushState(null, '', address);
-    dispatchEvent(new HashChangeEvent('hashchange'));
 }
 
 /** Opens the list of shortcuts. */

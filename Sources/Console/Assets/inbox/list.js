@@ -10,9 +10,10 @@ import { alertNotLoaded, inform, loadingNote, trouble } from '../lib/notice.js';
 import { openRows } from './rows.js';
 import { loadList, loadRestOfMine } from '../state/sessions.js';
 import {
-    BY_WAIT, LISTS, hasBot, hasTargets, isEditedLate, listChanged, listed, manages, newsOf, orderOf,
-    seesAll, session, shownCount, state, unansweredCount, waitOf,
+    BY_WAIT, hasBot, hasTargets, isEditedLate, listChanged, listed, LISTS, manages, newsOf, orderOf,
+    seesAll, session, shownCount, state, unansweredCount, unsentIn, waitOf,
 } from '../state/store.js';
+import { countInput, openSession } from '../state/focus.js';
 
 const ICONS = {
     mine: 'inbox', waiting: 'clock', completed: 'check', all: 'list', alerted: 'warn',
@@ -39,8 +40,8 @@ export function offeredLists() {
     return LISTS.filter((name) => isOffered[name] ?? true);
 }
 
-/** Builds the column. `onOpened` is called when the agent opens a session by click or Enter. */
-export function openList({ onOpened }) {
+/** Builds the column. */
+export function openList() {
     const tabs = h('nav.tabs', { 'aria-label': t('list.tabs'), onclick: clearSearch });
     const input = h('input', {
         type: 'search', maxlength: SEARCH_LENGTH, autocomplete: 'off',
@@ -105,7 +106,9 @@ export function openList({ onOpened }) {
 
     function clicked(event) {
         const link = event.target.closest('a.session, a.result');
-        if (link && !event.ctrlKey && !event.metaKey && !event.shiftKey) onOpened(link.hash);
+        if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
+        event.preventDefault();
+        openSession(link.hash);
     }
 
     /** Draws once in the next frame, however many changes arrive until then. */
@@ -147,10 +150,10 @@ export function openList({ onOpened }) {
             draw();
             rows.revealOpen();
         },
-        /** Starts a new search, or with `isContinued` goes back to the current one. */
-        focusSearch(isContinued = false) {
+        focusSearch() {
+            countInput();
             input.focus();
-            if (!isContinued) input.select();
+            input.select();
         },
         /**
          * The ID of the session after (1) or before (-1) the open one. After an answer, and at the
@@ -163,7 +166,7 @@ export function openList({ onOpened }) {
             const isFollowedUp = at >= 0 && atOpening?.id === id && !waitOf(session(id))
                 && atOpening.at !== lastMessageAt(id);
             // The customer may have written again since the answer, which starts another wait.
-            const isAnswered = at < 0 || isFollowedUp || state.talks.get(id)?.pending.length > 0
+            const isAnswered = at < 0 || isFollowedUp || unsentIn(id).replies.length > 0
                 || (firstWait?.id === id && firstWait.since !== waitOf(session(id)));
             const isLast = at === shownCount(area) - 1 && !waitOf(session(id) ?? {});
             const longest = distance > 0 && (isAnswered || isLast) && longestWait(area, id);

@@ -8,17 +8,15 @@ import { inlineLines } from '../lib/lines.js';
 import { addressOf, loadMentions, markRead, textOf, unreadMentions } from '../state/mentions.js';
 import { alertOf } from '../lib/notice.js';
 import { isWritable, state, watch } from '../state/store.js';
+import { openWhenLoaded } from '../state/focus.js';
 
 await Promise.all([loadTexts('mentions'), loadStyles('/assets/inbox/mentions.css')]);
 
 /** Shows the dialog. */
-export async function showMentions() {
-    try {
-        await loadMentions();
-    } catch (problem) {
-        return alertOf(problem, t('mentions.notLoaded'));
-    }
-    if (!state.me || document.querySelector('dialog[open]')) return;
+export const showMentions = () => openWhenLoaded(loadMentions(), () => state.me && openMentions())
+    .catch((problem) => alertOf(problem, t('mentions.notLoaded')));
+
+function openMentions() {
     const list = h('ul.mentions');
     const none = h('p.quiet', t('mentions.none'));
     const markAll = h('button', { type: 'button', onclick: markAllRead }, t('mentions.markAll'));

@@ -7,7 +7,7 @@ import { inlineLines } from '../lib/lines.js';
 import { updateGuarded } from '../lib/placeholder.js';
 import {
     isAlerted, isConnectedChat, isEdited, isEditedLate, isMine, isProfileOnly, isUnanswered, newsOf,
-    project, state,
+    project, state, unsentIn,
 } from '../state/store.js';
 import { targetMark } from './target.js';
 import { chatKindIcon, chatPlace, said } from '../lib/words.js';
@@ -29,7 +29,7 @@ export function rowModel(each, area) {
         isSelected: state.selection?.has(each.id),
         isUnread: needsMe && state.seen.get(each.id) !== newsOf(each),
         hasAlert: isAlerted(each),
-        draft: isOpen ? '' : state.talks.get(each.id)?.draft.trim().slice(0, DRAFT_PREVIEW) ?? '',
+        draft: isOpen ? '' : unsentIn(each.id).reply.text.trim().slice(0, DRAFT_PREVIEW),
         projectName: hasProjects ? project(each.project).name : '',
     };
 }

@@ -25,7 +25,7 @@ export function showShortcuts(alt) {
             [alt(`1…${LISTS.length}`), t('keys.tabs')], [alt('s'), t('search.label')],
             [alt('r'), t('keys.reply')], [alt('i'), t('keys.details')],
             [alt('u'), t('keys.close')], [alt('/'), t('keys.title')],
-            [keyLabel('K'), t('keys.find')],
+            [keyLabel('K'), t('keys.find')], [['↑', '↓'], t('keys.history')],
         ]),
         group(t('keys.writing'), [
             [sendKey, t('keys.send')],
@@ -34,7 +34,7 @@ export function showShortcuts(alt) {
             [keyLabel('Shift+V'), t('keys.pastePlain')],
         ]),
         group(t('keys.notes'), [
-            [alt('n'), t('keys.note')], [keyLabel('Enter'), t('keys.saveTeamNote')],
+            [alt('n'), t('keys.note')], [keyLabel('Enter'), t('keys.saveNote')],
             [keyLabel('Shift+Enter'), t('keys.savePrivateNote')],
         ]),
         group(t('keys.formatting'), SHORTCUTS),

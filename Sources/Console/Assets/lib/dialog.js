@@ -1,9 +1,11 @@
 // Modal dialogs on the browser's own <dialog>: focus stays inside, Escape closes.
 
-import { h, icon } from './dom.js';
+import { h, icon, isPrintable, leaveField } from './dom.js';
 import { t } from './i18n.js';
 import { notSaved } from './conflict.js';
 import { inform, tell } from './notice.js';
+
+const TYPING = ['keydown', 'input'];
 
 let serial = 0;
 
@@ -70,8 +72,14 @@ export function formDialog(title, fields, { verb, submit, reload, late, isDanger
             event.preventDefault();
             button.disabled = true;
             said.textContent = '';
+            let hasTyped = false;
+            const typed = (input) => { hasTyped ||= input.type === 'input' || isPrintable(input); };
+            for (const type of TYPING) addEventListener(type, typed, true);
             try {
-                if (await submit({ form, button, said }) !== false) node.close();
+                if (await submit({ form, button, said }) === false || !node.open) return;
+                node.close();
+                // The rest of that text must not go to the field behind the dialog.
+                if (hasTyped) leaveField();
             } catch (problem) {
                 if (!node.open) late?.(problem);
                 notSaved(said, problem, () => {
@@ -79,6 +87,7 @@ export function formDialog(title, fields, { verb, submit, reload, late, isDanger
                     reload?.();
                 });
             } finally {
+                for (const type of TYPING) removeEventListener(type, typed, true);
                 button.disabled = false;
             }
         },

@@ -39,6 +39,23 @@ export function setText(node, text) {
     if (node.textContent !== text) node.textContent = text;
 }
 
+/** Whether a text field has the focus. */
+export const isInField = () => document.activeElement.matches('input, textarea, rich-text');
+
+/** Takes the focus from a text field. Browsers also type at a selection that stays behind. */
+export function leaveField() {
+    if (!isInField()) return;
+    document.activeElement.blur();
+    getSelection().removeAllRanges();
+}
+
+/** Whether a key types a visible character. */
+export function isPrintable(event) {
+    const isShortcut = event.metaKey
+        || ((event.ctrlKey || event.altKey) && !event.getModifierState('AltGraph'));
+    return !isShortcut && (event.key === 'Dead' || /^\S$/u.test(event.key));
+}
+
 const kept = new WeakMap();
 
 /** How long a pressed control is kept without a click, in milliseconds. */
@@ -116,7 +133,8 @@ export function reconcile(parent, rows, make) {
 function focusable(node, before) {
     if (!node) return null;
     if (before.matches('textarea')) return node.querySelector('textarea');
-    return node.matches('a, button') ? node : node.querySelector('a, button, input, select');
+    const isFocusable = node.matches('a, button, [data-row]');
+    return isFocusable ? node : node.querySelector('a, button, input, select');
 }
 
 const PATHS = {
@@ -165,6 +183,7 @@ const PATHS = {
     blockquote: 'M3 3v10M6.5 4.5h7M6.5 8h7M6.5 11.5H11',
     chart: 'M2.5 2.5v11h11M5.5 11V8M8.5 11V5M11.5 11V7',
     pulse: 'M1.5 8.5h3l2-5 3 9 2-4h3',
+    bolt: 'M9 1.5 3.5 9H8l-1 5.5L12.5 7H8z',
     note: 'M3 2.5h10v7l-4 4H3zM9 13.5v-4h4',
     person: 'M8 7.5A2.7 2.7 0 1 0 8 2a2.7 2.7 0 0 0 0 5.5ZM2.8 14c0-2.7 2.3-4.2 5.2-4.2'
         + 's5.2 1.5 5.2 4.2',

@@ -1,11 +1,9 @@
 // Keeps unsent text in localStorage, one entry per session, for the account that wrote it.
 
-import { newKey } from '../lib/api.js';
-import { joined } from '../lib/richtext/entities.js';
 import { settle } from './load.js';
-import {
-    aboutOf, changed, confirms, isErasedSession, itemsOf, state, talk, watch,
-} from './store.js';
+import { itemsOf, state, talk, unsentIn, watch, workOn } from './store.js';
+import { addFile, BLANK, confirms, hasContent } from './composer/changes.js';
+import { loadDrafts, loadUnconfirmed, toStored } from './composer/stored.js';
 
 const OWNER = 'drafts.owner';
 const PREFIX = 'draft.';
@@ -19,43 +17,23 @@ const LIFETIME = 7 * 86_400_000;
 let owner = null;
 /** Each session's draft as this tab last read or wrote it. A tab writes only its own changes. */
 const known = new Map();
-/** The conversations of an expired sign-in. Their attached files exist only in memory. */
+/** The unsent work of an expired sign-in. Its attached files exist only in memory. */
 let held = null;
 let timer = null;
 
-/** A conversation's unsent content as plain data, or null if it has none. */
-function draftOf(one) {
-    const { id, replyTo, caption } = one;
-    const about = aboutOf(one);
-    const pending = one.pending.filter((each) => each.state !== 'accepted').map((each) => {
-        const { text, entities, original, confirm, at, after } = each;
-        // The cluster remembers a refusal under its key, so a retry needs another.
-        if (each.state === 'refused' && !each.isInDoubt) each.retryKey ??= newKey();
-        const key = each.retryKey ?? each.key;
-        return { key, text, entities, original, replyTo: each.replyTo, confirm, at, after };
-    });
-    // The caption of a running upload has left the composer, but is not sent yet.
-    const typed = { text: one.draft, entities: one.draftEntities };
-    const { text: draft, entities: draftEntities } = caption ? joined(caption, typed) : typed;
-    if (!draft && !about && !replyTo && !pending.length) return null;
-    if (isErasedSession(id)) return null;
-    const preview = one.preview?.state === 'ready' ? one.preview : undefined;
-    return { draft, draftEntities, about, replyTo, pending, preview };
-}
-
 /** This tab's drafts, as [session ID, draft]. */
-export const drafts = () => [...state.talks.values()].map((one) => [one.id, draftOf(one)])
+export const drafts = () => [...state.work.keys()].map((id) => [id, draftOf(id)])
     .filter(([, draft]) => draft);
 
+const draftOf = (id) => toStored(unsentIn(id));
+
 /** Puts a draft into its conversation, and checks whether its unconfirmed messages arrived. */
-export function restoreDraft(id, { draft, draftEntities, about, replyTo, pending, preview }) {
-    const one = Object.assign(talk(id), {
-        draft: draft ?? '', draftEntities: draftEntities ?? [], about: about ?? '',
-        replyTo: replyTo ?? null, preview: preview ?? null,
-    });
-    if (!pending?.length) return;
-    one.pending = pending.map((each) => ({ ...each, state: 'unknown', isInDoubt: true }));
-    settle(one);
+export function restoreDraft(id, draft) {
+    workOn(id).apply(loadDrafts, draft);
+    workOn(id).apply(loadUnconfirmed, draft);
+    // The node reports on the sessions in `state.talks`, and so tells of an erasure.
+    if (hasContent(unsentIn(id))) talk(id);
+    if (draft.pending?.length) settle(talk(id));
 }
 
 const storedKeys = () => Object.keys(localStorage).filter((key) => key.startsWith(PREFIX));
@@ -72,11 +50,7 @@ function parse(text) {
 /** Restores the drafts of the agent who has signed in, and deletes those of anybody else. */
 export function openDrafts() {
     const account = `${state.me.agent.id} ${state.me.agent.login}`;
-    if (localStorage.getItem(OWNER) !== account) {
-        deleteDrafts();
-        // A reply that was refused after the last sign-in ended may have put its text back.
-        state.talks.clear();
-    }
+    if (localStorage.getItem(OWNER) !== account) deleteDrafts();
     localStorage.setItem(OWNER, account);
     owner = account;
     known.clear();
@@ -84,11 +58,13 @@ export function openDrafts() {
         const [id, draft] = [key.slice(PREFIX.length), parse(localStorage.getItem(key))];
         if (draft) {
             restoreDraft(id, draft);
-            known.set(id, JSON.stringify(draftOf(talk(id))));
+            known.set(id, JSON.stringify(draftOf(id)));
         } else localStorage.removeItem(key);
     }
     if (held?.owner === owner) {
-        for (const { id, files } of held.talks) talk(id).files = files;
+        for (const { id, state: { files } } of held.work) {
+            for (const file of files) workOn(id).apply(addFile, { ...file, isSending: false });
+        }
     }
     held = null;
 }
@@ -96,7 +72,7 @@ export function openDrafts() {
 /** Stores the drafts for the agent's next sign-in, and stops storing. */
 export function closeDrafts() {
     save();
-    held = { owner, talks: [...state.talks.values()].filter((one) => one.files.length) };
+    held = { owner, work: [...state.work.values()].filter((each) => each.state.files.length) };
     owner = null;
 }
 
@@ -133,20 +109,25 @@ function save() {
 }
 
 const knownDraft = (id) => JSON.parse(known.get(id) ?? 'null');
-const pendingOf = (draft) => draft?.pending ?? [];
+const unconfirmedOf = (draft) => ({ pending: draft?.pending ?? [], notes: draft?.notes ?? [] });
+const keysOf = (draft) => Object.values(unconfirmedOf(draft)).flat().map((each) => each.key);
 
 /** Replaces or removes a stored draft, but keeps the unconfirmed messages of other tabs. */
 function write(id, draft) {
     const key = PREFIX + id;
-    const own = new Set([knownDraft(id), draft].flatMap(pendingOf).map((each) => each.key));
+    const own = new Set([knownDraft(id), draft].flatMap(keysOf));
     // A tab that was closed cannot remove the messages that have arrived since.
     const hasArrived = (each) => state.talks.has(id)
-        && itemsOf(talk(id)).some((item) => item.outbox && confirms(item, each));
-    const others = pendingOf(parse(localStorage.getItem(key)))
-        .filter((each) => !own.has(each.key) && !hasArrived(each));
-    const pending = [...others, ...pendingOf(draft)];
-    if (draft || (others.length && !isErasedSession(id))) {
-        localStorage.setItem(key, JSON.stringify({ at: Date.now(), draft: { ...draft, pending } }));
+        && itemsOf(talk(id)).some((item) => item.outbox && confirms(item, state.me.agent.id, each));
+    const [stored, mine] = [parse(localStorage.getItem(key)), draft].map(unconfirmedOf);
+    const merged = {
+        ...draft,
+        pending: stored.pending.filter((each) => !own.has(each.key) && !hasArrived(each))
+            .concat(mine.pending),
+        notes: stored.notes.filter((each) => !own.has(each.key)).concat(mine.notes),
+    };
+    if (draft || (keysOf(merged).length && !unsentIn(id).isErased)) {
+        localStorage.setItem(key, JSON.stringify({ at: Date.now(), draft: merged }));
     } else localStorage.removeItem(key);
 }
 
@@ -155,26 +136,22 @@ function saveSoon() {
 }
 
 /** A draft as comparable text, without its unconfirmed messages, which change by themselves. */
-function editable(content) {
-    const { draft = '', draftEntities = [], about, replyTo, preview } = content ?? {};
-    return JSON.stringify([draft, draftEntities, about || '', replyTo, preview]);
-}
+const editable = (draft) => JSON.stringify(toStored(loadDrafts(BLANK, draft ?? {})));
 
 /** Follows another tab's edit, so that a draft that was sent there is not offered here again. */
 function follow({ key, oldValue, newValue }) {
     if (!owner || !key?.startsWith(PREFIX)) return;
     const id = key.slice(PREFIX.length);
-    const isEdited = editable(draftOf(talk(id))) !== editable(knownDraft(id));
+    const isEdited = editable(draftOf(id)) !== editable(knownDraft(id));
     const isMoved = (newValue ?? oldValue) === MOVED;
-    if (id === state.route.id && (isEdited || isMoved || talk(id).caption)) return;
+    if (id === state.route.id && (isEdited || isMoved || unsentIn(id).caption)) return;
     // The other tab is still sending its unconfirmed messages.
-    restoreDraft(id, { ...parse(newValue), pending: [] });
-    const draft = draftOf(talk(id));
+    restoreDraft(id, { ...parse(newValue), pending: [], notes: [] });
+    const draft = draftOf(id);
     // A change to this tab's own unconfirmed messages may still have to be saved.
-    const pending = pendingOf(knownDraft(id));
-    if (draft || pending.length) known.set(id, JSON.stringify({ ...draft, pending }));
+    const next = { ...draft, ...unconfirmedOf(knownDraft(id)) };
+    if (draft || keysOf(next).length) known.set(id, JSON.stringify(next));
     else known.delete(id);
-    changed();
 }
 
 watch(saveSoon);

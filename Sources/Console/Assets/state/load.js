@@ -7,12 +7,13 @@ import { Live } from './live.js';
 import { conclusively } from './outcome.js';
 import { inTurn, loadList, loadRestOfMine, watched } from './sessions.js';
 import {
-    LISTS, absorbAgent, absorbItem, absorbMe, absorbProject, absorbSession, beginList, changed,
+    absorbAgent, absorbItem, absorbMe, absorbProject, absorbSession, beginList, changed,
     clearSessions, dropOldItems, dropSessionsBefore, forgetSession, isAlerted, isEdited,
-    isEditedLate, isIdle, isMine, newer, project, state, talk, watch,
+    isEditedLate, isIdle, isMine, LISTS, newer, project, state, talk, unsentIn, watch, workOn,
 } from './store.js';
 import { Watching } from './watching.js';
 import { alertsAbout } from './alerts.js';
+import { markLost } from './composer/changes.js';
 
 const PAGE = 50;
 const MAX_EXTRA_PAGES = 20;
@@ -302,7 +303,7 @@ function catchUp() {
     for (const one of state.talks.values()) {
         // A group's member may have been erased meanwhile.
         if (state.sessions.get(one.id)?.session.customer.kind === 'group') one.earlier = null;
-        if (one.pending.length) settle(one);
+        if (unsentIn(one.id).replies.length) settle(one);
         else if (one.id === state.route.id) loadTalk(one.id);
     }
 }
@@ -322,8 +323,7 @@ export async function settle(one) {
         }
     }
     one.isSettling = false;
-    for (const each of one.pending) if (each.state === 'unknown') each.state = 'lost';
-    changed();
+    if (isKept(one)) workOn(one.id).apply(markLost);
 }
 
 function linked(next) {

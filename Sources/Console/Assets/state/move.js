@@ -20,6 +20,7 @@ import { unsaved } from './preferences.js';
 import { isInstalled } from './serviceworker.js';
 import { changed, isWritable, state, watch } from './store.js';
 import { draftsToTake, hasAttachments, hasWaitingReplies, isBusy, losses } from './unsent.js';
+import { writingFor } from './focus.js';
 
 // Times are in milliseconds.
 const CHECK_EVERY = 200;
@@ -230,7 +231,7 @@ export function leaveFor(url) {
         ticket: currentTicket(), agent: state.me.agent.id, index: seenIndex(), talks,
         hidden: hiddenSeconds(), choices: choices(), unsaved: unsaved(), project: state.project,
         actions: unsentActions(), unsettled: takeUnsettled(), losses: losses(),
-        lastMiss: Math.max(state.missesAfter, state.lastMiss),
+        lastMiss: Math.max(state.missesAfter, state.lastMiss), writingFor: writingFor(),
     });
     // The agent may cancel the navigation, and a later reload must then keep the drafts.
     addEventListener('pagehide', () => releaseDrafts(Object.keys(talks)),

@@ -11,6 +11,7 @@ import {
     changed, hasEnded, hasTargets, isMine, manages, project, state, watch,
 } from './store.js';
 import { closeNotification, sessionTag, showNotification } from './systemnotifications.js';
+import { openSession } from './focus.js';
 
 export { forgetDevice, resumePush } from './push.js';
 
@@ -182,7 +183,7 @@ function add(channel, event, session, title) {
 /** Each shows a notification and returns the function that closes it. */
 const SHOW = {
     toast({ title, body, hash }) {
-        const run = () => { location.hash = hash; };
+        const run = () => openSession(hash);
         return toast(title, { detail: body, action: hash && { name: t('notify.view'), run } });
     },
     desktop: (content) => (permission() === 'granted' ? showNotification(content) : () => {}),

@@ -5,8 +5,9 @@ import { newKey, post, Problem } from '../lib/api.js';
 import { t } from '../lib/i18n.js';
 import { about, warn } from '../lib/notice.js';
 import { shortened } from '../lib/text.js';
-import { changed, state, talk } from './store.js';
+import { state, workOn } from './store.js';
 import { customerName } from './alerts.js';
+import { confirmUpload, removeNote } from './composer/changes.js';
 
 const STORED = 'unsettled';
 // Times are in milliseconds.
@@ -81,14 +82,8 @@ function report({ key, name, session, kind, text = '' }, outcome) {
     const detail = shortened(text, QUOTED_LENGTH);
     if (!outcome) return warn(about(name, t(`outcome.mayArrive.${kind}`)), detail);
     if (outcome.isCancelled) return warn(about(name, t(`outcome.notSent.${kind}`)), detail);
-    const one = session && talk(session);
-    if (kind === 'note' && one.about.startsWith(text)) {
-        one.about = one.about.slice(text.length).trimStart();
-    } else if (kind === 'file') {
-        one.files = one.files.filter((each) => !each.request || !key.startsWith(each.request.key));
-        if (one.draft === text) Object.assign(one, { draft: '', draftEntities: [] });
-    }
-    changed();
+    if (kind === 'note') workOn(session).apply(removeNote, key);
+    else if (kind === 'file') workOn(session).apply(confirmUpload, key, text);
     return warn(about(name, t(`outcome.sent.${kind}`)), detail);
 }
 

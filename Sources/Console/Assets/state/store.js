@@ -5,6 +5,8 @@ import { t } from '../lib/i18n.js';
 import { guarded } from '../lib/placeholder.js';
 import { ReadMarks } from './seen.js';
 import { SortedSessions } from './sorted.js';
+import { BLANK, confirmReply, erase, hasContent } from './composer/changes.js';
+import { WorkHolder } from './composer/holder.js';
 
 /** The lists of sessions, in the order of their keys 1 to 8; `alerted` is for managers. */
 export const LISTS = [
@@ -22,6 +24,8 @@ export const state = {
     lists: emptyLists(),
     counts: emptyCounts(),
     talks: new Map(),
+    /** The `WorkHolder` of each session that was opened or has a draft. */
+    work: new Map(),
     gone: new Map(),
     project: localStorage.getItem('project') ?? '',
     route: { area: 'mine', id: null, part: null },
@@ -68,8 +72,8 @@ export function beginList(name) {
 /** Forgets everything that belongs to who was signed in. */
 export function reset() {
     state.me = null;
-    const { agents, talks, seen } = state;
-    for (const map of [agents, talks, seen]) map.clear();
+    const { agents, talks, work, seen } = state;
+    for (const map of [agents, talks, work, seen]) map.clear();
     clearSessions();
     state.misses = [];
     state.undelivered = [];
@@ -195,13 +199,9 @@ export function absorbSession(session, index) {
     const talk = state.talks.get(session.id);
     if (talk) talk.isGone = false;
     // An erasure must not leave anything unsent, or the texts of earlier sessions, in the page.
+    if (isErased(session)) state.work.get(session.id)?.apply(erase);
     if (talk && before && isErased(session) && !isErased(before)) {
-        Object.assign(talk, {
-            earlier: [], hasNoEarlier: true, draft: '', draftEntities: [], about: '', replyTo: null,
-            preview: null, pending: [],
-        });
-        takeOut(talk, talk.files);
-        talk.profileEdits.clear();
+        Object.assign(talk, { earlier: [], hasNoEarlier: true });
     }
     if (concernsOpenSession(session)) changed();
     else listChanged();
@@ -289,6 +289,9 @@ export function may(projectID, ...permissions) {
     const own = project(projectID).permissions;
     return permissions.some((permission) => own.includes(permission));
 }
+
+/** Whether an account is the one that is signed in. */
+export const isMe = (agent) => agent?.id === state.me.agent.id;
 
 /** Whether the session is this agent's own. */
 export const isMine = (each) => each.owner?.id === state.me.agent.id && each.state === 'assigned';
@@ -419,32 +422,31 @@ export function shownCount(name) {
     return end ? orderOf(name).countBefore(end) : listed(name).length;
 }
 
-/** A conversation: its items by ordinal, what the server says about it, and what we are sending. */
+/** What the page has loaded of a conversation. It can be dropped, and loaded again. */
 export function talk(id) {
     if (!state.talks.has(id)) {
         state.talks.set(id, {
             id, items: new Map(), next: null, isLoaded: false, isLoading: false, isGone: false,
-            problem: null, decision: null, blockers: null, pending: [], draft: '', about: '',
-            draftEntities: [], notes: [], files: [], stepsIn: false, replyTo: null,
-            profileEdits: new Map(), preview: null, edits: 0, typingSentAt: 0, markedRead: null,
-            reopening: null, wasNotReopened: false,
+            problem: null, decision: null, blockers: null, markedRead: null, reopening: null,
         });
     }
     return state.talks.get(id);
 }
 
-/** Removes attached files from a conversation's draft. */
-export function takeOut(one, entries) {
-    for (const { source } of entries) if (source) URL.revokeObjectURL(source);
-    one.files = one.files.filter((each) => !entries.includes(each));
+/** The holder of the agent's unsent work in a session. */
+export function workOn(id) {
+    if (!state.work.has(id)) {
+        state.work.set(id, new WorkHolder(id, changed));
+        if (isErasedSession(id)) state.work.get(id).applyQuietly(erase);
+    }
+    return state.work.get(id);
 }
 
-/** What is written about a session, with what is being sent and may come back. */
-export const aboutOf = (one) => [...one.notes, one.about].filter(Boolean).join('\n');
+/** The same work, to read it. */
+export const unsentIn = (id) => state.work.get(id)?.state ?? BLANK;
 
-/** Whether nothing would be lost with a conversation that is not shown. */
-export const isIdle = (one) => !one.draft && !aboutOf(one) && !one.pending.length
-    && !one.files.length && !one.caption && !one.profileEdits.size;
+/** Whether a conversation may be dropped. Its events confirm replies and report an erasure. */
+export const isIdle = ({ id }) => !hasContent(unsentIn(id));
 
 /** Takes one item of a conversation as of a log index. */
 export function absorbItem(id, item, index) {
@@ -454,7 +456,7 @@ export function absorbItem(id, item, index) {
     const known = one.items.get(String(item.ordinal));
     if (known && known.index > index) return;
     one.items.set(String(item.ordinal), { item, index });
-    if (item.outbox && !known) settlePending(one, item);
+    if (item.outbox && !known) state.work.get(id)?.apply(confirmReply, item, state.me.agent.id);
     if (item.decision) one.decision = newer(one.decision, item.decision);
     changed();
 }
@@ -481,29 +483,6 @@ export function dropOldItems(one) {
     one.next = String(Math.max(ordinals.at(-KEPT_ITEMS), one.next ?? 0));
     one.earlier = null;
     changed();
-}
-
-/** A longer reply may arrive as several messages. */
-const UNSPLIT_LENGTH = 4_096;
-
-/** Whether a history item is an unconfirmed message of this agent. */
-export function confirms(item, { text, after }) {
-    const isItsText = text === item.text
-        || (text.length > UNSPLIT_LENGTH && text.startsWith(item.text));
-    return item.text && item.agent?.id === state.me.agent.id && isItsText
-        && Number(item.ordinal) > after;
-}
-
-/** Our message reached the log, perhaps before the answer to the call that brought it there. */
-function settlePending(one, item) {
-    const says = (each) => confirms(item, each);
-    const isSame = [
-        (each) => each.outbox === item.outbox,
-        (each) => each.state === 'posting' && says(each),
-        // One that seemed lost may come late.
-        (each) => ['unknown', 'lost'].includes(each.state) && says(each),
-    ].find((test) => one.pending.some(test));
-    if (isSame) one.pending.splice(one.pending.findIndex(isSame), 1);
 }
 
 /** The later of two decisions. */

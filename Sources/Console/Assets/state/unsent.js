@@ -4,13 +4,14 @@ import { Problem } from '../lib/api.js';
 import { t } from '../lib/i18n.js';
 import { hasUnsavedEdits } from '../lib/unsaved.js';
 import { drafts } from './drafts.js';
-import { session, state, talk, watch } from './store.js';
+import { isWritable, session, state, unsentIn, watch } from './store.js';
+import { isInField } from '../lib/dom.js';
+import { hasContent } from './composer/changes.js';
 
 /** An agent counts as typing for this many milliseconds after a key. */
 const TYPING_PAUSE = 3_000;
 /** The most characters of drafts in a URL. Further drafts stay in this node's storage. */
 const MAX_DRAFTS_LENGTH = 60_000;
-const FIELDS = 'input, textarea, rich-text';
 
 let typedAt = -Infinity;
 /** The field in which an input method is composing. */
@@ -22,61 +23,48 @@ for (const type of ['keydown', 'input']) {
 addEventListener('compositionstart', ({ target }) => { composing = target; }, true);
 addEventListener('compositionend', () => { composing = null; }, true);
 
-/** Counts the edits in all fields of the page. */
-let inputs = 0;
-
-/** Going to the note field or the file picker counts too, because input is about to follow. */
-export function countInput() {
-    inputs += 1;
-}
-
-for (const type of ['beforeinput', 'input', 'compositionstart']) {
-    addEventListener(type, countInput, true);
-}
-addEventListener('click', ({ target }) => {
-    if (target.matches?.('input, textarea')) countInput();
-}, true);
-
-/**
- * Returns a function that tells whether the agent has typed in any field since this call. Opening
- * another session would then move the rest of the sentence into that customer's reply.
- */
-export function noteTyping() {
-    const before = inputs;
-    return () => inputs !== before;
-}
-
 /**
  * Returns a function that tells whether the agent has gone on with a session's reply since this
  * call. An upload empties the draft, so a draft beside it was written later and counts too.
  */
 export function noteComposing(id) {
-    const one = talk(id);
-    const [before, hadUpload] = [one.edits, isUploading(id)];
-    return () => one.edits !== before
-        || (hadUpload && (one.draft.trim() !== '' || one.files.length > 0));
+    const [before, hadUpload] = [unsentIn(id).edits, isUploading(id)];
+    return () => {
+        const { edits, reply, files } = unsentIn(id);
+        return edits !== before || (hadUpload && (reply.text.trim() !== '' || files.length > 0));
+    };
 }
 
-const isPosting = (reply) => reply.state === 'posting';
+const isWaiting = (reply) => reply.state === 'waiting';
+const isPosting = (reply) => reply.state === 'posting' || isWaiting(reply);
+const allWork = () => [...state.work.values()].map((each) => each.state);
 
 /** The replies without a row in the history, in one session or in all. */
-const pendingReplies = (id) => (id ? state.talks.get(id)?.pending ?? []
-    : [...state.talks.values()].flatMap((one) => one.pending));
+const pendingReplies = (id) => (id ? [unsentIn(id)] : allWork()).flatMap((each) => each.replies);
 
-/** Whether a reply is still in this page because it waits for an earlier one. */
-export const hasWaitingReplies = () => [...state.talks.values()]
-    .some((one) => one.pending.filter(isPosting).length > 1);
+/** Whether a reply is still in this page, because it waits for a node or for an earlier one. */
+export const hasWaitingReplies = () => pendingReplies().some(isWaiting);
+
+/** Waits until a node accepts changes. Throws if the sign-in ends first. */
+export const whenWritable = () => isWritable() || new Promise((resolve, reject) => {
+    const unwatch = watch(() => {
+        if (state.me && !isWritable()) return;
+        unwatch();
+        if (state.me) resolve(true);
+        else reject(new Problem(0, { code: 'notArrived' }));
+    });
+});
 
 /**
  * Waits until the replies now being posted, in one session or in all, are stored. Any other
  * request could overtake them. Throws if one of them fails, so that the agent can keep the order.
  */
 export async function afterReplies(id) {
-    const replies = pendingReplies(id).filter(isPosting);
-    if (!replies.length) return;
+    const keys = pendingReplies(id).filter(isPosting).map((each) => each.key);
+    if (!keys.length) return;
     await new Promise((resolve, reject) => {
         const unwatch = watch(() => {
-            const left = pendingReplies(id).filter((each) => replies.includes(each));
+            const left = pendingReplies(id).filter((each) => keys.includes(each.key));
             if (left.some(isPosting)) return;
             unwatch();
             if (state.me && !left.some((each) => each.problem)) resolve();
@@ -107,7 +95,7 @@ export const isSending = (id) => isUploading(id) || pendingReplies(id).some(isPo
  * agent's right to reply must await this. Throws if a reply or a file fails meanwhile.
  */
 export async function afterSending(id) {
-    const failed = () => pendingReplies(id).filter((each) => each.problem);
+    const failed = () => pendingReplies(id).flatMap((each) => each.problem ?? []);
     const failedBefore = failed();
     // A text that is too long for a caption is posted after its files.
     while (isSending(id)) {
@@ -120,11 +108,13 @@ export async function afterSending(id) {
     }
 }
 
-/** The drafts that fit into a URL, the open conversation's first. */
+const hasText = (id) => hasContent(unsentIn(id));
+
+/** The drafts that fit into a URL: the open conversation's first, and those without text last. */
 export function draftsToTake() {
-    const isOpen = ([id]) => id === state.route.id;
+    const rank = ([id]) => (id === state.route.id ? 2 : Number(hasText(id)));
     let left = MAX_DRAFTS_LENGTH;
-    return Object.fromEntries(drafts().sort((a, b) => isOpen(b) - isOpen(a)).filter(([, draft]) => {
+    return Object.fromEntries(drafts().sort((a, b) => rank(b) - rank(a)).filter(([, draft]) => {
         const { length } = JSON.stringify(draft);
         if (length > left) return false;
         left -= length;
@@ -133,29 +123,31 @@ export function draftsToTake() {
 }
 
 /** Files in a completed or hidden session can be neither sent nor removed. */
-const hasFiles = () => [...state.talks.values()].some((one) => one.files.length
-    && !one.isGone && session(one.id)?.state !== 'completed');
+const hasFiles = () => [...state.work.keys()].some((id) => unsentIn(id).files.length
+    && !state.talks.get(id)?.isGone && session(id)?.state !== 'completed');
 
 /** Whether a reload would lose an attachment or a recording. Drafts are stored without them. */
 export const hasAttachments = () => hasFiles() || Boolean(document.querySelector('.recording'));
 
 /** The kinds of work that the page cannot take to another address. */
 function immovable() {
+    const taken = draftsToTake();
     const kinds = {
         files: hasFiles(),
         form: hasUnsavedEdits() || document.querySelector('dialog[open] form, [data-unsaved]'),
-        drafts: Object.keys(draftsToTake()).length < drafts().length,
+        drafts: drafts().some(([id]) => hasText(id) && !taken[id]),
     };
     return Object.keys(kinds).filter((kind) => kinds[kind]);
 }
 
 /** Whether the agent is typing, or has work that only this page holds. */
 export const isBusy = () => performance.now() - typedAt < TYPING_PAUSE
-    || Boolean(composing?.isConnected) || hasWaitingReplies() || immovable().length > 0;
+    || Boolean(composing?.isConnected) || hasWaitingReplies() || immovable().length > 0
+    || allWork().some(({ notes }) => notes.length);
 
 /** The kinds of loss that leaving may cause. No page receives keys while the next one loads. */
 export function losses() {
-    const mayType = !document.hidden && document.activeElement?.matches(FIELDS);
+    const mayType = !document.hidden && isInField();
     return mayType ? ['keys', ...immovable()] : immovable();
 }
 

@@ -8,8 +8,9 @@ import { sizeText } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { queued } from '../../lib/modules.js';
 import { alertNotLoaded, alertOf, explain } from '../../lib/notice.js';
-import { changed, isErasedSession, isWritable, takeOut, talk } from '../../state/store.js';
-import { contentOf, sendAll, UPLOAD_BYTES } from './sendfiles.js';
+import { isWritable } from '../../state/store.js';
+import { contentOf, UPLOAD_BYTES } from './sendfiles.js';
+import { addFile, countEdit, removeFiles, updateFiles } from '../../state/composer/changes.js';
 
 /** What Telegram takes from bots as photos, in bytes. */
 const PHOTO = 10 * 1024 * 1024;
@@ -20,9 +21,8 @@ const MOST = 10;
 const PREVIEW = 44;
 const AUDIO = ['audio/ogg', 'audio/mpeg', 'audio/mp4', 'audio/x-m4a'];
 
-/** Builds the strip and its buttons; `onChanged` is called when the list of files changes. */
-export function openAttachments({ onChanged }) {
-    let id = null;
+/** Builds the strip and its buttons for a session's unsent work. */
+export function openAttachments(work) {
     const picker = h('input', {
         type: 'file', multiple: true, hidden: true, tabindex: '-1',
         'aria-label': t('file.picker'), onchange: () => {
@@ -43,11 +43,12 @@ export function openAttachments({ onChanged }) {
     /** Resolves to whether the last recording was attached to the session that is still shown. */
     let recorded = null;
 
-    const files = () => (id ? talk(id).files : []);
+    const files = () => work.state.files;
+    /** The object URLs of the voice messages, by key. */
+    const sources = new Map();
 
     function add(chosen) {
-        if (!id) return;
-        talk(id).edits += 1;
+        work.apply(countEdit);
         const reasons = [];
         const surplus = [];
         for (const file of chosen) {
@@ -56,24 +57,22 @@ export function openAttachments({ onChanged }) {
             const reason = objection(file, { limit: UPLOAD_BYTES });
             if (reason) reasons.push(reason);
             else if (files().length >= MOST) surplus.push(file);
-            else attach(talk(id), entry(file));
+            else attach(entry(file));
         }
         if (surplus.length) {
             const leftOut = t('file.leftOut', { name: surplus[0].name, count: surplus.length });
             reasons.unshift(`${leftOut} ${t('file.tooMany', { limit: MOST })}`);
         }
         refuse(reasons);
-        onChanged();
-        changed();
     }
 
     /** The file is listed before it is read, so that an immediate Enter includes it. */
-    function attach(one, each) {
-        one.files.push(each);
+    function attach(each) {
+        work.apply(addFile, each);
         if (each.file.url) return;
         checkReadable(each.file).catch((problem) => {
             refuse([problem.title]);
-            removed(each, one);
+            work.apply(removeFiles, [each.key]);
         });
     }
 
@@ -82,25 +81,19 @@ export function openAttachments({ onChanged }) {
             refuse([t('file.tooMany', { limit: MOST })]);
             return false;
         }
-        const one = talk(id);
-        one.edits += 1;
+        work.apply(countEdit);
         recording = new AbortController();
         let voice = null;
         try {
             const { recordVoice } = await queued(() => import('./recorder.js'));
             voice = await recordVoice(node, recording.signal);
-            if (isErasedSession(one.id)) voice = null;
-            if (voice) one.files.push({ ...entry(voice.file), ...voice });
+            if (voice) work.apply(addFile, { ...entry(voice.file), ...voice });
         } catch (problem) {
             if (problem instanceof Problem) alertOf(problem);
             else alertNotLoaded();
         }
         recording = null;
-        onChanged();
-        changed();
-        const isShown = id && one === talk(id);
-        if (isShown) dispatchEvent(new CustomEvent('compose'));
-        return Boolean(isShown && voice);
+        return Boolean(voice) && node.isConnected;
     }
 
     function draw() {
@@ -114,29 +107,31 @@ export function openAttachments({ onChanged }) {
         reconcile(strip, files().map((each) => ({
             key: each.key, each, isOn,
             stamp: JSON.stringify([each.kind, each.isSending, each.problem?.title, isOn]),
-        })), (shown) => row(shown, removed));
+        })), (shown) => row(shown, work, sources));
+        files().forEach(({ progress }, at) => {
+            strip.children[at].querySelector('progress')?.setAttribute('value', progress);
+        });
         if (files().length > count) strip.scrollTop = strip.scrollHeight;
+        release(files());
     }
 
-    function removed(each, one = talk(id)) {
-        takeOut(one, [each]);
-        onChanged();
-        changed();
+    function release(kept) {
+        for (const [key, source] of sources) {
+            if (!kept.some((each) => each.key === key)) URL.revokeObjectURL(source);
+        }
     }
 
     return {
         node, add, draw, buttons: [button, microphone],
-        isEmpty: () => !files().length,
         isRecording: () => Boolean(node.querySelector('.recording')),
         finishRecording() {
             recording.abort();
             return recorded;
         },
-        opened(next) {
-            if (next !== id) recording?.abort();
-            id = next;
+        close() {
+            recording?.abort();
+            release([]);
         },
-        send: sendAll,
     };
 }
 
@@ -148,14 +143,9 @@ function kindsOf({ type, size }) {
 }
 
 /** `file` is a File, or a stored file as { name, size, type, url }. */
-function entry(file) {
-    return {
-        key: newKey(), file, kind: kindsOf(file)[0],
-        isSending: false, problem: null, request: null, bar: null,
-    };
-}
+const entry = (file) => ({ key: newKey(), file, kind: kindsOf(file)[0], isSending: false });
 
-function row({ each, isOn }, removed) {
+function row({ each, isOn }, work, sources) {
     const { file, kind, isSending, problem } = each;
     const kinds = kindsOf(file);
     const names = {
@@ -164,34 +154,29 @@ function row({ each, isOn }, removed) {
     };
     const choice = kinds.length > 1 && h('select', {
         'aria-label': t('file.sendAs', { name: file.name }), disabled: isSending,
-        onchange: (event) => {
-            each.kind = event.currentTarget.value;
-            changed();
-        },
+        onchange: ({ target }) => work.apply(updateFiles, [each.key], { kind: target.value }),
     }, kinds.map((value) => h('option', { value, selected: value === kind }, names[value])));
-    each.bar = isSending ? h('progress', {
-        max: '1', value: 0, 'aria-label': t('file.sending', { name: file.name }),
-    }) : null;
+    const bar = isSending
+        && h('progress', { 'aria-label': t('file.sending', { name: file.name }) });
     return h(problem ? 'li.refused' : 'li',
         kinds.includes('photo') ? preview(file) : icon(kind === 'voice' ? 'mic' : 'clip'),
         h('span.named', h('span', { dir: 'auto' }, file.name),
-            h('span.size', sizeText(file.size)), each.bar,
+            h('span.size', sizeText(file.size)), bar,
             problem && h('span.why', { role: 'alert' }, explain(problem))),
         choice,
         h('button.bare', {
             type: 'button', 'aria-label': t('file.remove', { name: file.name }),
             disabled: isSending || !isOn,
-            onclick: () => removed(each),
+            onclick: () => work.apply(removeFiles, [each.key]),
         }, icon('close')),
-        kind === 'voice' && player(each));
+        kind === 'voice' && player(each, sources));
 }
 
 /** Lets the agent listen before sending. */
-function player(each) {
-    const { file } = each;
-    if (!file.url) each.source ??= URL.createObjectURL(file);
+function player({ key, file }, sources) {
+    if (!file.url && !sources.has(key)) sources.set(key, URL.createObjectURL(file));
     return h('audio', {
-        controls: true, src: each.source ?? file.url,
+        controls: true, src: file.url ?? sources.get(key),
         'aria-label': t('file.listen', { name: file.name }),
     });
 }

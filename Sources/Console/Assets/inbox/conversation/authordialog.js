@@ -6,10 +6,10 @@ import { h, icon } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { alertOf, reportResult, tell } from '../../lib/notice.js';
 import { privacyButtons } from '../../lib/privacy.js';
-import { loadForDialog } from '../latedialog.js';
 import { loadTalk } from '../../state/load.js';
 import { isWritable, project } from '../../state/store.js';
 import { alertsAbout } from '../../state/alerts.js';
+import { openWhenLoaded } from '../../state/focus.js';
 
 await loadTexts('author');
 
@@ -42,13 +42,14 @@ function colleagueButton(each, author, colleague) {
 }
 
 /** Opens the dialog for the `author` of a message in the session `each`. */
-export async function openAuthor(each, author) {
-    const alert = alertsAbout(each.id);
-    const answers = await loadForDialog(Promise.all([
+export function openAuthor(each, author) {
+    openWhenLoaded(Promise.all([
         get(`/projects/${each.project}/customers/${author.id}/summary`),
         get(`/projects/${each.project}/colleagues`),
-    ])).catch((problem) => alert(problem));
-    if (!answers) return;
+    ]), (answers) => showAuthor(each, author, answers)).catch(alertsAbout(each.id));
+}
+
+function showAuthor(each, author, answers) {
     const [{ isBarred }, { items }] = answers.map(({ data }) => data);
     const colleague = items.find(({ telegramId }) => telegramId === author.id);
     const fact = (name, value) => value && h('div', h('dt', name), h('dd', value));

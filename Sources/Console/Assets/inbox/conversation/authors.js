@@ -2,10 +2,10 @@
 
 import { h } from '../../lib/dom.js';
 import { t, textOr } from '../../lib/i18n.js';
-import { loadForDialog } from '../latedialog.js';
 import { queued } from '../../lib/modules.js';
 import { alertNotLoaded } from '../../lib/notice.js';
 import { manages, session, state } from '../../state/store.js';
+import { openWhenLoaded } from '../../state/focus.js';
 
 export const isErasedAuthor = (author) => author?.id === '0';
 
@@ -36,7 +36,7 @@ export function authorLine(item) {
     }
     return h('button.sender', {
         type: 'button', 'aria-haspopup': 'dialog', title: t('message.author.open'),
-        onclick: () => loadForDialog(queued(() => import('./authordialog.js')))
-            .then((loaded) => loaded?.openAuthor(each, item.author), alertNotLoaded),
+        onclick: () => openWhenLoaded(queued(() => import('./authordialog.js')),
+            (loaded) => loaded.openAuthor(each, item.author)).catch(alertNotLoaded),
     }, label);
 }

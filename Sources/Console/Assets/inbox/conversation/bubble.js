@@ -32,8 +32,6 @@ export function bubble(row, content) {
     const progress = (items.find((each) => each.delivery !== 'sent') ?? item).delivery;
     return h(`li.message.${side}${isNext ? '.next' : ''}`,
         { 'data-session': id, 'data-ordinals': ordinals },
-        // A tap focuses the message, which shows its buttons.
-        { tabindex: '-1' },
         !isNext && (hasAuthor(item) ? authorLine(item) : item.from !== 'customer' && !isMe
             && h('span.sender', item.from === 'bot' && icon('bot'), who)),
         h(item.forwardedFrom ? 'div.bubble.forwarded' : 'div.bubble',

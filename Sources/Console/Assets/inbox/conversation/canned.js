@@ -31,8 +31,8 @@ function isNamed({ name }, query) {
 }
 
 /**
- * Adds the popover to a text field. `sessionID` returns the open session, and `insert` replaces a
- * range of the text. `attach` takes a reply's files. Returns { node, toggle, close, keyed }.
+ * Adds the popover to a text field. The replies are those of `sessionID`, and `insert` replaces
+ * a range of the text. `attach` takes a reply's files. Returns { node, toggle, close, keyed }.
  */
 export function openCanned(field, sessionID, insert, attach) {
     /**
@@ -73,7 +73,7 @@ export function openCanned(field, sessionID, insert, attach) {
         search = opened;
         filter();
         try {
-            opened.replies = (await get(`/sessions/${sessionID()}/canned`)).data.items;
+            opened.replies = (await get(`/sessions/${sessionID}/canned`)).data.items;
         } catch {
             Object.assign(opened, { replies: [], hasFailed: true });
         }

@@ -3,7 +3,10 @@
 import { act, actionsFor } from '../actions.js';
 import { filesOf } from '../../lib/attachable.js';
 import { hasFiles } from '../../lib/richtext/clipboard.js';
-import { cannotTakeText, openComposer } from './composer.js';
+import { cannotTakeText } from '../composer/access.js';
+import { openComposer } from '../composer/composer.js';
+import { openAnnouncer } from './announcer.js';
+import { makeOneTabStop } from '../../lib/tabstop.js';
 import './strayfiles.js';
 import { face, h, icon, iconButton, reconcile, setText } from '../../lib/dom.js';
 import { parts, t } from '../../lib/i18n.js';
@@ -23,62 +26,60 @@ import { markRead } from './readmarks.js';
 import { openScroller } from './scroller.js';
 import {
     changed, dropOldItems, hasBot, isAlerted, isConnectedChat, isMine, isProfileOnly, isWritable,
-    newsOf, project, session, state, talk, translates,
+    newsOf, project, session, state, talk, translates, workOn,
 } from '../../state/store.js';
 import { targetMark } from '../target.js';
 import { loadBotMessages, timelineRow, timelineRows } from './timeline.js';
 import { loadTranslation, translation } from '../translation/feature.js';
 import { chatPlace } from '../../lib/words.js';
 import { fitAboveKeyboard } from './viewport.js';
+import { offerComposer } from '../../state/focus.js';
 
 /** Further from the end than this many pixels, a button leads there. */
 const NEAR_END = 80;
 /** Closer to the top than this many pixels, older messages are loaded. */
 const NEAR_TOP = 200;
 
-/** The conversation on the page: { invite, showItem, jump, look }. */
+/** The conversation on the page: { showItem, jump, look }. */
 let current = null;
 
-// Enter on a link is a click too. The open session's own row changes no address.
-addEventListener('click', ({ target }) => {
-    if (target.closest?.('a.session')?.hash === location.hash) current?.invite();
-});
-addEventListener('compose', () => queueMicrotask(() => current?.invite()));
 addEventListener('showitem', ({ detail }) => current?.showItem(detail));
 addEventListener('shownewest', () => current?.jump());
 document.addEventListener('visibilitychange', () => current?.look({ isSideEffect: true }));
 
-/** Builds the conversation; gives { node, draw, routed, focusComposer }. */
-export function openConversation({ togglePanel, isWritingNote }) {
+/** Builds the conversation; gives { node, draw, routed, focusComposer, close }. */
+export function openConversation(togglePanel) {
     const head = h('header.head');
     const older = h('button.quiet.older', {
-        type: 'button', onclick: () => further(state.route.id),
+        type: 'button', tabindex: '-1', onclick: () => further(state.route.id),
     }, t('talk.earlier'));
     const log = h('ol.log');
     const note = h('div.note');
     const scroll = h('div.scroll',
         { tabindex: '0', 'aria-label': t('talk.messages'), role: 'region' }, older,
-        h('div', { role: 'log', 'aria-label': t('talk.conversation'), 'aria-live': 'polite' }, log),
+        h('div', { role: 'log', 'aria-label': t('talk.conversation'), 'aria-live': 'off' }, log),
         note);
     const toEndLabel = h('span');
     const toEnd = h('button.toend', { type: 'button', hidden: true, onclick: jump },
         icon('lower'), toEndLabel);
-    const composer = openComposer({ onSent: sent });
+    const spoken = h('div.unseen.spoken', { 'aria-live': 'polite' });
     const blank = h('div.blank', icon('inbox'), h('p.title', t('talk.blank.title')),
         h('p', t('talk.blank.text')),
         h('p.tip', parts('talk.blank.tip', { slash: h('kbd', '/'), help: h('kbd', '?') })));
     const dropping = { ondragover: dragged, ondragleave: left, ondrop: dropped };
-    const body = h('div.body', dropping, head, h('div.middle', scroll, toEnd), composer.node);
-    const node = h('section.talk', { 'aria-label': t('talk.session') }, blank, body);
+    const body = h('div.body', dropping, head, h('div.middle', scroll, toEnd));
+    const node = h('section.talk', { 'aria-label': t('talk.session') }, blank, body, spoken);
+    /** The open session's composer and announcer. */
+    let [composer, announce] = [null, null];
     let shownID = null;
-    let shownArea = null;
     /** The customer's messages that arrived below the part in view. */
     let missed = 0;
     /** After a failure, scrolling loads older messages only once the agent has left the top. */
     let hasOlderFailed = false;
     const scroller = openScroller(scroll, log, scrolled);
     let position = new Position(null, scroller, log);
-    current = { invite, showItem, jump, look };
+    current = { showItem, jump, look };
+    makeOneTabStop(scroll, '[data-row], .older:not([hidden])');
     fitAboveKeyboard();
     if (hasBot()) loadBotMessages();
     if (state.me.projects.some((each) => each.translation)) loadTranslation();
@@ -120,16 +121,7 @@ export function openConversation({ togglePanel, isWritingNote }) {
         event.preventDefault();
         body.classList.remove('dropping');
         composer.attach(filesOf(event.dataTransfer));
-        composer.focus();
-    }
-
-    /**
-     * Focuses the composer, except on touch screens, where that would raise the keyboard. Other
-     * `fields` keep the focus, or the rest of a note or a search would go to the customer.
-     */
-    function invite(fields = 'input, textarea') {
-        if (document.activeElement.matches(fields) || isWritingNote()) return;
-        if (!matchMedia('(pointer: coarse)').matches) composer.focus();
+        offerComposer();
     }
 
     function jump() {
@@ -137,7 +129,8 @@ export function openConversation({ togglePanel, isWritingNote }) {
         scrolled();
     }
 
-    function sent() {
+    function sent(id) {
+        if (id !== shownID) return;
         position.toEnd();
         look({ isSideEffect: true });
         scrolled();
@@ -159,8 +152,9 @@ export function openConversation({ togglePanel, isWritingNote }) {
         scroller.keep(() => {
             guarded(() => drawHead(each), () => drawHead(undefined));
             drawLog(one, each, isPrepared);
-            updateGuarded(composer.node, () => composer.draw(each, one));
+            updateGuarded(composer.node, composer.draw);
         });
+        announce();
         position.apply(one);
         look();
         if (translates(id)) loadTranslation();
@@ -246,26 +240,27 @@ export function openConversation({ togglePanel, isWritingNote }) {
 
     return {
         node, draw,
-        focusComposer: () => composer.focus(),
+        close: () => composer?.close(),
+        focusComposer() {
+            draw();
+            composer?.focus();
+        },
         routed() {
-            const isOther = state.route.id !== shownID;
-            const isMoved = isOther || state.route.area !== shownArea;
-            shownArea = state.route.area;
-            if (isOther) {
-                shownID = state.route.id;
+            const { id } = state.route;
+            if (id !== shownID) {
+                shownID = id;
                 position = new Position(shownID, scroller, log);
                 noteOpening(shownID);
                 reconcile(log, [], null);
                 releaseFiles();
-                composer.opened(shownID);
+                composer?.close();
+                composer = id && openComposer(workOn(id), () => sent(id));
+                if (id) body.append(composer.node);
+                announce = openAnnouncer(id, log, spoken);
             }
             const ordinal = takeLinkedItem();
             if (ordinal) position.want({ id: shownID, ordinal });
             draw();
-            if (!shownID) return;
-            // The note field belongs to the previous session.
-            if (isOther) invite('input');
-            else if (isMoved) invite();
         },
     };
 }

@@ -8,6 +8,7 @@ import { loadTalk, resend } from '../../state/load.js';
 import { hasEnded, isWritable, needsDecision, session } from '../../state/store.js';
 import { alertsAbout } from '../../state/alerts.js';
 import { canSend } from './obstacles.js';
+import { offerComposer } from '../../state/focus.js';
 
 const DELIVERIES = {
     queued: 'clock', sending: 'up', sent: 'check', failed: 'warn', uncertain: 'info',
@@ -57,7 +58,7 @@ function decisionButton(id, name, decide, failure) {
             const button = click.currentTarget;
             const alertOf = alertsAbout();
             // The button disappears, and the focus would be lost with it.
-            dispatchEvent(new CustomEvent('compose'));
+            offerComposer();
             button.disabled = true;
             try {
                 await decide();

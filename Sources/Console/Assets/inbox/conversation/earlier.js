@@ -54,7 +54,7 @@ function absorb(one, id, { items, next, previous }) {
     one.earlier ??= [];
     let part = one.earlier.find((each) => each.id === id);
     if (!part) {
-        part = { id, items: new Map(), pending: [] };
+        part = { id, items: new Map() };
         one.earlier.unshift(part);
     }
     Object.assign(part, { next, previous });

@@ -9,6 +9,7 @@ import { alertNotLoaded } from '../../lib/notice.js';
 import { kindName } from '../../lib/words.js';
 import { state } from '../../state/store.js';
 import { player, release } from './player.js';
+import { openWhenLoaded } from '../../state/focus.js';
 
 /** What the Bot API gives to bots, in bytes. */
 const LIMIT = 20 * 1024 * 1024;
@@ -88,17 +89,14 @@ function picture(file) {
     return holder;
 }
 
-async function enlarge(button) {
+function enlarge(button) {
     const isPhoto = (each) => photos.get(each).kind === 'photo';
-    try {
-        const { openViewer } = await queued(() => import('./viewer.js'));
-        if (!button.isConnected || document.querySelector('dialog[open]')) return;
+    openWhenLoaded(queued(() => import('./viewer.js')), ({ openViewer }) => {
+        if (!button.isConnected) return;
         const all = isPhoto(button)
             ? [...button.closest('.log').querySelectorAll('.thumbnail')].filter(isPhoto) : [button];
         openViewer(all.map((each) => photos.get(each)), all.indexOf(button));
-    } catch {
-        alertNotLoaded();
-    }
+    }).catch(alertNotLoaded);
 }
 
 const saveText = ({ name, size }) => (

@@ -5,7 +5,7 @@ import { dayAndTime } from '../../lib/format.js';
 import { parts, t, textOr } from '../../lib/i18n.js';
 import { paragraph } from '../../lib/richtext/format.js';
 import { kindName, reachOf, ruleName } from '../../lib/words.js';
-import { isConnectedChat, session, state } from '../../state/store.js';
+import { isConnectedChat, isMe, session, state } from '../../state/store.js';
 import { outcomeSentence } from '../outcomes/words.js';
 import { authorName } from './authors.js';
 import { bubble, messageContent } from './bubble.js';
@@ -14,6 +14,7 @@ import { broadcastLabel, eventLine, nameOf } from './events.js';
 import { concealed } from './hiding.js';
 import { menuLine, menuSummary } from './menupath.js';
 import { inAgentLanguage } from './messages.js';
+import { noteTools } from './notetools.js';
 import { enclosureOf } from './places.js';
 import { quoteOf } from './quotes.js';
 
@@ -46,7 +47,8 @@ const RENDERERS = {
     message,
     messagesDeleted: line('close'),
     moderated: (row) => eventLine(row, 'warn', moderated(row.item)),
-    noted: line('info', (item) => item.text && 'notedByYou', note('p.remark.private')),
+    noted: line('info', (item) => isMe(item.agent) && 'notedByYou',
+        (row) => [note('p.remark.private')(row), noteTools(row)]),
     opened: line('inbox', (item) => item.source && 'openedByLink'),
     outcome: (row) => eventLine(
         row, 'banknote', outcomeSentence(row.item.outcome, actor(row.item))),
@@ -54,7 +56,8 @@ const RENDERERS = {
     reaction: line('info', (item) => byAuthor(item, 'reaction'),
         ({ quote, id }) => quoteOf(quote, id, t('message.reactionTo'))),
     refused: line('warn', null, note('p.remark')),
-    remarked: line('people', (item) => item.mentions && 'remarkedTo', note('p.remark')),
+    remarked: line('people', (item) => item.mentions && 'remarkedTo',
+        (row) => [note('p.remark')(row), noteTools(row)]),
     reopened: line('reopen', (item) => item.agent && 'reopenedBy'),
     replyTarget: line('clock'),
     requeued: line('back'),

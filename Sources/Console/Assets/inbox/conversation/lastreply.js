@@ -1,6 +1,6 @@
 // The Up key in an empty composer, which edits the agent's last reply.
 
-import { isWritable, itemsOf, session, state, talk } from '../../state/store.js';
+import { isWritable, itemsOf, session, state, talk, unsentIn } from '../../state/store.js';
 import { changeDialog, revisionsOf } from './messages.js';
 import { canSend, isBeforeUpgrade } from './obstacles.js';
 
@@ -8,7 +8,7 @@ import { canSend, isBeforeUpgrade } from './obstacles.js';
 export function editLastReply(event, id) {
     const isModified = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
     if (event.key !== 'ArrowUp' || isModified || event.repeat || !isWritable()) return;
-    const { pending } = talk(id);
+    const pending = unsentIn(id).replies;
     const items = itemsOf(talk(id));
     const revisions = revisionsOf(items);
     const own = items.filter((item) => item.kind === 'message' && item.from === 'agent'

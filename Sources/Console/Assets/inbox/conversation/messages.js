@@ -4,7 +4,6 @@
 import { ask } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { loadForDialog } from '../latedialog.js';
 import { paragraph } from '../../lib/richtext/format.js';
 import { alertNotLoaded } from '../../lib/notice.js';
 import { canDelete, canSend, isBeforeUpgrade } from './obstacles.js';
@@ -13,6 +12,7 @@ import { replyButton } from './quotes.js';
 import { isWritable, session as sessionOf, state, translates } from '../../state/store.js';
 import { loadTranslation, translation } from '../translation/feature.js';
 import { alertsAbout } from '../../state/alerts.js';
+import { openWhenLoaded } from '../../state/focus.js';
 
 /** What became of messages: by their ordinal, { shown, isDeleted, items }. */
 export function revisionsOf(items) {
@@ -95,17 +95,12 @@ function ownTools(item, session, revision, album) {
 
 const address = (item, session) => `/sessions/${session}/messages/${item.ordinal}`;
 
-export async function changeDialog(item, now, session) {
-    try {
-        const loaded = await loadForDialog(import('./editdialog.js').then(async (module) => {
-            if (translates(session)) await loadTranslation();
-            return module;
-        }));
+export function changeDialog(item, now, session) {
+    const parts = [import('./editdialog.js'), translates(session) && loadTranslation()];
+    openWhenLoaded(Promise.all(parts), ([{ editMessage }]) => {
         if (translates(session) && !translation) alertNotLoaded();
-        else loaded?.editMessage(session, address(item, session), now);
-    } catch {
-        alertNotLoaded();
-    }
+        else editMessage(session, address(item, session), now);
+    }).catch(alertNotLoaded);
 }
 
 async function deleteMessage(album, session, isSent) {

@@ -149,7 +149,6 @@ export class Position {
         if (wanted) {
             this.#outlined = this.#wanted;
             this.#scroller.show(wanted);
-            wanted.tabIndex = -1;
             if (this.#wanted.takesFocus) wanted.focus({ preventScroll: true });
         } else if (divider) this.#scroller.show(divider, UNREAD_MARGIN);
         else if (this.isOpening) this.#scroller.toEnd();

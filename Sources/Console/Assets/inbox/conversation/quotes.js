@@ -1,14 +1,16 @@
 // What messages say of each other: which one is answered or changed, and the way there. Customers'
 // messages name others by Telegram's numbers; the node tells ordinals where it looked for them.
 
-import { h, icon, reconcile } from '../../lib/dom.js';
+import { h, iconButton, reconcile } from '../../lib/dom.js';
 import { parts as textParts, t } from '../../lib/i18n.js';
 import { inlineLines } from '../../lib/lines.js';
 import { hiddenIn, hiddenQuote } from './hiding.js';
 import { enclosureName } from './places.js';
-import { changed, isWritable, session, talk } from '../../state/store.js';
+import { isWritable, session, talk, workOn } from '../../state/store.js';
 import { shortened } from '../../lib/text.js';
 import { kindName } from '../../lib/words.js';
+import { setQuote } from '../../state/composer/changes.js';
+import { compose } from '../../state/focus.js';
 
 /** The most of a message that a quotation shows, in characters. */
 const LENGTH = 90;
@@ -81,33 +83,26 @@ export function replyButton(item, id) {
     return h('button.quiet', {
         type: 'button', disabled: !isWritable(),
         onclick: () => {
-            talk(id).replyTo = { ordinal: item.ordinal, words: excerpt(item) };
-            changed();
-            dispatchEvent(new CustomEvent('compose'));
+            workOn(id).apply(setQuote, { ordinal: item.ordinal, words: excerpt(item) });
+            compose('reply');
         },
     }, t('message.reply'));
 }
 
 /** What the next answer answers, above the field: { node, draw }. */
-export function replyBar() {
+export function replyBar(work) {
     const words = h('span');
-    let shown = null;
-    const node = h('div.answers', { hidden: true },
-        words, h('button.bare', {
-            type: 'button', 'aria-label': t('composer.cancelQuote'), onclick: () => {
-                if (shown) shown.replyTo = null;
-                changed();
-            },
-        }, icon('close')));
+    const node = h('div.answers', words,
+        iconButton('close', t('composer.cancelQuote'), () => work.apply(setQuote, null)));
     return {
         node,
-        draw(one) {
-            shown = one;
-            node.hidden = !one?.replyTo;
+        draw() {
+            const { quote } = work.state;
+            node.hidden = !quote;
             // The bot can delete the message while the agent is answering it.
-            const cause = one?.replyTo && hiddenIn(one).get(one.replyTo.ordinal);
-            if (cause) one.replyTo.words = hiddenQuote(cause);
-            const rows = one?.replyTo ? [{ key: 'quote', stamp: one.replyTo.words }] : [];
+            const cause = quote && hiddenIn(talk(work.id)).get(quote.ordinal);
+            if (cause) work.applyQuietly(setQuote, { ...quote, words: hiddenQuote(cause) });
+            const rows = quote ? [{ key: 'quote', stamp: work.state.quote.words }] : [];
             reconcile(words, rows, ({ stamp }) => h('span',
                 textParts('composer.quote', { text: h('bdi', inlineLines(stamp)) })));
         },

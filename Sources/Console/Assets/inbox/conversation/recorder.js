@@ -1,9 +1,10 @@
 // Records a voice message in a format that Telegram plays as one.
 
 import { Problem } from '../../lib/api.js';
-import { h, icon, iconButton, setText } from '../../lib/dom.js';
+import { h, icon, iconButton, isInField, setText } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { webmToOgg } from './oggopus.js';
+import { offerComposer } from '../../state/focus.js';
 
 await loadTexts('voice');
 
@@ -74,9 +75,10 @@ async function capture(recorder, parent, signal) {
         if (seconds >= MAX_SECONDS || !bar.isConnected) stop();
     }, 250);
     parent.append(bar);
-    stopButton.focus();
+    if (!isInField()) stopButton.focus();
     await stopped;
     clearInterval(timer);
+    if (bar.contains(document.activeElement)) offerComposer();
     bar.remove();
     const seconds = Math.max(1, Math.round(elapsed()));
     return isDiscarded ? null : { blob: new Blob(chunks), seconds };

@@ -4,8 +4,9 @@ import { newKey, Problem } from '../../lib/api.js';
 import { checkReadable } from '../../lib/attachable.js';
 import { t } from '../../lib/i18n.js';
 import { credentials, nodeURL } from '../../lib/node.js';
-import { changed, session, takeOut, talk } from '../../state/store.js';
+import { session } from '../../state/store.js';
 import { sendFiles } from '../../state/upload.js';
+import { removeFiles, updateFiles } from '../../state/composer/changes.js';
 
 /** The largest body of an upload. */
 export const UPLOAD_BYTES = 20 * 1024 * 1024;
@@ -17,6 +18,7 @@ const DOWNLOAD_TIMEOUT = 120_000;
 const METADATA_TIMEOUT = 3_000;
 
 const downloads = new WeakMap();
+const keysOf = (files) => files.map((each) => each.key);
 
 /** The content of an attached file. A stored file is downloaded once. */
 export async function contentOf(file) {
@@ -55,53 +57,51 @@ function nextBatch([first, ...others], canGroup) {
  * replyTo }. Stops at the first that fails, which stays in the strip with its reason. Gives
  * { problem, isCaptionSent }.
  */
-export async function sendAll(id, words, confirmed) {
-    const one = talk(id);
+export async function sendAll(work, words, confirmed) {
     // What is attached meanwhile waits for the next answer.
-    const chosen = [...one.files];
-    const left = () => chosen.filter((each) => one.files.includes(each));
+    const chosen = keysOf(work.state.files);
+    const left = () => work.state.files.filter((each) => chosen.includes(each.key));
     let isCaptionSent = false;
     let canGroup = true;
     while (left().length) {
         const batch = nextBatch(left(), canGroup);
-        const problem = await sendBatch(id, batch, isCaptionSent ? {} : words, confirmed);
+        const problem = await sendBatch(work, batch, isCaptionSent ? {} : words, confirmed);
         const isNew = batch.length > 1 || batch[0].kind === 'video';
         if (problem?.code === 'needs_level' && isNew) {
             // Below feature level 4, files go one by one, and videos as documents.
             canGroup = false;
-            for (const each of left()) if (each.kind === 'video') each.kind = 'document';
+            const videos = left().filter((each) => each.kind === 'video');
+            work.apply(updateFiles, keysOf(videos), { kind: 'document' });
         } else if (problem) {
             return { problem, isCaptionSent };
         } else {
             isCaptionSent = true;
-            takeOut(one, batch);
-            changed();
+            work.apply(removeFiles, keysOf(batch));
         }
     }
     return { problem: null, isCaptionSent };
 }
 
-async function sendBatch(id, batch, { text, entities, original, replyTo }, confirm) {
+async function sendBatch(work, batch, { text, entities, original, replyTo }, confirm) {
     const wanted = { caption: text, entities, original, replyTo, confirm };
     // The same again is the same request: what the node may have taken is not sent twice.
     const stamp = JSON.stringify([wanted, batch.map(({ key, kind }) => [key, kind])]);
     const request = batch[0].request?.stamp === stamp ? batch[0].request : { stamp, key: newKey() };
-    const update = (values) => {
-        for (const each of batch) Object.assign(each, values);
-        changed();
-    };
-    update({ request, isSending: true, problem: null });
+    const update = (values, files = batch) => work.apply(updateFiles, keysOf(files), values);
+    update({ request, isSending: true, progress: 0, problem: null });
     try {
         const files = await Promise.all(batch.map(prepared));
-        const more = { key: request.key, etag: session(id)?.version };
-        await sendFiles(id, files, { ...wanted, ...more }, (part) => {
-            for (const { bar } of batch) if (bar) bar.value = part;
-        });
+        // A repetition must be the same request, so a file is measured only once.
+        for (const [at, { playback }] of files.entries()) {
+            if (playback) update({ playback }, [batch[at]]);
+        }
+        const more = { key: request.key, etag: session(work.id)?.version };
+        await sendFiles(work.id, files, { ...wanted, ...more }, (progress) => update({ progress }));
         return null;
     } catch (problem) {
         if (!problem.isUncertain) update({ request: null });
         if (/^wallet:/.test(problem.body?.moderation?.rule)) problem.hint = t('file.walletHint');
-        batch[0].problem = problem;
+        update({ problem }, [batch[0]]);
         return problem;
     } finally {
         update({ isSending: false });
@@ -112,8 +112,7 @@ async function prepared(each) {
     const file = await contentOf(each.file);
     await checkReadable(file);
     const isPlayed = each.kind === 'video' || each.kind === 'voice';
-    if (isPlayed) each.playback ??= await measure(file);
-    return { file, kind: each.kind, playback: isPlayed ? each.playback : {} };
+    return { file, kind: each.kind, playback: isPlayed && (each.playback ?? await measure(file)) };
 }
 
 /** The duration and size that Telegram shows before playing; none if the browser cannot tell. */

@@ -4,14 +4,15 @@
 import { call, newKey } from '../../lib/api.js';
 import { ask } from '../../lib/dialog.js';
 import { t } from '../../lib/i18n.js';
-import { noteMovingOn } from '../latedialog.js';
 import { ruleName } from '../../lib/words.js';
 import { loadTalk, settle } from '../../state/load.js';
 import { about, warn } from '../../lib/notice.js';
 import { cancelRequest, conclusively } from '../../state/outcome.js';
-import { changed, isErasedSession, itemsOf, session, state, talk } from '../../state/store.js';
-import { afterReplies } from '../../state/unsent.js';
+import { itemsOf, session, state, talk } from '../../state/store.js';
+import { afterReplies, whenWritable } from '../../state/unsent.js';
 import { alertsAbout, customerName } from '../../state/alerts.js';
+import { beginAction } from '../../state/focus.js';
+import { addReply, removeReply, updateReply } from '../../state/composer/changes.js';
 
 /** Describes a `confirm_text` problem. */
 export function ruleWarning(problem) {
@@ -24,64 +25,55 @@ export function ruleWarning(problem) {
  * because the question would seem to be about the text that they are typing.
  */
 export function prepareQuestion(id) {
-    const hasMovedOn = noteMovingOn(id);
+    const action = beginAction();
     return async (problem) => {
-        problem.wasAsked = !hasMovedOn();
+        if (problem?.code !== 'confirm_text') return false;
+        problem.wasAsked = id === state.route.id && action.isAwaited();
         return problem.wasAsked
             && ask(t('composer.rule.title'), ruleWarning(problem), t('composer.rule.send'));
     };
 }
 
 /**
- * Shows a reply at once and posts it; `more` is { entities, original, replyTo, confirm }.
- * A reply that may have arrived is posted again under its old `key`, so that it arrives once.
+ * Shows a reply at once, and posts it as soon as there is a connection. Returns { key, problem }.
+ * A reply that may have arrived is posted again under its old key, so that it arrives once.
  */
-async function reply(id, text, { key: oldKey, ...more } = {}) {
-    const key = oldKey ?? newKey();
+async function reply(work, body, oldKey) {
+    const [{ id }, key] = [work, oldKey ?? newKey()];
     const one = talk(id);
     const earlier = afterReplies(id);
-    const pending = {
-        key, text, state: 'posting', isInDoubt: Boolean(oldKey), ...more,
+    work.apply(addReply, {
+        ...body, key, state: 'waiting', isInDoubt: Boolean(oldKey),
         at: new Date().toISOString(), after: Number(itemsOf(one).at(-1)?.ordinal ?? -1),
-    };
-    one.pending.push(pending);
-    changed();
+    });
     try {
         if (one.reopening) await one.reopening;
         // A reply claims a waiting session only in the version that the agent saw.
         const etag = session(id)?.version;
         await earlier;
-        const words = { text, ...more };
-        const { data } = await call('POST', `/sessions/${id}/reply`, words, { etag, key });
-        pending.outbox = data.outbox;
-        pending.state = 'accepted';
-        const isShown = itemsOf(one).some((item) => item.outbox === pending.outbox);
-        if (isShown) one.pending = one.pending.filter((each) => each !== pending);
+        await whenWritable();
+        // It was discarded or erased while it waited.
+        if (!work.state.replies.some((each) => each.key === key)) return { key };
+        work.apply(updateReply, key, { state: 'posting' });
+        const { outbox } = (await call('POST', `/sessions/${id}/reply`, body, { etag, key })).data;
+        if (itemsOf(one).some((item) => item.outbox === outbox)) work.apply(removeReply, key);
+        else work.apply(updateReply, key, { state: 'accepted', outbox });
+        return { key };
     } catch (problem) {
-        pending.state = problem.isUncertain ? 'unknown' : 'refused';
-        pending.problem = problem;
-        pending.isInDoubt ||= problem.isUncertain;
+        work.apply(updateReply, key, problem.isUncertain
+            ? { state: 'unknown', problem, isInDoubt: true } : { state: 'refused', problem });
         if (problem.isUncertain && state.link === 'live') settle(one);
+        return { key, problem };
     }
-    changed();
-    return pending.problem ?? null;
 }
 
-/** Sends a reply; returns the final problem, or null. */
-export async function answer(id, text, more) {
-    const isSureOf = prepareQuestion(id);
-    const problem = await reply(id, text, more);
-    if (problem?.code !== 'confirm_text' || !await isSureOf(problem)) return problem;
-    if (isErasedSession(id)) return problem;
-    takeOff(id, problem);
-    return reply(id, text, { ...more, key: undefined, confirm: true });
-}
-
-/** Removes a rejected reply from the conversation. */
-export function takeOff(id, problem) {
-    const one = talk(id);
-    one.pending = one.pending.filter((each) => each.problem !== problem);
-    changed();
+/** Sends a reply; returns the { key, problem } of its last attempt. */
+export async function answer(work, body, oldKey) {
+    const isSureOf = prepareQuestion(work.id);
+    const first = await reply(work, body, oldKey);
+    if (!await isSureOf(first.problem)) return first;
+    work.apply(removeReply, first.key);
+    return reply(work, { ...body, confirm: true });
 }
 
 /** Edits the message at an API path, or without a body deletes it. */
@@ -89,58 +81,52 @@ export const revise = (path, body) => conclusively(
     { kind: body ? 'edit' : 'deletion', text: body?.text },
     (key) => call(body ? 'PUT' : 'DELETE', path, body, { key }));
 
-function drop(id, pending) {
-    const one = talk(id);
-    one.pending = one.pending.filter((each) => each !== pending);
-    changed();
-}
-
 /** Removes a failed reply. True if it was not sent, and the agent may write it again. */
-export async function discard(id, pending) {
-    const outcome = pending.isInDoubt ? await cancel(id, pending) : 'cancelled';
+export async function discard(work, pending) {
+    // A waiting reply can leave between the press and the release of its button.
+    if (pending.state === 'waiting' && !work.state.replies.includes(pending)) return false;
+    const outcome = pending.isInDoubt ? await cancel(work, pending) : 'cancelled';
     const isGivenUp = outcome === 'cancelled' || (outcome === 'unsupported' && await ask(
         t('delivery.mayArrive.title'), t('delivery.mayArrive.text'), t('delivery.mayArrive.verb')));
-    if (isGivenUp) drop(id, pending);
+    if (isGivenUp) work.apply(removeReply, pending.key);
     return isGivenUp;
 }
 
 /** Sends a failed reply again, under a new key only if the old one can no longer take effect. */
-export async function sendAgain(id, pending) {
+export async function sendAgain(work, pending) {
     const { text, entities, original, replyTo, confirm, problem } = pending;
     let key = pending.isInDoubt ? pending.key : undefined;
     // The cluster may remember a rejection under the old key.
     if (key && pending.state === 'refused' && problem.status < 500) {
-        const outcome = await cancel(id, pending);
+        const outcome = await cancel(work, pending);
         if (outcome === 'sent' || outcome === 'failed') return;
         if (outcome === 'cancelled' || problem.status !== 429) key = undefined;
     }
-    drop(id, pending);
-    const alert = alertsAbout(id);
-    const next = await answer(id, text, { entities, original, replyTo, confirm, key });
+    work.apply(removeReply, pending.key);
+    const alert = alertsAbout(work.id);
+    const next = (await answer(work, { text, entities, original, replyTo, confirm }, key)).problem;
     // In the open conversation, the reply's bubble shows the problem.
-    if (next && id !== state.route.id) {
+    if (next && work.id !== state.route.id) {
         alert(next, next.isUncertain ? null : t('composer.notSent'));
     }
 }
 
 /** Cancels a reply that a node may still hold: 'cancelled', 'sent', 'unsupported' or 'failed'. */
-async function cancel(id, pending) {
-    const [name, alert] = [customerName(id), alertsAbout(id)];
-    pending.isCancelling = true;
-    changed();
+async function cancel(work, pending) {
+    const [name, alert] = [customerName(work.id), alertsAbout(work.id)];
+    work.apply(updateReply, pending.key, { isCancelling: true });
     try {
         const outcome = await cancelRequest(pending.key);
         if (!outcome) return 'unsupported';
         if (outcome.isCancelled) return 'cancelled';
-        drop(id, pending);
-        loadTalk(id);
+        work.apply(removeReply, pending.key);
+        loadTalk(work.id);
         warn(about(name, t('delivery.alreadySent.title')), t('delivery.alreadySent.text'));
         return 'sent';
     } catch (problem) {
         alert(problem, t('delivery.notCancelled'));
         return 'failed';
     } finally {
-        pending.isCancelling = false;
-        changed();
+        work.apply(updateReply, pending.key, { isCancelling: false });
     }
 }

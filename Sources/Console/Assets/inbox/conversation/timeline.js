@@ -3,7 +3,7 @@
 import { h, set } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { clock, day } from '../../lib/format.js';
-import { joined, withCodeOf } from '../../lib/richtext/entities.js';
+import { withCodeOf } from '../../lib/richtext/entities.js';
 import { withHiding } from './hiding.js';
 import { renderItem } from './kinds.js';
 import { canDelete, canSend, isBeforeUpgrade } from './obstacles.js';
@@ -15,8 +15,12 @@ import { brokenRow, guarded } from '../../lib/placeholder.js';
 import { albumsOf, isAnswerable, quoter } from './quotes.js';
 import { choicesFor } from './delivery.js';
 import { discard, sendAgain } from './sending.js';
-import { changed, isWritable, itemsOf, session, talk } from '../../state/store.js';
+import {
+    changed, isWritable, itemsOf, session, state, unsentIn, workOn,
+} from '../../state/store.js';
 import { loadTranslation, translation } from '../translation/feature.js';
+import { countEdit, restoreReply } from '../../state/composer/changes.js';
+import { beginAction, compose } from '../../state/focus.js';
 
 /** Messages of one side within this time are drawn as one group. */
 const GROUP = 4 * 60_000;
@@ -121,7 +125,7 @@ export function timelineRows(one, names, unread = null) {
     for (const item of items) {
         guarded(() => addRows(item), () => rows.push(brokenRow(`broken ${item.ordinal}`)));
     }
-    for (const each of one.pending) {
+    for (const each of one.id === state.route.id ? unsentIn(one.id).replies : []) {
         rows.push({
             key: each.key, pending: each, id: one.id,
             stamp: `${each.state} ${each.isCancelling} ${isWritable()} ${Boolean(translation)}`,
@@ -136,24 +140,27 @@ export function timelineRow(row) {
     if (row.divider) return h('li.day.divider', h('span', row.divider));
     if (row.isFirstUnread) return h('li.first-unread', t('talk.firstUnread'));
     const render = (needsBotModule(row.item) && bot?.renderBotItem) || renderItem;
-    return set(row.pending ? pendingBubble(row) : render(row), { 'data-row': row.key });
+    // A tap focuses the row, which shows its buttons.
+    const place = { 'data-row': row.key, tabindex: '-1' };
+    return set(row.pending ? pendingBubble(row) : render(row), place);
 }
 
 function pendingBubble({ pending, id }) {
     const words = pending.state === 'refused'
         ? pending.problem && explain(pending.problem) : t(`delivery.pending.${pending.state}`);
     const isOver = pending.state === 'lost' || pending.state === 'refused';
+    const isUnsent = isOver || pending.state === 'waiting';
+    const work = workOn(id);
     // A reply that may still arrive can only be given up through the log.
     const isLocked = pending.isCancelling || (pending.isInDoubt && !isWritable());
     const edit = async () => {
-        if (!await discard(id, pending)) return;
-        const one = talk(id);
+        const action = beginAction();
+        work.apply(countEdit);
+        if (!await discard(work, pending)) return;
         const sent = { text: pending.text, entities: pending.entities ?? [] };
-        const draft = joined(pending.original ? withCodeOf(sent, pending.original.text) : sent,
-            { text: one.draft, entities: one.draftEntities });
-        Object.assign(one, { draft: draft.text, draftEntities: draft.entities });
-        changed();
-        dispatchEvent(new CustomEvent('compose'));
+        const reply = pending.original ? withCodeOf(sent, pending.original.text) : sent;
+        work.apply(restoreReply, { reply });
+        if (action.isPrompt()) compose('reply');
     };
     return h(`li.message.ours.pending.${pending.state}`,
         h('div.bubble',
@@ -162,12 +169,12 @@ function pendingBubble({ pending, id }) {
         h('p.aftermath', { role: isOver ? 'alert' : null }, words, ' ',
             isOver && h('button.quiet', {
                 type: 'button', disabled: isLocked || !isWritable(),
-                onclick: () => sendAgain(id, pending),
+                onclick: () => sendAgain(work, pending),
             }, t('delivery.resend')), ' ',
-            isOver && h('button.quiet', {
+            isUnsent && h('button.quiet', {
                 type: 'button', disabled: isLocked, onclick: edit,
             }, t('common.edit')), ' ',
-            isOver && h('button.quiet', {
-                type: 'button', disabled: isLocked, onclick: () => discard(id, pending),
+            isUnsent && h('button.quiet', {
+                type: 'button', disabled: isLocked, onclick: () => discard(work, pending),
             }, t('delivery.discard'))));
 }

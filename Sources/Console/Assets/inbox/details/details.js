@@ -8,7 +8,7 @@ import { state, talk } from '../../state/store.js';
 import { decisionCard } from '../decision.js';
 import { customerCards } from './customer.js';
 import { outcomesRow, profileRow } from './featurerow.js';
-import { aboutRow } from './notes.js';
+import { tagsRow } from './tags.js';
 import { waitingCard } from './waiting.js';
 
 /** Returns a function that draws a session, or null, into `body`. `redraw` asks for a call. */
@@ -17,8 +17,7 @@ export function openDetails(body, redraw) {
     return (each) => {
         if (shown?.id !== each?.id) {
             shown?.waiting.stop();
-            // Before the first call, the body may hold a note that is being written.
-            if (shown) reconcile(body, [], null);
+            reconcile(body, [], null);
             shown?.fields.stop();
             body.scrollTop = 0;
             shown = each && {
@@ -33,7 +32,7 @@ export function openDetails(body, redraw) {
             () => shown.customer(each), () => ({ profile: brokenRow('customer') }));
         reconcile(body, [
             card('waiting', shown.waiting.row), profile, card('outcomes', shown.outcomes.row),
-            card('profile', shown.fields.row), card('about', aboutRow), earlier,
+            card('profile', shown.fields.row), card('tags', tagsRow), earlier,
             one.decision && {
                 key: 'decision', part: () => decisionPart(each, one.decision, shown),
                 stamp: JSON.stringify([one.decision.index, each.owner, each.state]),

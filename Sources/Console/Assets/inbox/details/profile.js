@@ -8,10 +8,11 @@ import { retryButton } from '../../lib/notice.js';
 import { storedValue } from '../../lib/profiles.js';
 import { conclusively } from '../../state/outcome.js';
 import {
-    changed, isInUse, isWritable, manages, may, project, state, talk, watch,
+    changed, isInUse, isWritable, manages, may, project, state, watch, workOn,
 } from '../../state/store.js';
 import { fieldRow } from './profilefield.js';
 import { tagEditor } from './profiletags.js';
+import { editProfile } from '../../state/composer/changes.js';
 
 await Promise.all([loadTexts('profile'), loadStyles('/assets/inbox/details/profile.css')]);
 
@@ -67,7 +68,8 @@ function revisionOf(each) {
 /** The card of a session's customer. Returns { node, draw(session, schema), stop() }. */
 export function profileCard({ id, project: projectID, customer }) {
     const path = `/projects/${projectID}/customers/${customer.id}/profile`;
-    const edits = talk(id).profileEdits;
+    const work = workOn(id);
+    const edits = () => work.state.profileEdits;
     /** The newest copy of the profile: { data, index }. */
     let known = null;
     let requested = null;
@@ -124,26 +126,25 @@ export function profileCard({ id, project: projectID, customer }) {
 
     function statusText() {
         if (saving) return t(isWritable() ? 'profile.saving' : 'profile.waiting');
-        return savedTimer && !edits.size ? t('profile.saved') : '';
+        return savedTimer && !edits().size ? t('profile.saved') : '';
     }
 
     function drawFields(fields, isOff) {
-        for (const key of new Set([...rows.keys(), ...edits.keys()])) {
+        for (const key of new Set([...rows.keys(), ...edits().keys()])) {
             if (fields.some((each) => each.key === key)) continue;
             rows.delete(key);
-            edits.delete(key);
+            work.applyQuietly(editProfile, key, null);
         }
         reconcile(list, fields.map((field) => ({
             key: field.key, stamp: JSON.stringify(field), field,
         })), ({ field }) => {
-            rows.set(field.key,
-                fieldRow(field, { edits, save, name: customer.name, sessionID: id }));
+            rows.set(field.key, fieldRow(field, { work, save, name: customer.name }));
             return rows.get(field.key).node;
         });
         let spare = 0;
         for (const [at, { key }] of fields.entries()) {
             const [row, value] = [rows.get(key), known && storedValue(known.data, key)];
-            const isSpare = at >= ALWAYS_SHOWN && value === null && !edits.has(key)
+            const isSpare = at >= ALWAYS_SHOWN && value === null && !edits().has(key)
                 && !row.node.contains(document.activeElement);
             if (isSpare) spare += 1;
             row.node.hidden = isSpare && !isExpanded;
@@ -162,7 +163,7 @@ export function profileCard({ id, project: projectID, customer }) {
         const mayEdit = manages(projectID) || may(projectID, 'reply');
         const isOff = !known || !mayEdit || !isInUse(project(projectID));
         set(node, {
-            'aria-busy': String(!known && !hasFailed), 'data-unsaved': saving + edits.size > 0,
+            'aria-busy': String(!known && !hasFailed), 'data-unsaved': saving + edits().size > 0,
         });
         failure.hidden = !hasFailed;
         setText(status, statusText());

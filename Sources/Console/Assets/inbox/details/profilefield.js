@@ -6,15 +6,16 @@ import { loadTexts, t } from '../../lib/i18n.js';
 import { alertOf, explain, warn } from '../../lib/notice.js';
 import { controlText, readValue, valueControl, valueText } from '../../lib/profiles.js';
 import { isWebURL } from '../../lib/rules.js';
-import { changed, isErasedSession, state } from '../../state/store.js';
+import { state } from '../../state/store.js';
+import { editProfile } from '../../state/composer/changes.js';
 
 await loadTexts('profile');
 
 /**
- * `edits` maps keys to { text, base, isSaving, error, canRetry }, where `base` is the stored value
+ * An edit in `work` is { text, base, isSaving, error, canRetry }, where `base` is the stored value
  * when the edit began. `name` is the customer's. Returns { node, draw(value, isOff), leave() }.
  */
-export function fieldRow(field, { edits, save, name, sessionID }) {
+export function fieldRow(field, { work, save, name }) {
     const { key, label, type } = field;
     const id = `profile-${key}`;
     // Unlike an input, a text area wraps long values and keeps their line breaks.
@@ -29,33 +30,32 @@ export function fieldRow(field, { edits, save, name, sessionID }) {
     const node = h('div.profile-field', h('label', { htmlFor: id, dir: 'auto' }, label),
         h('div.profile-value', set(control, { id, 'aria-describedby': note.id }), link), note);
     const notSaved = t('profile.notSaved', { label, name });
+    const current = () => work.state.profileEdits.get(key);
+    const keep = (edit) => work.apply(editProfile, key, edit);
     let stored = null;
     let noteStamp = null;
     /** A date input reports a change for each typed digit, and only one for its calendar. */
     let isKeyDown = false;
-    control.value = edits.get(key)?.text ?? '';
+    control.value = current()?.text ?? '';
 
     function edited() {
-        const before = edits.get(key);
+        const before = current();
         // An earlier value that is still being saved is no change by someone else.
         const base = before ? before.base : stored;
-        edits.set(key, { text: control.value, base, sent: before?.sent });
-        changed();
+        keep({ text: control.value, base, sent: before?.sent });
     }
 
     function discard() {
-        edits.delete(key);
+        keep(null);
         control.value = controlText(stored);
-        changed();
     }
 
     async function commit() {
-        const edit = edits.get(key);
+        const edit = current();
         if (!edit || edit.isSaving || !state.me) return;
         const { value, error } = readValue(field, control);
-        Object.assign(edit, { error, canRetry: false });
-        changed();
         if (error) {
+            keep({ ...edit, error, canRetry: false });
             if (!node.isConnected) warn(notSaved, error);
             return;
         }
@@ -63,23 +63,22 @@ export function fieldRow(field, { edits, save, name, sessionID }) {
             discard();
             return;
         }
-        Object.assign(edit, { isSaving: true, sent: value });
+        keep({ text: edit.text, base: edit.base, isSaving: true, sent: value });
+        const isNewest = () => current()?.isSaving && current().sent === value;
         try {
             await save({ fields: { [key]: value } }, `${label}: ${valueText(field, value)}`);
-            const newest = edits.get(key);
-            if (newest === edit) edits.delete(key);
-            else if (newest) newest.base = value;
+            keep(isNewest() ? null : current() && { ...current(), base: value });
         } catch (problem) {
-            if (isErasedSession(sessionID)) return;
-            Object.assign(edit, { isSaving: false, error: explain(problem), canRetry: true });
+            if (work.state.isErased) return;
+            const failure = { isSaving: false, error: explain(problem), canRetry: true };
+            if (isNewest()) keep({ ...current(), ...failure });
             if (state.me && !node.checkVisibility()) alertOf(problem, notSaved);
         }
-        changed();
     }
 
     /** An edit that has failed stays as it is until the agent changes or repeats it. */
     function leave() {
-        if (!edits.get(key)?.error) commit();
+        if (!current()?.error) commit();
     }
 
     control.addEventListener('input', edited);
@@ -91,9 +90,9 @@ export function fieldRow(field, { edits, save, name, sessionID }) {
         isKeyDown = true;
         if (event.key === 'Enter' && !event.shiftKey && !control.matches('select')) {
             // On a date input, Enter also opens the calendar.
-            if (type !== 'date' || edits.has(key)) event.preventDefault();
+            if (type !== 'date' || current()) event.preventDefault();
             commit();
-        } else if (event.key === 'Escape' && edits.has(key) && !edits.get(key).isSaving) {
+        } else if (event.key === 'Escape' && current() && !current().isSaving) {
             event.stopPropagation();
             discard();
         }
@@ -101,10 +100,10 @@ export function fieldRow(field, { edits, save, name, sessionID }) {
     // The panel moves its cards when one appears or goes, and then restores the focus.
     control.addEventListener('blur', () => queueMicrotask(() => {
         isKeyDown = false;
-        if (isErasedSession(sessionID)) return;
+        if (work.state.isErased) return;
         // After a change of the schema, a new row continues the edit.
         if (!node.isConnected && document.getElementById(id)) return;
-        if (!control.validity.valid && !edits.has(key)) edited();
+        if (!control.validity.valid && !current()) edited();
         if (document.activeElement !== control || !document.hasFocus()) leave();
     }));
 
@@ -131,7 +130,7 @@ export function fieldRow(field, { edits, save, name, sessionID }) {
 
     function draw(value, isOff) {
         stored = value;
-        const edit = edits.get(key);
+        const edit = current();
         // A half-typed date has no value yet, and reports no input.
         const isKept = Boolean(edit) || control.validity.badInput;
         if (!isKept && control.value !== controlText(value)) control.value = controlText(value);

@@ -4,14 +4,16 @@ import { t } from '../../lib/i18n.js';
 import { inform } from '../../lib/notice.js';
 import { isWritable } from '../../state/store.js';
 import { outcomesFeature } from '../features.js';
-import { loadForDialog } from '../latedialog.js';
 import { mayRecord } from './permissions.js';
+import { openWhenLoaded } from '../../state/focus.js';
 
 /** Opens the dialog, if the agent may. */
 export async function startRecording(session) {
     if (!mayRecord(session) || !isWritable()) return;
-    const { loading } = outcomesFeature(session.project);
-    if (await loadForDialog(Promise.resolve(loading)) === null) return;
+    await openWhenLoaded(outcomesFeature(session.project).loading, () => open(session));
+}
+
+function open(session) {
     const { data, module, retry } = outcomesFeature(session.project);
     if (data?.types.length) module.recordOutcome(session, data.types);
     else if (retry) {

@@ -11,8 +11,9 @@ import { warning } from './words.js';
 
 await loadTexts('translation');
 
-/** Builds the part for a ready preview in the session `id`: { button, node, clear }. */
-export function backTranslation(preview, id) {
+/** Builds the part for a holder's ready preview in the session `id`: { button, node, clear }. */
+export function backTranslation(holder, id) {
+    const { preview } = holder;
     const language = isAmong(preview.sourceLanguage, readLanguages())
         ? languageCode(preview.sourceLanguage) : readLanguages()[0];
     const node = h('div.back-translation');
@@ -26,12 +27,11 @@ export function backTranslation(preview, id) {
             h('p.text', { dir: 'auto', lang: language }, data.text)]);
 
     async function run() {
-        if (!preview.text.trim()) return;
+        const { text } = holder.preview;
+        if (!text.trim()) return;
         const mine = ++serial;
         node.replaceChildren(h('p.hint', t('translation.again.loading')));
-        const body = {
-            text: preview.text, sourceLanguage: preview.language, language, keep: preview.kept,
-        };
+        const body = { text, sourceLanguage: preview.language, language, keep: preview.kept };
         const content = await call('POST', `/sessions/${id}/translations/draft`, body,
             { timeout: TIMEOUT }).then(resultOf, (problem) => h('p.said', explain(problem)));
         if (mine !== serial) return;

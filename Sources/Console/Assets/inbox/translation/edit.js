@@ -32,8 +32,6 @@ export function editTranslation(id, current, { submit, setVerb }) {
     };
     const preview = openPreview(
         { submit, untranslated: { name: t('translation.edit.untranslated'), run } });
-    // A corrected translation needs its own confirmation if a moderation rule matches it.
-    preview.node.addEventListener('input', () => setVerb(t('common.save')));
 
     function draw() {
         if (shown === holder.preview) return;

@@ -4,7 +4,7 @@ import { h, icon, iconButton, reconcile, setText } from '../../lib/dom.js';
 import { languageName } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { isAmong, languageOptions, readLanguages } from '../../lib/languages.js';
-import { changed, itemsOf, state, translates } from '../../state/store.js';
+import { changed, itemsOf, state, talk, translates, unsentIn, workOn } from '../../state/store.js';
 import { trimmed } from '../../lib/richtext/entities.js';
 import { isTranslating, isUndetected } from './incoming.js';
 import { hasLetters, isPreviewOf, openPreview, reviewedMessage } from './preview.js';
@@ -12,6 +12,7 @@ import {
     OFF, automaticLanguage, chooseLanguage, chosenLanguage, detectedLanguage, isDetecting,
     replyLanguage,
 } from './replylanguage.js';
+import { setPreview } from '../../state/composer/changes.js';
 
 await loadTexts('translation');
 
@@ -21,7 +22,7 @@ await loadTexts('translation');
  */
 const shownLanguages = new WeakMap();
 
-const wordsOf = (one) => trimmed({ text: one.draft, entities: one.draftEntities });
+const wordsOf = (one) => trimmed(unsentIn(one.id).reply);
 
 /**
  * The language for a conversation's draft, or null. Once a draft is begun for translation, only
@@ -30,16 +31,17 @@ const wordsOf = (one) => trimmed({ text: one.draft, entities: one.draftEntities 
  */
 function settleLanguage(one) {
     const chosen = chosenLanguage(one.id);
-    const isStale = one.preview && (!isPreviewOf(one.preview, wordsOf(one))
-        || (chosen && chosen !== OFF && chosen !== one.preview.language));
-    if (isStale) one.preview = null;
+    const { preview, reply } = unsentIn(one.id);
+    const isStale = preview && (!isPreviewOf(preview, wordsOf(one))
+        || (chosen && chosen !== OFF && chosen !== preview.language));
+    if (isStale) workOn(one.id).applyQuietly(setPreview, null);
     const shown = shownLanguages.get(one);
     const isWanted = shown?.language && (chosen || !isAmong(shown.language, readLanguages()));
-    const kept = one.draft && isWanted ? shown.language : null;
-    const language = one.preview?.language ?? replyLanguage(one) ?? kept;
+    const kept = reply.text && isWanted ? shown.language : null;
+    const language = unsentIn(one.id).preview?.language ?? replyLanguage(one) ?? kept;
     // Until the history is loaded, the language is only a guess from the customer's app.
     if (!one.hasHistory) return language;
-    const isNews = shown && shown.language !== language && (!shown.isGuess || one.draft || chosen);
+    const isNews = shown && shown.language !== language && (!shown.isGuess || reply.text || chosen);
     const before = shown?.before ?? (isNews ? shown.language ?? OFF : null);
     shownLanguages.set(one, {
         language, isGuess: !chosen && !detectedLanguage(one),
@@ -88,8 +90,7 @@ function languageMenu({ one, chosen: stored, language }) {
     const onchange = ({ target }) => {
         chooseLanguage(one.id, target.value);
         shownLanguages.delete(one);
-        one.preview = null;
-        changed();
+        workOn(one.id).apply(setPreview, null);
     };
     return h('label', icon('globe'), h('span', t('translation.reply.label')),
         h('select', { onchange }, options.map(([value, name]) => (
@@ -98,11 +99,17 @@ function languageMenu({ one, chosen: stored, language }) {
 
 /**
  * Builds the composer's parts: { bar, preview, draw, verb, message }. `submit` does what Send
- * does, and `sendUntranslated` sends the draft as it is.
+ * does, and with `true` sends the draft as it is.
  */
-export function openReplyTranslation({ submit, sendUntranslated }) {
+export function openReplyTranslation(work, submit) {
+    const one = talk(work.id);
+    const holder = {
+        get preview() { return work.state.preview; },
+        set preview(next) { work.apply(setPreview, next); },
+    };
     const preview = openPreview({
-        submit, untranslated: { name: t('translation.reply.untranslated'), run: sendUntranslated },
+        submit,
+        untranslated: { name: t('translation.reply.untranslated'), run: () => submit(true) },
     });
     const menu = h('div');
     const status = h('span.status');
@@ -113,13 +120,13 @@ export function openReplyTranslation({ submit, sendUntranslated }) {
 
     return {
         bar: h('div', controls, notice), preview: preview.node,
-        draw(one) {
+        draw() {
             const language = settleLanguage(one);
             const chosen = chosenLanguage(one.id);
             const isUnsure = !language && !chosen && translates(one.id)
                 && (isUndetected(one) || isDetecting(one));
             verb = null;
-            if (hasLetters(wordsOf(one)) && one.preview?.state !== 'ready') {
+            if (hasLetters(wordsOf(one)) && holder.preview?.state !== 'ready') {
                 if (language) verb = t('translation.translate');
                 else if (isUnsure || isUntranslatedNotable(one)) {
                     verb = t('translation.reply.untranslated');
@@ -134,15 +141,15 @@ export function openReplyTranslation({ submit, sendUntranslated }) {
             changeNotice);
             if (isTranslating(one)) setText(status, t('translation.reply.reading'));
             else setText(status, isUnsure && verb ? t('translation.reply.unknown') : '');
-            preview.draw(one);
+            preview.draw(holder);
         },
         /** The label of the Send button if its usual one would mislead; otherwise null. */
         verb: () => verb,
         /** The message to send for the draft `words`, or null if it must be reviewed first. */
-        message(one, words) {
+        message(words) {
             const language = settleLanguage(one);
             const message = language && hasLetters(words)
-                ? reviewedMessage(one, one.id, words, language) : words;
+                ? reviewedMessage(holder, one.id, words, language) : words;
             if (message?.text) acknowledge(one);
             return message;
         },

@@ -106,9 +106,11 @@ export function openPreview({ submit, untranslated }) {
             return [h('p.said', { role: 'alert' }, explain(preview.problem)),
                 h('div.checks', sourceMenu(holder, preview))];
         }
-        const back = backTranslation(preview, preview.id ?? state.route.id);
+        const back = backTranslation(holder, preview.id ?? state.route.id);
         const oninput = ({ target }) => {
-            preview.text = target.value;
+            holder.preview = { ...preview, text: target.value };
+            keys.set(holder.preview, keys.get(preview));
+            changed();
             back.clear();
         };
         return [

@@ -23,6 +23,12 @@ class RichText extends HTMLElement {
             this.#isComposing = false;
             this.selection();
         });
+        // A browser may type at the selection although a button has the focus.
+        this.addEventListener('beforeinput', (event) => {
+            if (document.activeElement === this || /Drag|Drop/.test(event.inputType)) return;
+            event.preventDefault();
+            event.stopImmediatePropagation();
+        });
         // A browser puts the caret at the start when the focus returns without a click.
         this.addEventListener('focus', () => {
             if (!this.#liveEnds()?.some(Boolean)) this.#place();

@@ -1,10 +1,10 @@
 // Mentions in the field for notes: the picker that "@" opens, and the colleagues that a text names.
 // Mentions are derived from the text, so they survive undo, a reload and a move to another node.
 
-import { get } from '../../lib/api.js';
+import { get, Problem } from '../../lib/api.js';
 import { h, set, setText } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { project, state } from '../../state/store.js';
+import { project, session, state } from '../../state/store.js';
 import { AT, namedAt, nameKey } from './mentionnames.js';
 
 /** The longest query, in UTF-16 units. */
@@ -18,25 +18,30 @@ const chosen = new Map();
 let picks = [];
 
 /** Those who may see a session, then the project's other members: [{ id, name, canSee }]. */
-async function colleaguesOf(session) {
-    const { data } = await get(`/sessions/${session.id}/viewers`);
+async function colleaguesOf(sessionID) {
+    const { data } = await get(`/sessions/${sessionID}/viewers`);
     const viewers = new Set(data.items.map(({ id }) => id));
-    return [...data.items, ...project(session.project).members.filter(({ id }) => !viewers.has(id))]
+    const { members } = project(session(sessionID)?.project);
+    return [...data.items, ...members.filter(({ id }) => !viewers.has(id))]
         .filter(({ id }) => id !== state.me?.agent.id)
         .map(({ id, name }) => ({ id, name, canSee: viewers.has(id) }));
 }
 
-/** The colleagues that a note mentions. */
-export async function mentionsIn(text, session) {
+/** The IDs of those whom a note mentions, if any. Throws if one cannot see the session. */
+export async function mentionsIn(text, sessionID) {
     const starts = [...text.matchAll(AT)].map(({ index }) => index + 1);
-    if (!starts.length) return [];
-    const picked = picks.filter((each) => each.session === session.id).map(({ id }) => id);
-    const colleagues = (await colleaguesOf(session))
+    if (!starts.length) return undefined;
+    const picked = picks.filter((each) => each.session === sessionID).map(({ id }) => id);
+    const colleagues = (await colleaguesOf(sessionID))
         .map((each) => ({ ...each, isPicked: picked.includes(each.id) }));
-    const others = [state.me.agent, session.customer, ...state.agents.values()]
+    const others = [state.me.agent, session(sessionID)?.customer, ...state.agents.values()]
         .map((each) => each?.name ?? '');
-    return [...new Set(starts.flatMap(
+    const named = [...new Set(starts.flatMap(
         (start) => preferred(namedAt(text.slice(start), colleagues, others))))];
+    const barred = named.find(({ canSee }) => !canSee);
+    if (!barred) return named.map(({ id }) => id);
+    throw new Problem(422,
+        { title: t('notes.mention.cannotSee', barred), hint: t('notes.mention.remove') });
 }
 
 /** Of colleagues with the same name, the one who was picked, or those who can see the session. */
@@ -48,7 +53,7 @@ function preferred(equals) {
 }
 
 /** Adds the picker to a text area, which keeps the focus. Returns the picker's element. */
-export function mentionPicker(field, session) {
+export function mentionPicker(field, sessionID) {
     /** While open: { start, colleagues }, where `start` is the position of the @. */
     let search = null;
     let found = [];
@@ -62,7 +67,7 @@ export function mentionPicker(field, session) {
     field.setAttribute('aria-autocomplete', 'list');
     field.addEventListener('beforeinput', () => {
         picks = picks.filter(
-            (each) => each.session !== session.id || field.value.includes(`@${each.name}`));
+            (each) => each.session !== sessionID || field.value.includes(`@${each.name}`));
     });
     field.addEventListener('input', typed);
     field.addEventListener('keydown', keyed);
@@ -78,7 +83,7 @@ export function mentionPicker(field, session) {
         const opened = { start, colleagues: null };
         search = opened;
         filter();
-        opened.colleagues = await colleaguesOf(session).catch(() => []);
+        opened.colleagues = await colleaguesOf(sessionID).catch(() => []);
         if (search === opened) filter();
     }
 
@@ -123,7 +128,7 @@ export function mentionPicker(field, session) {
         close();
         // Unlike a change of the value, this can be undone.
         document.execCommand('insertText', false, `@${name} `);
-        picks = [...picks.slice(-MAX_PICKS), { session: session.id, id, name }];
+        picks = [...picks.slice(-MAX_PICKS), { session: sessionID, id, name }];
     }
 
     function keyed(event) {

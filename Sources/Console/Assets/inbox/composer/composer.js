@@ -1,0 +1,84 @@
+// One session's composer. Reply and Note have a field each, so a change of mode or session can
+// take the focus away from the agent, but can never redirect their keys.
+
+import { refuse } from '../../lib/attachable.js';
+import { h, leaveField, reconcile, set, setText } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
+import { compose } from '../../state/focus.js';
+import { session } from '../../state/store.js';
+import { replyNotes } from '../conversation/replynotes.js';
+import { accessTo, botReach } from './access.js';
+import { openNoteBox } from './notebox.js';
+import { openReplyBox } from './replybox.js';
+
+const MODES = /** @type {const} */ (['reply', 'note']);
+
+/** @param {import('./access.js').WorkHolder} work @param {() => void} onSent */
+export function openComposer(work, onSent) {
+    const boxes = { reply: openReplyBox(work, onSent), note: openNoteBox(work, onSent) };
+    const tabs = MODES.map((mode) => h('button',
+        { type: 'button', role: 'tab', onclick: () => compose(mode) }, t(`composer.tab.${mode}`)));
+    const tabList = h('div.modes', { role: 'tablist', 'aria-label': t('composer.tabs') }, tabs);
+    const bar = h('div.closed', { role: 'note' });
+    const kept = h('p.kept', { dir: 'auto', tabindex: '0' });
+    const chat = replyNotes();
+    const node = h('div.composer', chat.node, boxes.note.unsaved, kept,
+        h('div.above', tabList, bar), boxes.reply.node, boxes.note.node);
+    /**
+     * Without the agent's choice, the mode stays as it was first shown.
+     * @type {boolean | null}
+     */
+    let beganAsReply = null;
+
+    function draw() {
+        const each = session(work.id);
+        const { mode: chosen, reply, isErased } = work.state;
+        const access = accessTo(each, work);
+        const isOffered = {
+            reply: access.closed === undefined,
+            note: !isErased && (Boolean(each) || chosen === 'note'),
+        };
+        if (each) beganAsReply ??= isOffered.reply;
+        const isReply = isOffered.reply && (chosen ? chosen === 'reply' : beganAsReply ?? true);
+        node.dataset.mode = isReply ? 'reply' : 'note';
+        tabList.hidden = !isOffered.reply && !isOffered.note;
+        MODES.forEach((mode, at) => {
+            const isShown = isOffered[mode] && mode === node.dataset.mode;
+            if (!isShown && boxes[mode].node.contains(document.activeElement)) leaveField();
+            boxes[mode].node.hidden = !isShown;
+            set(tabs[at], { hidden: !isOffered[mode], 'aria-selected': String(isShown) });
+        });
+        boxes.reply.draw(access);
+        boxes.note.draw();
+        chat.draw(each, isReply);
+        kept.hidden = isOffered.reply || !reply.text;
+        setText(kept, kept.hidden ? '' : t('composer.kept', reply));
+        const [says, { step }] = [access.closed ?? (each && botReach(each)?.warns), access];
+        bar.hidden = !says;
+        reconcile(bar, [{ key: `${says} ${step?.name}` }], () => h('p', says, ' ',
+            step && h('button.quiet', { type: 'button', onclick: step.run }, step.name)));
+    }
+
+    return {
+        node, draw,
+        close() {
+            boxes.reply.close();
+            node.remove();
+        },
+        /** The note field gets the focus only if the agent has chosen it. */
+        focus() {
+            const box = boxes[work.state.mode ?? 'reply'];
+            if (box.node.hidden) leaveField();
+            else box.field.focus();
+        },
+        /**
+         * Takes files that were dropped on the conversation.
+         * @param {File[]} files
+         */
+        attach(files) {
+            if (boxes.reply.node.hidden) refuse([bar.innerText.trim() || t('file.notHere')]);
+            else if (files.length) boxes.reply.attach(files);
+            else refuse([t('file.notHandedOver')]);
+        },
+    };
+}

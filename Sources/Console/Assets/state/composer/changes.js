@@ -1,0 +1,228 @@
+// An agent's unsent work in one session, and every change to it. All functions are pure.
+
+import { EMPTY, joined } from '../../lib/richtext/entities.js';
+
+/**
+ * @typedef {'reply' | 'note'} Mode
+ * @typedef {import('../../lib/api.js').Problem} Problem
+ * @typedef {{ text: string, entities: API.Entity[] }} FormattedText
+ * @typedef {{ ordinal: string, words: string }} Quote
+ * @typedef {{ state: 'loading' | 'failed' | 'ready' }} Preview The translation of a reply.
+ * @typedef {{ reply: FormattedText, quote: Quote | null, preview: Preview | null }} ReplyDraft
+ * @typedef {{ key: string, kind: string, request?: { key: string } | null }} Attachment
+ *
+ * @typedef {object} SendingState
+ * @property {string} key The idempotency key.
+ * @property {'waiting' | 'posting' | 'accepted' | 'refused' | 'unknown' | 'lost'} state
+ * @property {number} after The history's last ordinal when the reply was sent.
+ * @property {boolean} isInDoubt Whether a node may hold an attempt under this key.
+ * @property {string} [at]
+ * @property {string} [outbox]
+ * @property {Problem} [problem]
+ * @typedef {API.Reply & SendingState} PendingReply
+ * @typedef {{ key: string, text: string, isPrivate: boolean, isSaving: boolean }} PendingNote
+ *
+ * @typedef {object} Fields
+ * @property {Mode | null} mode Null until the agent has chosen a tab or typed.
+ * @property {string} note
+ * @property {boolean} isPrivate
+ * @property {readonly Attachment[]} files
+ * @property {FormattedText | null} caption The text of the running upload; null without an upload.
+ * @property {readonly PendingReply[]} replies Sent, but not in the history yet.
+ * @property {readonly PendingNote[]} notes Likewise.
+ * @property {ReadonlyMap<string, object>} profileEdits By the key of the field.
+ * @property {boolean} stepsIn Whether a manager replies without taking the session.
+ * @property {number} edits Counts the agent's changes to the reply.
+ * @property {boolean} isErased
+ * @typedef {Readonly<ReplyDraft & Fields>} Work
+ */
+
+/**
+ * @template {unknown[]} [Arguments=[]]
+ * @typedef {(work: Work, ...values: Arguments) => Work} Change
+ */
+
+/** @type {Work} */
+export const BLANK = {
+    mode: null, reply: EMPTY, quote: null, preview: null, note: '', isPrivate: false, files: [],
+    caption: null, replies: [], notes: [], profileEdits: new Map(), stepsIn: false, edits: 0,
+    isErased: false,
+};
+
+/**
+ * Whether there is any text or file, beside the choice of a mode.
+ * @param {Work} work
+ */
+export const hasContent = (work) => Boolean(work.reply.text || work.quote || work.note
+    || work.files.length || work.replies.length || work.notes.length || work.profileEdits.size);
+
+/** @type {Change} */
+export const erase = () => ({ ...BLANK, isErased: true });
+
+/**
+ * Applies a change. After an erasure, no late response can bring anything back.
+ * @type {<A extends unknown[]>(work: Work, change: Change<A>, ...values: A) => Work}
+ */
+export const applied = (work, change, ...values) => (
+    work.isErased ? work : change(work, ...values));
+
+/** @type {<T extends { key: string }>(all: readonly T[], keys: string[], to: Partial<T>) => T[]} */
+const updated = (all, keys, to) => all
+    .map((each) => (keys.includes(each.key) ? { ...each, ...to } : each));
+
+/** @type {<T extends { key: string }>(all: readonly T[], keys: string[]) => T[]} */
+const without = (all, keys) => all.filter((each) => !keys.includes(each.key));
+
+// Only these changes set the mode and the privacy, and only the agent's own input applies them.
+
+/** @type {Change<[Mode]>} */
+export const chooseMode = (work, mode) => ({ ...work, mode });
+
+/**
+ * Claiming, taking over or reopening asks for Reply, unless Note was chosen.
+ * @type {Change}
+ */
+export const preferReply = (work) => ({ ...work, mode: work.mode ?? 'reply' });
+
+/** @type {Change} */
+export const stepIn = (work) => ({ ...work, mode: 'reply', stepsIn: true });
+
+/** @type {Change<[boolean]>} */
+export const choosePrivacy = (work, isPrivate) => ({ ...work, mode: 'note', isPrivate });
+
+/** @type {Change<[FormattedText]>} */
+export const typeReply = (work, reply) => ({ ...countEdit(work), mode: 'reply', reply });
+
+/** @type {Change<[string]>} */
+export const typeNote = (work, note) => ({ ...work, mode: 'note', note });
+
+// The reply's draft and its files.
+
+/** @type {Change} */
+export const countEdit = (work) => ({ ...work, edits: work.edits + 1 });
+
+/** @type {Change<[Quote | null]>} */
+export const setQuote = (work, quote) => ({ ...work, quote });
+
+/** @type {Change<[Preview | null]>} */
+export const setPreview = (work, preview) => ({ ...work, preview });
+
+/** @type {Change} */
+export const clearReply = (work) => ({ ...work, reply: EMPTY, quote: null, preview: null });
+
+/**
+ * Puts an unsent reply before what was typed since.
+ * @type {Change<[Partial<ReplyDraft>]>}
+ */
+export const restoreReply = (work, { reply = EMPTY, quote = null, preview = null }) => (
+    { ...work, reply: joined(reply, work.reply), quote: work.quote ?? quote, preview });
+
+/** @type {Change<[Attachment]>} */
+export const addFile = (work, file) => ({ ...work, files: [...work.files, file] });
+
+/** @type {Change<[string[], Partial<Attachment>]>} */
+export const updateFiles = (work, keys, to) => ({ ...work, files: updated(work.files, keys, to) });
+
+/** @type {Change<[string[]]>} */
+export const removeFiles = (work, keys) => ({ ...work, files: without(work.files, keys) });
+
+/** @type {Change<[FormattedText]>} */
+export const beginUpload = (work, caption) => ({ ...clearReply(work), caption });
+
+/** @type {Change} */
+export const endUpload = (work) => ({ ...work, caption: null });
+
+/**
+ * An upload that seemed to have failed did arrive.
+ * @type {Change<[key: string, text: string]>}
+ */
+export const confirmUpload = (work, key, text) => ({
+    ...work,
+    files: work.files.filter(({ request }) => !request || !key.startsWith(request.key)),
+    reply: work.reply.text === text ? EMPTY : work.reply,
+});
+
+// Replies that have left the composer.
+
+/** @type {Change<[PendingReply]>} */
+export const addReply = (work, reply) => ({ ...work, replies: [...work.replies, reply] });
+
+/** @type {Change<[string, Partial<PendingReply>]>} */
+export const updateReply = (work, key, to) => (
+    { ...work, replies: updated(work.replies, [key], to) });
+
+/** @type {Change<[string]>} */
+export const removeReply = (work, key) => ({ ...work, replies: without(work.replies, [key]) });
+
+/**
+ * The history was read again, and lacks the replies that were in doubt.
+ * @type {Change}
+ */
+export const markLost = (work) => work.replies.filter((each) => each.state === 'unknown')
+    .reduce((next, { key }) => updateReply(next, key, { state: 'lost' }), work);
+
+/** A longer reply may arrive as several messages. */
+const UNSPLIT_LENGTH = 4_096;
+
+/**
+ * Whether a history item is an agent's unconfirmed reply.
+ * @type {(item: API.HistoryItem, agent: string, reply: { text: string, after: number }) => boolean}
+ */
+export function confirms(item, agent, { text, after }) {
+    if (!item.text || item.agent?.id !== agent || Number(item.ordinal) <= after) return false;
+    return text === item.text || (text.length > UNSPLIT_LENGTH && text.startsWith(item.text));
+}
+
+/**
+ * A reply has reached the history, perhaps before the response to its request.
+ * @type {Change<[item: API.HistoryItem, agent: string]>}
+ */
+export function confirmReply(work, item, agent) {
+    const alike = work.replies.filter((each) => confirms(item, agent, each));
+    const found = work.replies.find((each) => each.outbox === item.outbox)
+        ?? alike.find((each) => each.state === 'posting')
+        ?? alike.find((each) => each.state === 'unknown' || each.state === 'lost');
+    return found ? removeReply(work, found.key) : work;
+}
+
+// Notes that have left the composer.
+
+/** @type {Change} */
+export const clearNote = (work) => ({ ...work, note: '' });
+
+/** @type {Change<[Omit<PendingNote, 'isSaving'>]>} */
+export const beginNote = (work, note) => (
+    { ...work, notes: [...without(work.notes, [note.key]), { ...note, isSaving: true }] });
+
+/**
+ * A retry extends the key of a cancelled request.
+ * @type {Change<[string]>}
+ */
+export const removeNote = (work, key) => (
+    { ...work, notes: work.notes.filter((each) => !key.startsWith(each.key)) });
+
+/**
+ * A note that was certainly not saved returns to the draft, unless that now has other readers.
+ * Otherwise it waits for the agent, under the same key only if it may still arrive.
+ * @type {Change<[key: string, mayArrive: boolean]>}
+ */
+export function failNote(work, key, mayArrive) {
+    const failed = work.notes.find((each) => each.key === key);
+    if (!mayArrive && failed?.isPrivate === work.isPrivate) {
+        const note = [failed.text, work.note].filter(Boolean).join('\n');
+        return { ...removeNote(work, key), note };
+    }
+    const to = { isSaving: false, key: mayArrive ? key : `${key}r` };
+    return { ...work, notes: updated(work.notes, [key], to) };
+}
+
+/**
+ * Sets the unsaved edit of a profile field, or ends it.
+ * @type {Change<[string, object | null]>}
+ */
+export function editProfile(work, key, edit) {
+    const profileEdits = new Map(work.profileEdits);
+    if (edit) profileEdits.set(key, edit);
+    else profileEdits.delete(key);
+    return { ...work, profileEdits };
+}

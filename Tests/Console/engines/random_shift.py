@@ -1,0 +1,347 @@
+"""An agent who is interrupted in the middle of every text, and types on without looking.
+
+The agent remembers the mode and the privacy that they chose in each session, and never reads them
+from the page. The seed fixes the steps, but not their timing.
+"""
+
+import collections
+import contextlib
+import random
+
+from chatting import PHOTO
+from driver.waiting import wait_until
+from playwright.sync_api import Error as PlaywrightError
+from remote_browsers import BrowserError
+from tabs import WAIT_SECONDS
+from text_record import TextRecord
+
+KINDS = [
+    *["reply"] * 3, *["team note"] * 3, *["private note"] * 2, "search", "profile", "dialog"]
+# New customers replace the old ones after this many texts.
+ROUND = 50
+COMPOSER = ".composer > form:not([hidden]) .box > :is(rich-text, textarea)"
+FIELDS = {"search": ".finding input", "profile": "#profile-order", "dialog": "dialog textarea"}
+RETRY = ".pending:is(.lost, .refused) button:first-of-type, .unsaved button:first-of-type"
+# Counts the keys that no field got, notes the node in use, and makes requests slow on demand.
+INSTRUMENT = """() => {
+    if (window.shift) return false;
+    window.shift = { dropped: 0, delay: 0, requests: 0 };
+    addEventListener('keydown', ({ target }) => {
+        if (!target.matches('input[type=search], textarea, rich-text')) shift.dropped += 1;
+    }, true);
+    const { send } = WebSocket.prototype;
+    WebSocket.prototype.send = function (message) {
+        shift.node = new URL(this.url.replace('ws', 'http')).origin;
+        send.call(this, message);
+    };
+    const request = fetch;
+    window.fetch = async (...values) => {
+        const { delay } = shift;
+        const wait = () => delay && new Promise((done) => { setTimeout(done, delay); });
+        shift.requests += 1;
+        try {
+            await wait();
+            return await request(...values);
+        } finally {
+            await wait();
+            shift.requests -= 1;
+        }
+    };
+    return true;
+}"""
+# The node through which a console with an open session is connected.
+NODE_IN_USE = """() => !window.isLeaving && document.querySelector('.message.theirs')
+    && document.querySelector('.head .main:enabled') && (window.shift?.node ?? location.origin)"""
+HAS_TICKET = """() => performance.getEntriesByType('resource')
+    .some(({ name }) => name.endsWith('/me/move'))"""
+PAUSE = """() => {
+    const now = performance.now.bind(performance);
+    performance.now = () => now() + 3000;
+}"""
+
+
+class Shift:
+    def __init__(self, desk, seed):
+        self.desk, self.tab, self.office = desk, desk.tab, desk.office
+        self.dice = random.Random(f"{seed} {self.tab.engine}")
+        self.record, self.counts = TextRecord(), collections.Counter()
+        self.admin, self.project = self.office.admin, f"/api/v1/projects/{self.office.project}"
+        self.sessions, self.in_note, self.private = {}, set(), set()
+        self.user, self.is_in_composer, self.is_away, self.pages = None, False, False, 0
+        self.office.add_agent("Wei")
+        self.admin.put(f"/api/v1/agents/{self.office.ids['Ana']}", {"newPerMinute": 0})
+        self.admin.put(self.project, {"messagesPerMinute": 0})
+        self.admin.put(f"{self.project}/desk", {"tags": ["vip"]})
+        self.admin.put(f"{self.project}/customer-schema",
+                       {"fields": [{"key": "order", "type": "text"}]})
+        desk.standin.configure(desk.bot, rate_limited=False)
+        wait_until("all URLs are known", lambda: len(self.admin.get("/api/v1/me")["nodes"]) == 3)
+        desk.sign_in()
+        self.tab.evaluate(INSTRUMENT)
+
+    def work(self, texts):
+        for done in range(0, texts, ROUND):
+            count = min(ROUND, texts - done)
+            self.meet_customers()
+            # Even a short round has every kind of text and of interruption.
+            rare = [self.fail_over, self.reload, self.reload]
+            common = [
+                self.customer_writes, self.transfer_away, self.transfer_away_and_back, self.go_on,
+                self.view_photo, self.click_message, self.click_tag, self.visit_other,
+                self.slow_down]
+            steps = [(KINDS * count)[:count], (rare + common * count)[:count]]
+            for kind, interrupt in zip(*(self.dice.sample(each, count) for each in steps),
+                                       strict=True):
+                self.write(kind, interrupt)
+            self.finish_round()
+        print(dict(self.counts))
+        assert self.counts["in a field"] >= texts, "too few keys reached a field to prove anything"
+
+    def meet_customers(self):
+        self.sessions = {}
+        for _ in range(3):
+            user = self.desk.user = next(self.office.numbers)
+            self.desk.standin.put(
+                f"/standin/customers/{user}", {"first_name": f"C{user}", "last_name": ""})
+            self.desk.send(**PHOTO)
+            self.tab.wait("(name) => document.querySelector('.rows').textContent.includes(name)",
+                          f"C{user}")
+            self.admin.get("/api/v1/me", fresh=1)
+            self.sessions[user] = self.office.session_of(user)["id"]
+        self.open(user)
+
+    def has(self, selector):
+        return self.tab.evaluate("(wanted) => Boolean(document.querySelector(wanted))", selector)
+
+    def value(self, selector):
+        return self.tab.evaluate("(field) => document.querySelector(field)?.value ?? ''", selector)
+
+    def click(self, selector, text=""):
+        """Clicks once nothing is loading, because a control that moves would be missed."""
+        self.wait_idle()
+        self.tab.click(selector, text)
+
+    def wait_idle(self):
+        self.tab.wait("""async () => {
+            shift.delay = 0;
+            const before = shift.requests;
+            for (const notice of document.querySelectorAll('.notice')) notice.remove();
+            await new Promise(requestAnimationFrame);
+            return before + shift.requests === 0;
+        }""")
+
+    def open(self, user):
+        # The rows change their order at any moment, so the agent uses the keyboard.
+        self.tab.wait("""(id) => {
+            const row = document.querySelector(`a.session[data-id="${id}"]`);
+            row?.focus();
+            return document.activeElement === row;
+        }""", self.sessions[user])
+        self.tab.press("Enter")
+        self.tab.expect(".head h1", [f"C{user}"])
+        self.user, self.is_in_composer = user, True
+
+    def write(self, kind, interrupt):
+        if self.dice.random() < 0.3:
+            self.open(self.dice.choice(list(self.sessions)))
+        print(kind, self.user, interrupt.__name__)
+        self.counts.update([kind, interrupt.__name__])
+        self.enter(kind)
+        markers, page = self.type_marker(kind), self.pages
+        interrupt(kind)
+        # Only the composer's drafts are meant to outlast the page.
+        if kind in FIELDS and page != self.pages:
+            markers = []
+        markers += self.type_marker(kind)
+        self.tab.press("Control+Enter")
+        self.take_back()
+        if interrupt == self.view_photo and kind != "dialog":
+            # The photo had the focus, so a space may have opened it again.
+            self.wait_idle()
+            if self.has("dialog"):
+                self.tab.press("Escape")
+        if kind not in FIELDS:
+            self.record.required.update(markers)
+            self.send_rest()
+        elif page == self.pages:
+            self.finish_field(kind, markers)
+
+    def enter(self, kind):
+        user, is_note = self.user, kind.endswith("note")
+        if kind == "search":
+            self.tab.press("Alt+s")
+        elif kind in FIELDS:
+            if kind == "dialog":
+                self.tab.press("Alt+t")
+                self.click("dialog .choice", "Wei")
+            self.click(FIELDS[kind])
+            self.tab.press("Control+a", "Backspace")
+        elif is_note != (user in self.in_note) or not self.is_in_composer:
+            if self.dice.random() < 0.7:
+                self.tab.press("Alt+n" if is_note else "Alt+r")
+            else:
+                self.click(".composer [role=tab]", "Note" if is_note else "Reply")
+            (self.in_note.add if is_note else self.in_note.discard)(user)
+        if is_note and (kind == "private note") != (user in self.private):
+            self.send_everything()
+            self.click(".composer [type=checkbox]")
+            self.private ^= {user}
+        self.is_in_composer = kind not in FIELDS
+
+    def type_marker(self, kind):
+        """Returns the marker in a list, which is empty if no field had the focus."""
+        marker = self.record.new_marker(kind, self.user)
+        self.tab.evaluate("() => { shift.dropped = 0; }")
+        self.tab.type(f" {marker} ")
+        is_dropped = self.tab.evaluate("() => shift.dropped > 0")
+        print("   ", marker, "dropped" if is_dropped else "")
+        self.counts["dropped" if is_dropped else "in a field"] += 1
+        return [] if is_dropped else [marker]
+
+    def send_rest(self):
+        """Sends what the composer still shows, with its button."""
+        if self.value(COMPOSER).strip():
+            self.click(".composer > form:not([hidden]) .primary")
+        self.is_in_composer = self.has(f"{COMPOSER}:focus")
+
+    def send_everything(self):
+        def is_done():
+            self.wait_idle()
+            if self.has(RETRY):
+                self.click(RETRY)
+            elif self.value(COMPOSER).strip():
+                self.send_rest()
+            else:
+                return not self.has(".pending, .unsaved p")
+            return False
+        wait_until("nothing is unsent", is_done, 4 * WAIT_SECONDS)
+
+    def finish_field(self, kind, markers):
+        self.wait_idle()
+        text = self.value(FIELDS[kind])
+        self.record.check_place(kind, self.user, text)
+        assert set(markers) <= set(text.split()), f"the {kind} has lost {markers}: {text!r}"
+        if kind == "search":
+            self.tab.press("Alt+s", "Escape")
+        elif kind == "profile":
+            self.click(FIELDS[kind])
+            self.tab.press("Enter")
+            self.wait_idle()
+            profile = self.admin.get(f"{self.project}/customers/{self.user}/profile", fresh=1)
+            assert profile["fields"]["order"].split() == text.split()
+        else:
+            self.record.required.update(markers)
+            # A version conflict and Wei's absence each take another click.
+            for _ in range(3):
+                if self.has("dialog"):
+                    self.click("dialog [type=submit]")
+                    self.wait_idle()
+            self.act("transfer", to=self.office.ids["Ana"], confirm=True)
+            self.open(self.user)
+
+    def act(self, verb, **fields):
+        path = f"/api/v1/sessions/{self.sessions[self.user]}"
+        version = self.admin.get(path, fresh=1)["version"]
+        self.admin.post(f"{path}/{verb}", {"version": version, **fields})
+
+    def finish_round(self):
+        arrivals = []
+        for user, session in self.sessions.items():
+            self.open(user)
+            for key in ("Alt+r", "Alt+n"):
+                self.tab.press(key)
+                self.send_everything()
+            self.act("complete")
+            # Only Ana's own sign-in can read her private notes.
+            for item in self.tab.evaluate("""async (id) => (await (await fetch(
+                    `/api/v1/sessions/${id}/history?limit=200&fresh=1`)).json()).items""", session):
+                kind = {"noted": "private note", "remarked": "team note"}.get(item["kind"])
+                if kind or item["from"] == "agent":
+                    arrivals.append((kind or "reply", user, item["text"]))
+                arrivals.append(("dialog", user, item.get("remark", "")))
+            for message in self.office.chat(user):
+                if message["from"] == "bot":
+                    self.record.check_place("reply", user, message["text"])
+        self.record.check_arrivals(arrivals)
+
+    # The interruptions. Behind a dialog, nothing can be clicked.
+
+    def go_on(self, _kind):
+        """No interruption."""
+
+    def customer_writes(self, _kind):
+        self.desk.user = self.dice.choice(list(self.sessions))
+        self.desk.send(text="Order 4411")
+
+    def slow_down(self, _kind):
+        """It lasts until the agent next clicks, so the responses arrive during later texts."""
+        self.tab.evaluate("(delay) => { shift.delay = delay; }", self.dice.choice([100, 300, 600]))
+
+    def transfer_away(self, _kind):
+        self.act("transfer", to=self.office.ids["Wei"], confirm=True)
+        self.is_away = True
+
+    def take_back(self):
+        if self.is_away:
+            self.tab.expect(".head h1", ["Session"])
+            self.act("transfer", to=self.office.ids["Ana"], confirm=True)
+            self.tab.expect(".head h1", [f"C{self.user}"])
+        self.is_away = False
+
+    def transfer_away_and_back(self, kind):
+        self.transfer_away(kind)
+        self.take_back()
+
+    def view_photo(self, kind):
+        if kind != "dialog" and self.has(".thumbnail"):
+            self.click(".thumbnail")
+            self.tab.expect("dialog", [True], of="open")
+            self.tab.press("Escape")
+
+    def click_message(self, kind):
+        if kind != "dialog":
+            self.click(".message .when")
+
+    def click_tag(self, kind):
+        if kind != "dialog":
+            self.click(".tagset .tag")
+
+    def visit_other(self, kind):
+        if kind not in FIELDS:
+            user = self.user
+            self.open(self.dice.choice([each for each in self.sessions if each != user]))
+            self.open(user)
+
+    def wait_for_node(self, is_wanted):
+        def is_connected():
+            # A script fails while the page is being replaced.
+            with contextlib.suppress(BrowserError, PlaywrightError):
+                url = self.tab.evaluate(NODE_IN_USE)
+                return url and is_wanted(url)
+        wait_until("the console is connected", is_connected, 2 * WAIT_SECONDS)
+
+    def reload(self, _kind):
+        self.tab.evaluate("""() => {
+            window.isLeaving = true;
+            // Stands for an agent who confirms the browser's question about unsent work.
+            BeforeUnloadEvent.prototype.preventDefault = () => {};
+            setTimeout(() => location.reload(), 50);
+        }""")
+        self.wait_for_node(bool)
+        self.pages += self.tab.evaluate(INSTRUMENT)
+
+    def fail_over(self, _kind):
+        """After a pause in typing, the page moves to another node. Otherwise it stays loaded."""
+        cluster, origin = self.office.cluster, self.tab.evaluate("() => origin")
+        [node] = [each for each in cluster.nodes if each.url == origin]
+        self.tab.wait(HAS_TICKET)
+        if cluster.wait_leader() is node:
+            self.admin.post("/api/v1/cluster/transfer", {"to": node.number % 3 + 1})
+        if self.dice.random() < 0.5:
+            self.tab.evaluate(PAUSE)
+        node.kill()
+        self.wait_for_node(lambda url: url != origin)
+        node.start()
+        node.wait_ready()
+        self.wait_for_node(lambda url: url == self.tab.evaluate("() => origin"))
+        self.pages += self.tab.evaluate(INSTRUMENT)
