@@ -73,7 +73,8 @@ def test_messages_get_half_of_a_window_at_double_zoom(office):
             page.keyboard.press(key)
             box = page.get_by_role("region", name="Messages").bounding_box()
             assert box["height"] >= height / 2, (width, key)
-            expect(page.locator(".composer .primary:visible")).to_be_in_viewport(ratio=1)
+            for part in (".head h1", ".head > :last-child", ".composer .primary:visible"):
+                expect(page.locator(part)).to_be_in_viewport(ratio=1)
 
 
 @pytest.mark.parametrize("width", [1440, 360])
