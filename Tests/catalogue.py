@@ -19,6 +19,8 @@ SWIFT_TEST = re.compile(
     r'^[ ]*@Test\b(?:\(\s*"(?P<title>[^"]*)")?.*?\bfunc (?P<name>`[^`]+`|\w+)',
     re.MULTILINE | re.DOTALL)
 SLOW_TAG = ".tags(.slow)"
+# Whatever declares a test or its tier, outside comments and strings.
+SWIFT_MARK = re.compile(r'//.*|"[^"\n]*"|(@Test\b|\.tags\([^()]*\bslow\b[^()]*\))')
 QUICK_MARKER = "pytest.mark.quick"
 DEFINITIONS = (ast.FunctionDef, ast.AsyncFunctionDef, ast.ClassDef)
 
@@ -64,17 +66,39 @@ def python_tests(root: Path) -> Iterator[Entry]:
     """A Python test is quick if it, one of its cases or its file has the marker `quick`."""
     for path in sorted(root.glob("Tests/*/**/test_*.py")):
         module = ast.parse(path.read_text(), path).body
-        shared = [
-            node.value for node in module
-            if isinstance(node, ast.Assign) and ast.unparse(node.targets[0]) == "pytestmark"]
-        for node in module:
-            if isinstance(node, DEFINITIONS) and node.name.startswith(("test", "Test")):
-                parts = [part for each in shared + node.decorator_list for part in ast.walk(each)]
-                features = tuple(
-                    ast.literal_eval(name) for part in parts
-                    if isinstance(part, ast.Call) and _is_quick(part.func) for name in part.args)
-                is_quick = any(map(_is_quick, parts))
-                yield Entry(path.relative_to(root), node.name, is_quick, features=features)
+        for test, parts in _marked_tests(module):
+            features = tuple(
+                ast.unparse(name).strip("'") for part in parts
+                if isinstance(part, ast.Call) and _is_quick(part.func) for name in part.args)
+            yield Entry(path.relative_to(root), test, any(map(_is_quick, parts)), features=features)
+
+
+def unreadable_places(root: Path) -> Iterator[str]:
+    """Each FILE:LINE with an attribute or marker that the functions above would overlook."""
+    for path in sorted(root.glob("Tests/*Tests/**/*.swift")):
+        text = path.read_text()
+        read = [each.span() for form in (SWIFT_TYPE, SWIFT_TEST) for each in form.finditer(text)]
+        for word in SWIFT_MARK.finditer(text):
+            is_inside = any(start <= word.start(1) < end for start, end in read)
+            if word[1] and not (is_inside and word[1] in ("@Test", SLOW_TAG)):
+                yield f"{path.relative_to(root)}:{len(text[:word.end()].splitlines())}"
+    for path in sorted(root.glob("Tests/*/**/test_*.py")):
+        tree = ast.parse(path.read_text(), path)
+        known = {part for _, parts in _marked_tests(tree.body) for part in parts if _is_quick(part)}
+        for node in (each for each in ast.walk(tree) if isinstance(each, ast.Attribute)):
+            if node.attr == "quick" and "mark" in ast.unparse(node.value) and node not in known:
+                yield f"{path.relative_to(root)}:{node.lineno}"
+
+
+def _marked_tests(module: list[ast.stmt]) -> Iterator[tuple[str, list[ast.AST]]]:
+    """Each test's name, with every node of its decorators and of its file's markers."""
+    shared = [
+        node.value for node in module
+        if isinstance(node, ast.Assign) and ast.unparse(node.targets[0]) == "pytestmark"]
+    for node in module:
+        if isinstance(node, DEFINITIONS) and node.name.startswith(("test", "Test")):
+            marks = shared + node.decorator_list
+            yield node.name, [part for each in marks for part in ast.walk(each)]
 
 
 def _is_quick(node: ast.AST) -> bool:

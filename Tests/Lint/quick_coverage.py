@@ -22,6 +22,8 @@ def problems(root: Path) -> list[str]:
     named = {feature: test for test in quick for feature in test.features}
     folders = {test.file.parent for test in tests} - {test.file.parent for test in quick}
     return [
+        *(f"{place}: the tier of this test cannot be read; see docs/internals/testing.md"
+          for place in catalogue.unreadable_places(root)),
         *(f"{path} has no quick test: mark an end-to-end test of its main path with "
           f'@pytest.mark.quick("{name}")' for name, path in features.items() if name not in named),
         *(f"{test.full_name} names the feature {name}, which has no folder in Sources/*/Features"

@@ -76,6 +76,18 @@ def test_lint_finds_a_gap_in_the_quick_tier(root, name, text, message):
     assert message in problem
 
 
+@pytest.mark.parametrize("name, text", [
+    ("Console/inbox/test_b.py", "CASES = [pytest.param(1, marks=pytest.mark.quick)]"),
+    ("Console/inbox/test_b.py", "@mark.quick\ndef test_a(): pass"),
+    ("RaftTests/B.swift", "@MainActor @Test func a() {}"),
+    ("RaftTests/B.swift", "@Suite(.tags(.slow, .net)) struct S {}"),
+    ("RaftTests/B.swift", "    @Suite(.tags(.slow)) struct Nested {}")])
+def test_lint_refuses_a_form_that_the_catalogue_would_overlook(root, name, text):
+    write(root, f"Tests/{name}", text)
+    [problem] = quick_coverage.problems(root)
+    assert problem.startswith(f"Tests/{name}:1: ")
+
+
 @pytest.mark.parametrize("words, arguments", [
     ("test", "--quick"), ("test-all", ""), ("test-long", ""),
     ("test MIDNIGHT=5", "--midnight '5'"), ("test-all MIDNIGHT=5", "--midnight '5'")])
@@ -94,4 +106,4 @@ def test_the_quick_tier_asks_for_one_browser_and_no_server(tmp_path):
         [shutil.which("bash"), run.ROOT / "cluster/prepare", "quick-test"],
         env={"PATH": str(tmp_path)}, capture_output=True, text=True, check=False)
     assert done.stderr.partition("apt-get install")[2].split() == [
-        "openssl", "oathtool", "chromium-headless-shell", "fonts-wqy-microhei"]
+        "nodejs", "openssl", "oathtool", "chromium-headless-shell", "fonts-wqy-microhei"]
