@@ -104,14 +104,17 @@ class Shift:
             self.desk.standin.put(
                 f"/standin/customers/{user}", {"first_name": f"C{user}", "last_name": ""})
             self.desk.send(**PHOTO)
-            self.tab.wait("(name) => document.querySelector('.rows').textContent.includes(name)",
-                          f"C{user}")
+            self.wait_for_text(".rows", f"C{user}")
             self.admin.get("/api/v1/me", fresh=1)
             self.sessions[user] = self.office.session_of(user)["id"]
         self.open(user)
 
     def has(self, selector):
         return self.tab.evaluate("(wanted) => Boolean(document.querySelector(wanted))", selector)
+
+    def wait_for_text(self, selector, text):
+        self.tab.wait(
+            "(of, text) => document.querySelector(of).textContent.includes(text)", selector, text)
 
     def value(self, selector):
         return self.tab.evaluate("(field) => document.querySelector(field)?.value ?? ''", selector)
@@ -208,7 +211,8 @@ class Shift:
         def is_done():
             self.wait_idle()
             if self.has(RETRY):
-                self.click(RETRY)
+                # The button goes by itself if the text turns out to have arrived.
+                self.tab.evaluate("(button) => document.querySelector(button)?.click()", RETRY)
             elif self.value(COMPOSER).strip():
                 self.send_rest()
             else:
@@ -218,6 +222,7 @@ class Shift:
 
     def finish_field(self, kind, markers):
         self.wait_idle()
+        self.tab.expect('.profile[aria-busy="true"]', [])
         text = self.value(FIELDS[kind])
         self.record.check_place(kind, self.user, text)
         assert set(markers) <= set(text.split()), f"the {kind} has lost {markers}: {text!r}"
@@ -226,7 +231,7 @@ class Shift:
         elif kind == "profile":
             self.click(FIELDS[kind])
             self.tab.press("Enter")
-            self.wait_idle()
+            self.tab.expect(".profile[data-unsaved]", [])
             profile = self.admin.get(f"{self.project}/customers/{self.user}/profile", fresh=1)
             assert profile["fields"]["order"].split() == text.split()
         else:
@@ -235,7 +240,7 @@ class Shift:
             for _ in range(3):
                 if self.has("dialog"):
                     self.click("dialog [type=submit]")
-                    self.wait_idle()
+                    self.tab.expect("dialog [type=submit]:disabled", [])
             self.act("transfer", to=self.office.ids["Ana"], confirm=True)
             self.open(self.user)
 
@@ -271,7 +276,10 @@ class Shift:
 
     def customer_writes(self, _kind):
         self.desk.user = self.dice.choice(list(self.sessions))
-        self.desk.send(text="Order 4411")
+        text = f"Order {next(self.office.numbers)}."
+        self.desk.send(text=text)
+        if self.desk.user == self.user:
+            self.wait_for_text(".log", text)
 
     def slow_down(self, _kind):
         """It lasts until the agent next clicks, so the responses arrive during later texts."""
