@@ -190,7 +190,7 @@ import Testing
         ("lib/richtext/addresses", "ADDRESS_BYTES", TextEntity.maxValueBytes),
         ("inbox/conversation/attach", "CAPTION", FileOffer.captionLimit),
         ("inbox/conversation/attach", "PHOTO", Int(FileOffer.Kind.photo.maxBytes)),
-        ("inbox/conversation/composer", "MESSAGE", OutboxMessage.codePointLimit),
+        ("inbox/composer/replybox", "MESSAGE", OutboxMessage.codePointLimit),
         ("lib/richtext/entities", "ENTITY_LIMIT", TextEntity.limit),
         ("inbox/conversation/files", "LIMIT", BotFiles.Limits.bytes),
         ("inbox/conversation/sendfiles", "ALBUM_FILES", Album.sizes.upperBound),
