@@ -11,7 +11,7 @@ def test_a_follower_shows_every_node_transfers_leadership_and_notices_failures(n
     one, two, three = (page.locator(".clusternode", has_text=f"Node {n}") for n in (1, 2, 3))
     expect(page.get_by_text("All nodes are healthy")).to_be_visible()
     expect(one).to_contain_text("FollowerServes this page")
-    expect(two.locator(".pill")).to_have_text("Leader")
+    expect(two.locator(".pill")).to_have_text(["Leader"])
     for fact in ("Follower", "Up to date", "iB free", office.cluster[3].status()["version"]):
         expect(three).to_contain_text(fact)
 
@@ -19,12 +19,13 @@ def test_a_follower_shows_every_node_transfers_leadership_and_notices_failures(n
     assert accessibility.violations(page) == []
     assert office.cluster.leader().number == 2
     page.get_by_role("button", name="Transfer leadership").click()
-    expect(three.locator(".pill")).to_have_text("Leader")
+    # Around an election, a second pill can briefly say "Not ready".
+    expect(three.locator(".pill")).to_have_text(["Leader"])
     expect(page.locator("tbody tr").first).to_contain_text("Node 3")
     expect(page.locator("tbody tr").nth(1)).to_contain_text("Node 2")
 
     office.cluster[2].kill()
-    expect(two.locator(".pill")).to_have_text("Unreachable")
+    expect(two.locator(".pill")).to_have_text(["Unreachable"])
     expect(two.get_by_role("button")).to_be_hidden()
     expect(page.get_by_text("1 node is unreachable")).to_be_visible()
     office.cluster[3].kill()
