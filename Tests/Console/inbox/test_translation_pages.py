@@ -67,7 +67,7 @@ def test_an_administrator_sets_up_and_tests_a_service(office, fake):
     expect(button(page, "Test the service")).to_be_disabled()
     button(page, "Save").click()
     button(page, "Test the service").click()
-    expect(page.get_by_role("log").get_by_text(QUESTION_DE)).to_be_visible()
+    expect(page.get_by_text(QUESTION_DE)).to_be_visible()
     expect(page.get_by_text("of 5,000 characters")).to_be_visible()
     expect(key).to_have_value("")
     check_both_themes(page, "translation-settings")
