@@ -1508,7 +1508,7 @@ paths:
         - name: list
           in: query
           description: |
-            The list to return:
+            The list to return. Without `list` and `state`, it is `mine`.
 
             - `mine`: Open sessions assigned to the caller, most recent message first.
             - `snoozed`: The caller's snoozed sessions, the next to wake first. They are not in `mine`.
@@ -1519,7 +1519,7 @@ paths:
               first.
             - `undelivered`: Sessions with `undelivered` whose `agent` is the caller, or whose project the caller
               manages, newest first.
-          schema: {type: string, enum: [mine, snoozed, waiting, completed, all, alerted, undelivered], default: mine}
+          schema: {type: string, enum: [mine, snoozed, waiting, completed, all, alerted, undelivered]}
         - name: state
           in: query
           description: >-
@@ -2067,7 +2067,8 @@ paths:
         - {$ref: '#/components/parameters/IfUnclaimed'}
       requestBody:
         required: true
-        content: {'*/*': {schema: {type: string, format: binary}}}
+        description: The raw bytes. Any other `Content-Type` is accepted too, except that of a form.
+        content: {application/octet-stream: {schema: {type: string, format: binary}}}
       responses:
         '201':
           description: The file is queued for delivery.
@@ -3528,7 +3529,8 @@ paths:
         - {$ref: '#/components/parameters/Key'}
       requestBody:
         required: true
-        content: {'*/*': {schema: {type: string, format: binary}}}
+        description: The raw bytes. Any other `Content-Type` is accepted too, except that of a form.
+        content: {application/octet-stream: {schema: {type: string, format: binary}}}
       responses:
         '200':
           description: What was set, and how much of it changed.
@@ -4583,14 +4585,16 @@ paths:
         - {$ref: '#/components/parameters/AtLeast'}
       requestBody:
         required: true
-        content: {'*/*': {schema: {type: string, format: binary}}}
+        description: The raw bytes. Any other `Content-Type` is accepted too, except that of a form.
+        content: {application/octet-stream: {schema: {type: string, format: binary}}}
       responses:
         '200':
-          description: A preview as JSON, or the progress of the import with one JSON object per line.
+          description: A preview as JSON, or the progress of the import with one `CustomerImportProgress` per line.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content:
+            # Generated clients use the first type that they know, and only text fits both responses.
+            application/x-ndjson: {schema: {type: string}}
             application/json: {schema: {$ref: '#/components/schemas/CustomerImportPreview'}}
-            application/x-ndjson: {schema: {$ref: '#/components/schemas/CustomerImportProgress'}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -5565,7 +5569,8 @@ paths:
         - {$ref: '#/components/parameters/Key'}
       requestBody:
         required: true
-        content: {'*/*': {schema: {type: string, format: binary}}}
+        description: The raw bytes. Any other `Content-Type` is accepted too, except that of a form.
+        content: {application/octet-stream: {schema: {type: string, format: binary}}}
       responses:
         '201':
           description: The stored file.
@@ -5604,7 +5609,11 @@ paths:
         '200':
           description: The content, served like a message's file.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
-          content: {'*/*': {schema: {type: string, format: binary}}}
+          content:
+            application/octet-stream: {schema: {type: string, format: binary}}
+            image/*: {schema: {type: string, format: binary}}
+            audio/*: {schema: {type: string, format: binary}}
+            video/*: {schema: {type: string, format: binary}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -6511,7 +6520,7 @@ paths:
       requestBody:
         required: true
         description: The request's body.
-        content: {application/json: {schema: {type: [object, array]}}}
+        content: {application/json: {schema: {type: [object, array], items: {type: object}}}}
       responses:
         '204':
           description: The request would succeed. Nothing was changed.
@@ -9246,6 +9255,27 @@ components:
             - `pending`: The token is valid, but its click has not been recorded yet.
             - `shared`: Another Telegram user used the same token first.
             - `foreignToken`: The token belongs to another project and has no effect on routing.
+    LastMessage:
+      description: >-
+        The last message, with its edits from feature level 4. A customer's edit after the last reply takes that
+        reply's place.
+      type: [object, 'null']
+      required: [text, kind, at, from]
+      properties:
+        text: {type: string, description: "The start of the message: whole characters, 160 bytes at most."}
+        kind:
+          type: string
+          description: >-
+            The message type, such as `text` or `photo`. If the customer's message matches a moderation rule with
+            the action `confirm`, or the bot program has deleted it, the type is `withheld` and `text` is empty. For
+            an agent's message that was deleted or withdrawn, and a deleted message of a Business chat, it is `deleted`.
+        at: {$ref: '#/components/schemas/Time'}
+        from: {type: string, enum: [customer, agent, bot]}
+        summary: {type: boolean, description: True if `text` is a summary that Roundhouse wrote.}
+        forwarded: {type: boolean, description: True if the customer forwarded the message.}
+        author:
+          type: string
+          description: The name of the client in a group, or of staff who wrote in Telegram, whose `from` is `agent`.
     Session:
       description: A conversation between one customer and one project.
       type: object
@@ -9309,27 +9339,7 @@ components:
           oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
           description: >-
             The time that determines the session's position in the queue. Null unless `state` is `unassigned`.
-        lastMessage:
-          description: >-
-            The last message, with its edits from feature level 4. A customer's edit after the last reply takes that
-            reply's place.
-          type: [object, 'null']
-          required: [text, kind, at, from]
-          properties:
-            text: {type: string, description: "The start of the message: whole characters, 160 bytes at most."}
-            kind:
-              type: string
-              description: >-
-                The message type, such as `text` or `photo`. If the customer's message matches a moderation rule with
-                the action `confirm`, or the bot program has deleted it, the type is `withheld` and `text` is empty. For
-                an agent's message that was deleted or withdrawn, and a deleted message of a Business chat, it is `deleted`.
-            at: {$ref: '#/components/schemas/Time'}
-            from: {type: string, enum: [customer, agent, bot]}
-            summary: {type: boolean, description: True if `text` is a summary that Roundhouse wrote.}
-            forwarded: {type: boolean, description: True if the customer forwarded the message.}
-            author:
-              type: string
-              description: The name of the client in a group, or of staff who wrote in Telegram, whose `from` is `agent`.
+        lastMessage: {$ref: '#/components/schemas/LastMessage'}
         unread:
           type: integer
           minimum: 0
@@ -9457,7 +9467,7 @@ components:
               id: {$ref: '#/components/schemas/ID'}
               openedAt: {$ref: '#/components/schemas/Time'}
               agent: {$ref: '#/components/schemas/MaybeNamed', description: The session's last agent.}
-              lastMessage: {$ref: '#/components/schemas/Session/properties/lastMessage'}
+              lastMessage: {$ref: '#/components/schemas/LastMessage'}
               canOpen:
                 type: boolean
                 description: False if the caller can read the session's history only with the parameter `from`.
@@ -10391,7 +10401,10 @@ components:
           $ref: '#/components/schemas/Formatting'
           description: The formatting of `text`. If it is omitted, the versions whose text is unchanged keep theirs.
         fileId: {type: [string, 'null'], description: A stored file of the project. Null removes it.}
-        fileAs: {type: string, enum: [picture, document], default: picture, description: 'A picture is JPEG, PNG or WebP.'}
+        fileAs:
+          type: string
+          enum: [picture, document]
+          description: A picture is JPEG, PNG or WebP. Initially `picture`.
         buttons:
           description: >-
             A press of a button without `url` is a message with its label. It opens `step` if the menu still has that and
@@ -10693,11 +10706,11 @@ components:
           $ref: '#/components/schemas/MenuTarget'
           description: The first step of a new conversation. If it is null, only commands, links and keywords start the menu.
         timeoutSeconds:
-          description: How long a customer who has written something can be silent before they reach a person.
+          description: >-
+            How long a customer who has written something can be silent before they reach a person. Defaults to 300.
           type: integer
           minimum: 1
           maximum: 3600
-          default: 300
         back:
           $ref: '#/components/schemas/LocalizedText'
           description: The label of the Back button, at most 64 characters. If it is empty, a built-in label is used.
@@ -10785,10 +10798,9 @@ components:
         answer:
           description: >-
             For `question`, what it accepts. `phone` accepts only the customer's own contact, and `anyPhone` (feature
-            level 5) also a typed number. A second invalid answer reaches a person.
+            level 5) also a typed number. A second invalid answer reaches a person. Defaults to `text`.
           type: string
           enum: [text, number, email, phone, anyPhone]
-          default: text
         field:
           description: >-
             For `question`, the key of the customer field that stores the answer. A text field takes any answer, and a
@@ -10805,11 +10817,14 @@ components:
         contactLabel:
           $ref: '#/components/schemas/LocalizedText'
           description: For a `phone` or `anyPhone` question, the label of the contact button, at most 64 characters.
-        allowBack: {type: boolean, default: false, description: 'For `question`, whether it offers Back (feature level 5).'}
-        allowSkip:
-          description: For `question`, whether it offers Skip, which leads to `next` without an answer (feature level 5).
+        allowBack:
+          description: For `question`, whether it offers Back (feature level 5). Defaults to false.
           type: boolean
-          default: false
+        allowSkip:
+          description: >-
+            For `question`, whether it offers Skip, which leads to `next` without an answer (feature level 5). Defaults
+            to false.
+          type: boolean
         skipLabel:
           $ref: '#/components/schemas/LocalizedText'
           description: The label of Skip, at most 64 characters. If it is empty, a built-in label is used.
@@ -11169,10 +11184,10 @@ components:
       type: object
       description: >-
         The kinds of chats that the project serves besides private chats with its bot. A manager must also approve each
-        account and group. Requires feature level 5. An update keeps the fields that it omits.
+        account and group. Both are initially off. Requires feature level 5. An update keeps the fields that it omits.
       properties:
-        business: {type: boolean, default: false, description: Chats with Telegram Business accounts that connect the bot.}
-        groups: {type: boolean, default: false, description: Groups that the bot is a member of.}
+        business: {type: boolean, description: Chats with Telegram Business accounts that connect the bot.}
+        groups: {type: boolean, description: Groups that the bot is a member of.}
     ConnectedChatStatus: {type: string, enum: [requested, approved, declined]}
     ChatOptions:
       type: object
@@ -11248,15 +11263,20 @@ components:
         Whether and how customers are asked to rate completed sessions. Requires feature level 4. An update keeps the
         fields that it omits. A text has at most 1,000 bytes per language; an empty one is replaced by a built-in text.
       properties:
-        enabled: {type: boolean, default: false}
-        askComment: {type: boolean, default: true, description: Whether the first score is followed by `commentPrompt`.}
-        poorAtMost: {type: integer, minimum: 0, maximum: 4, default: 2, description: The highest poor score; 0 for none.}
+        enabled: {type: boolean, description: Initially false.}
+        askComment: {type: boolean, description: Whether `commentPrompt` follows the first score. Initially true.}
+        poorAtMost:
+          type: integer
+          minimum: 0
+          maximum: 4
+          description: The highest poor score; 0 for none. Initially 2.
         delaySeconds:
           type: integer
           minimum: 0
           maximum: 3600
-          default: 15
-          description: The time from a completion to the question, which is dropped if the session has reopened by then.
+          description: >-
+            The time from a completion to the question, which is dropped if the session has reopened by then.
+            Initially 15.
         question: {$ref: '#/components/schemas/LocalizedText'}
         commentPrompt: {$ref: '#/components/schemas/LocalizedText'}
         thanks: {$ref: '#/components/schemas/LocalizedText'}
@@ -11405,7 +11425,7 @@ components:
             required: [date]
             properties:
               date: {type: string, pattern: '^[0-9]{4}-[0-9]{2}-[0-9]{2}$'}
-              yearly: {type: boolean, default: false, description: Whether the month and day count in every year.}
+              yearly: {type: boolean, description: Whether the month and day count in every year. Defaults to false.}
         closures:
           description: >-
             Periods in which the project is closed. Each time is a local time, such as `2026-12-24T12:00`, or an RFC
@@ -11731,8 +11751,8 @@ components:
         permissions: {type: array, items: {$ref: '#/components/schemas/Permission'}}
         inScope:
           type: boolean
-          default: true
-          description: Whether routing considers this member when the project's `scope` is `specifiedAgents`.
+          description: >-
+            Whether routing considers this member when the project's `scope` is `specifiedAgents`. Defaults to true.
         tags:
           $ref: '#/components/schemas/Tags'
           description: The member's skills and languages. If omitted, an existing member keeps their tags.
@@ -11840,7 +11860,7 @@ components:
           description: A unique sign-in name, 1 to 64 bytes. It cannot be changed later.
         name: {type: string, minLength: 1, maxLength: 100, description: 'The display name, 1 to 100 bytes.'}
         password: {type: string, minLength: 8, maxLength: 1024, description: 'The password, 8 to 1,024 bytes.'}
-        isAdmin: {type: boolean, default: false}
+        isAdmin: {type: boolean, description: Defaults to false.}
     Agent:
       type: object
       required: [id, login, name, isAdmin, isActive, away, presence, openSessions, openLimit, newPerMinute]

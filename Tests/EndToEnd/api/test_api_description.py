@@ -1,5 +1,6 @@
 """docs/openapi.yaml against what the node serves: the same paths, and every code of a problem."""
 
+import functools
 import pathlib
 import re
 
@@ -38,6 +39,30 @@ def test_every_route_is_described_and_every_described_path_is_served(cluster):
         for path, item in description()["paths"].items() for method in item if method in METHODS]
     assert served and served == {re.sub(r"{[^}]*}", "*", name) for name in described}
     assert operation_names() == described, "the fuzz test would miss an operation"
+
+
+def defaults_in(part, place, seen):
+    """The places of the `default` keywords in a part of the description and in its references."""
+    if not isinstance(part, dict | list):
+        return
+    for key, value in part.items() if isinstance(part, dict) else enumerate(part):
+        if key == "default" and not place.endswith("/properties"):
+            yield place
+        elif key == "$ref" and value not in seen:
+            seen.add(value)
+            target = functools.reduce(dict.get, value.split("/")[1:], description())
+            yield from defaults_in(target, value, seen)
+        else:
+            yield from defaults_in(value, f"{place}/{key}", seen)
+
+
+def test_no_request_body_has_a_default():
+    """Generated clients send defaults, which overwrite the stored values in a partial update.
+    The rule covers all bodies, because creations and updates share schemas."""
+    bodies = {
+        item[method]["operationId"]: item[method].get("requestBody")
+        for item in description()["paths"].values() for method in METHODS if method in item}
+    assert list(defaults_in(bodies, "", set())) == [], "state the default in `description`"
 
 
 def test_every_code_of_a_problem_is_listed():
