@@ -1508,7 +1508,8 @@ paths:
         - name: list
           in: query
           description: |
-            The list to return. Without `list` and `state`, it is `mine`.
+            The list to return. Without `list` and `state`, it is `mine`. With `customer` or `updatedSince`, it must be
+            `all`, which is then the default, or `completed`.
 
             - `mine`: Open sessions assigned to the caller, most recent message first.
             - `snoozed`: The caller's snoozed sessions, the next to wake first. They are not in `mine`.
@@ -1526,6 +1527,22 @@ paths:
             No `list` has the sessions that are with a bot or were completed without a person. `bot` returns the open
             ones instead, newest first, or with `list=completed` the completed ones, which need `view` or `manage`.
           schema: {type: string, enum: [bot]}
+        - name: customer
+          in: query
+          description: >-
+            Only return the sessions with this `customer.id`, newest first. They include the bot's sessions, and
+            `state=bot` keeps only those.
+          schema: {$ref: '#/components/schemas/ID'}
+        - name: updatedSince
+          in: query
+          description: |
+            Only return sessions whose `updatedAt` is this time or later. They include the bot's sessions, and
+            `state=bot` keeps only those. Needs feature level 6.
+
+            Without `customer`, the oldest change comes first, and a page can be short or empty although `next` is set.
+            Only projects in which the caller has `view` or `manage` are then listed, and the request fails with 403 if
+            they have neither in any of the selected projects.
+          schema: {$ref: '#/components/schemas/Time'}
         - name: project
           in: query
           description: Only return sessions of this project.
@@ -2184,6 +2201,41 @@ paths:
         '413': {$ref: '#/components/responses/TooLarge'}
         '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/sessions/{id}/suggestions:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: suggestReply
+      tags: [sessions]
+      summary: Suggest a reply
+      description: |
+        Offers a draft to the session's agent, in place of any earlier suggestion. It is never sent by itself. Anybody
+        who can see the session can suggest a reply. Needs feature level 6.
+
+        The request fails with 409 `wrong_state` if the session is completed or with the bot.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewSuggestion'}}}
+      responses:
+        '201':
+          description: The suggestion is stored.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SuggestionCreated'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
 
   /api/v1/sessions/{id}/notes/{ordinal}:
     parameters:
@@ -3744,6 +3796,51 @@ paths:
         '413': {$ref: '#/components/responses/TooLarge'}
         '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/projects/{id}/customers/{user}/notices:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - name: user
+        in: path
+        required: true
+        description: A session's `customer.id`, which in a private chat is the Telegram user ID.
+        schema: {$ref: '#/components/schemas/ID'}
+    post:
+      operationId: sendNotice
+      tags: [sessions]
+      summary: Send a notice to a customer
+      description: |
+        Queues a message, such as an order's status, and records it in the customer's latest session, whether or not
+        that is open. A notice answers nothing, assigns nothing and counts in no reply time. The caller needs `reply` or
+        `manage`, and must be able to see that session. Needs feature level 6.
+
+        A notice is split, ordered and moderated like a reply, and has the same delivery states. A failed one triggers
+        `message.failed`, and does not mark the session as `undelivered`.
+
+        An unsubscribed customer gets notices. The request fails with 404 for an unknown or erased customer. It fails
+        with 409 `customer_blocked` if the team has blocked them, or they have blocked the bot or deleted their account.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewNotice'}}}
+      responses:
+        '201':
+          description: The notice is queued for delivery.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Outbox'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
 
   /api/v1/projects/{id}/customers/{user}/block:
     parameters:
@@ -5551,7 +5648,9 @@ paths:
       summary: Store a file
       description: |
         Stores a file of up to 10 MB on every node, for use in canned replies. Send it as the raw request body with its
-        own `Content-Type`. A project can store 100 files and 50 MB, and all projects together 500 MB. Requires the
+        own `Content-Type`, or with `application/octet-stream` to have the type detected from its first bytes.
+
+        A project can store 100 files and 50 MB, and all projects together 500 MB. Requires the
         `manage` or `broadcast` permission and feature level 4.
 
         An unused file is deleted after 24 hours. If the project needs the space, it is deleted sooner, but not within
@@ -8087,6 +8186,7 @@ components:
             - confirm_text
             - cross_site
             - current_password_required
+            - customer_blocked
             - customer_wrote
             - deleted
             - disk_full
@@ -9276,6 +9376,48 @@ components:
         author:
           type: string
           description: The name of the client in a group, or of staff who wrote in Telegram, whose `from` is `agent`.
+    NewNotice:
+      type: object
+      required: [text]
+      properties:
+        text:
+          type: string
+          minLength: 1
+          maxLength: 65536
+          description: >-
+            The message as plain text, up to 65,536 bytes. Markup is not parsed; use `entities` for formatting.
+        entities: {$ref: '#/components/schemas/Entities'}
+        confirm:
+          type: boolean
+          description: Send the text even if it matches a moderation rule with the action `confirm`.
+    NewSuggestion:
+      type: object
+      required: [text]
+      properties:
+        text: {type: string, minLength: 1, maxLength: 16384, description: 'Plain text, up to 16,384 bytes.'}
+        seen:
+          type: string
+          pattern: '^[0-9]+$'
+          description: >-
+            The log index at which the caller read the session's history; the present if omitted. If the customer has
+            written since, the suggestion is stored as outdated. If the current suggestion is also based on a later
+            read, the request fails with 409 `customer_wrote` instead.
+    SuggestionCreated:
+      type: object
+      required: [id]
+      properties:
+        id: {$ref: '#/components/schemas/ID'}
+    Suggestion:
+      description: >-
+        A draft that a program offers to the agent. It stays until another replaces it, a person answers, or the session
+        is completed or returned to the bot.
+      type: object
+      required: [id, text, agent, isOutdated]
+      properties:
+        id: {$ref: '#/components/schemas/ID'}
+        text: {type: string}
+        agent: {$ref: '#/components/schemas/Named', description: The account that suggested it.}
+        isOutdated: {type: boolean, description: Whether the customer has written or edited a message since.}
     Session:
       description: A conversation between one customer and one project.
       type: object
@@ -9379,6 +9521,13 @@ components:
         tags: {type: array, items: {type: string}}
         botOnly: {type: boolean, description: Present and true if it began with the bot and never reached a person.}
         sending: {$ref: '#/components/schemas/Sending'}
+        updatedAt:
+          $ref: '#/components/schemas/Time'
+          description: When the session or its history last changed. Absent below feature level 6.
+        completedAt:
+          oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
+          description: When the session was completed. Null while it is open.
+        suggestion: {$ref: '#/components/schemas/Suggestion'}
         undelivered:
           description: >-
             Present while replies of agents are `failed` or `uncertain` and await a decision, in any state of the
@@ -9765,6 +9914,12 @@ components:
           type: array
           items: {type: string, pattern: '^[0-9]+$'}
           description: In `messagesDeleted`, the `number` of each deleted message. Empty after an erasure.
+        notice:
+          type: object
+          description: Present if the message is a notice. Its `from` is then `system`.
+          required: [agent]
+          properties:
+            agent: {$ref: '#/components/schemas/Named', description: The account that sent it.}
         noteChange:
           type: object
           description: >-
@@ -9831,6 +9986,12 @@ components:
           properties:
             origin: {$ref: '#/components/schemas/Origin'}
             summary: {type: string, description: A description of that message's media. Absent for a text message.}
+        repliedText:
+          type: string
+          description: >-
+            Up to 1,024 bytes from the beginning of the message that this one replies to, or a description of its file,
+            as Telegram sent it along. Absent if that message is `deleted`, or if moderation discards or hides the
+            text. From feature level 6.
         quote:
           type: string
           description: >-
@@ -11194,6 +11355,11 @@ components:
       properties:
         automaticMessages: {type: boolean, description: Whether the project's automatic messages are sent there. Off by default.}
         signsReplies: {type: boolean, description: Whether replies in a group begin with the agent's name. Off by default.}
+        mentionsOnly:
+          type: boolean
+          description: >-
+            Whether a group opens sessions only for messages that mention the bot or a colleague, or reply to one. Other
+            messages are still stored. Off by default. Needs feature level 6.
         anonymousAdministrators:
           type: string
           enum: [client, staff]
@@ -11206,7 +11372,7 @@ components:
       type: object
       description: A Business account that has connected the project's bot, or a group that the bot was added to.
       required: [id, kind, telegramId, title, username, status, requestedAt, addedBy, connected, customers,
-        automaticMessages, signsReplies, anonymousAdministrators, answeredBy]
+        automaticMessages, signsReplies, mentionsOnly, anonymousAdministrators, answeredBy]
       properties:
         id: {$ref: '#/components/schemas/ID'}
         kind: {type: string, enum: [business, group]}
@@ -11240,6 +11406,7 @@ components:
             deleteAll: {type: boolean}
         automaticMessages: {type: boolean}
         signsReplies: {type: boolean}
+        mentionsOnly: {type: boolean}
         anonymousAdministrators: {type: string, enum: [client, staff]}
         answeredBy: {type: string, enum: [agents, both]}
     ConnectedChats:
@@ -11962,7 +12129,8 @@ components:
       enum: [session.assigned, session.completed, session.overdue, link.clicked, session.opened, session.unassigned,
         session.reopened, session.tagged, customer.updated,
         message.received, message.sent, message.failed, bot.handover, bot.resumed,
-        bot.completed, rating.received, rating.poor, outcome.recorded, outcome.corrected]
+        bot.completed, rating.received, rating.poor, outcome.recorded, outcome.corrected,
+        customer.erased, customer.unsubscribed, customer.subscribed, customer.blocked, customer.unblocked]
       description: |
         An event type:
 
@@ -11986,8 +12154,8 @@ components:
           customer whom the team has blocked do not trigger this event.
         - `message.sent`: Telegram accepted a message of an agent, the project or the bot program. Edits and deletions
           do not trigger this event.
-        - `message.failed`: An agent's or automatic message failed or became uncertain. `message.sent` follows if it
-          is delivered after all.
+        - `message.failed`: A reply, notice or automatic message failed or became uncertain. `message.sent` follows if
+          it is delivered after all.
         - `bot.handover`: A conversation went from the bot to a person.
         - `bot.resumed`: An agent returned a conversation to the bot, or the bot program took a waiting one back.
         - `bot.completed`: A session ended while the bot had it.
@@ -11995,6 +12163,16 @@ components:
         - `rating.poor`: A score was at most `ratings.poorAtMost`. Sent once per question.
         - `outcome.recorded`: A lead, sale or refund was recorded.
         - `outcome.corrected`: `agent` corrected or voided an outcome.
+
+        These types require feature level 6. They have `customer` instead of `session`, and expire after 24 hours even
+        if the webhook is disabled:
+
+        - `customer.erased`: A customer was erased. The event has only their ID, and replaces their pending events of
+          the next four types.
+        - `customer.unsubscribed`: A customer was unsubscribed from broadcasts.
+        - `customer.subscribed`: An unsubscribe was undone.
+        - `customer.blocked`: The team blocked a customer, or the customer blocked the bot. `cause` says which.
+        - `customer.unblocked`: One of those blocks was lifted.
     HookChange:
       type: object
       properties:
@@ -12082,7 +12260,7 @@ components:
         Events are delivered in order, so a failing delivery delays all later ones. Pending deliveries survive node
         failures. An event can arrive more than once, for example after a leader change. A webhook's queue holds 10,000
         events and 8 MiB of text. A full queue drops its oldest events. From feature level 3, clicks and pings go first,
-        and changes of assignment last.
+        and changes of assignment and erasures last.
 
         Erasure and retention remove text, names, failure reasons and `tags` from pending events. The list of pending
         deliveries never shows text or customers' names.
@@ -12122,6 +12300,12 @@ components:
                   description: >-
                     Whether this is a conversation with the bot. Absent from `session.assigned`, `session.completed`
                     and `session.overdue`.
+            customer:
+              type: object
+              description: For all `customer.*` events except `customer.updated`.
+              required: [id]
+              properties:
+                id: {type: string, description: The `customer.id` of their sessions before any erasure.}
             agent:
               $ref: '#/components/schemas/Named'
               description: >-
@@ -12131,7 +12315,8 @@ components:
               type: string
               description: >-
                 For `session.unassigned`: `new`, `reopen`, `giveBack`, `leaving`, `gone`, `unopened` or `handover`. For
-                `bot.handover`: the `cause` of a history item's `handover`.
+                `bot.handover`: the `cause` of a history item's `handover`. For a block or a subscription, who made the
+                change: `customer`, `staff` or `import`.
             message:
               type: object
               required: [ordinal, from, kind]
@@ -12154,6 +12339,9 @@ components:
                 delivery: {type: string, enum: [failed, uncertain], description: Only in `message.failed`.}
                 failure: {type: string, description: As in the history item.}
                 failureCode: {type: string, description: As in the history item.}
+                outbox:
+                  $ref: '#/components/schemas/ID'
+                  description: Only for a notice. Each of its parts has the `outbox` ID that its sender got.
             changedFields: {type: array, items: {type: string}}
             fields:
               $ref: '#/components/schemas/ProfileFields'
@@ -13375,6 +13563,7 @@ components:
               username: {type: string}
               language: {type: string}
               chosenLanguage: {type: string, description: 'The language that the customer chose in a menu, if any.'}
+              suggestion: {type: string, description: 'The text of the suggested reply, if one is on offer.'}
               tags: {type: array, items: {type: string}}
               links:
                 description: The magic links that led to the session.

@@ -22,6 +22,7 @@ from .world import (
 
 FILE_BYTES = 20 << 20
 REPLY_BYTES = 65_536
+SUGGESTION_BYTES = 16 << 10
 
 
 @case("signIn")
@@ -94,6 +95,9 @@ def list_sessions(world: World, op: Operation) -> None:
     world.prepare("sessions")
     for which in ("mine", "snoozed", "waiting", "completed", "all", "alerted"):
         op.worst(f"200 of the list {which}", query={"list": which, "limit": 200})
+    op.worst("200 changed sessions", query={"updatedSince": "2020-01-01T00:00:00Z", "limit": 200})
+    op.worst("a customer's sessions in every project",
+             query={"customer": world.own_session()["customer"]["id"], "limit": 200})
     op.over("201 sessions", query={"limit": 201})
 
 
@@ -133,6 +137,22 @@ def reply(world: World, op: Operation) -> None:
         op.worst(f"{length >> 10} KiB of near wallet addresses", session,
                  body={"text": ("TR" * length)[:length - 3] + "%41"})
     world.call("PUT", path, {"rules": rules, "wallets": {"action": "off"}})
+
+
+@case("sendNotice")
+def send_notice(world: World, op: Operation) -> None:
+    ids = world.project, world.own_session()["customer"]["id"]
+    op.worst("64 KiB with 100 links", *ids,
+             body={"text": "a" * REPLY_BYTES, "entities": links_in_text(100, 1800)})
+    op.over("64 KiB + 1", *ids, body={"text": "a" * (REPLY_BYTES + 1)})
+    op.over("101 entities", *ids, body={"text": "a" * 200, "entities": links_in_text(101, 30)})
+
+
+@case("suggestReply")
+def suggest_reply(world: World, op: Operation) -> None:
+    session = world.own_session()["id"]
+    op.worst("16 KiB", session, body={"text": "a" + ESCAPED * (SUGGESTION_BYTES - 1)})
+    op.over("16 KiB + 1", session, body={"text": "a" * (SUGGESTION_BYTES + 1)})
 
 
 def sent_message(world: World) -> tuple[str, str]:
