@@ -7,6 +7,7 @@ import pytest
 from little_cluster import a_day
 from little_menu import FALSIFIED as FALSIFIED_MENUS
 from little_menu import SOUND
+from little_timer import notice_counts_as_an_answer
 from storm.checks import CHECKS, Evidence, judge
 from storm.history import Operation
 
@@ -272,6 +273,7 @@ FALSIFIED = {
     "processes_stay": [node_ended],
     "answers_expected": [strange_answer],
     **FALSIFIED_MENUS,
+    "timers_wait": [notice_counts_as_an_answer],
 }
 
 

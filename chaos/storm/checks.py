@@ -7,7 +7,7 @@ import json
 import math
 import pathlib
 
-from . import claims, lost_requests, speakers, turn, wgl
+from . import auto_completion, claims, lost_requests, speakers, turn, wgl
 from .timeline import COMPLETED, Impossible, replay
 
 # Ways in which nobody named the agent.
@@ -44,9 +44,16 @@ class Evidence:
     """The project with a menu and ratings. Only `lost_requests` follows its messages."""
     listed: list = dataclasses.field(default_factory=list)
     """The sessions in the lists of that project's agent at the end."""
+    timer_project: str | None = None
+    """The project with a short auto-complete time. Only `auto_completion` follows its messages."""
 
     def __post_init__(self):
-        self.sessions = [each for each in self.exports[0] if each["project"] != self.menu_project]
+        self.sessions = [
+            each for each in self.exports[0]
+            if each["project"] not in (self.menu_project, self.timer_project)]
+        self.timers = auto_completion.replay(
+            [each for each in self.exports[0] if each["project"] == self.timer_project],
+            self.operations)
         self.chats = lost_requests.chats_of(
             [each for each in self.exports[0] if each["project"] == self.menu_project],
             self.operations)
@@ -337,10 +344,16 @@ def requests_listed(evidence):
     yield from lost_requests.unlisted(evidence.chats, evidence.listed)
 
 
+def timers_wait(evidence):
+    """No timer completes a session that waits for an answer or for a colleague."""
+    yield from evidence.timers.problems
+
+
 CHECKS = [
     nodes_agree, processes_stay, answers_expected, updates_once, one_open_session, one_owner,
     exact_turn, nobody_absent, claims_linearizable, cursor_linearizable, replies_once,
-    clicks_once, reads_agree, one_speaker, program_updates, messages_reach, requests_listed]
+    clicks_once, reads_agree, one_speaker, program_updates, messages_reach, requests_listed,
+    timers_wait]
 
 
 def judge(evidence):

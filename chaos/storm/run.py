@@ -101,7 +101,7 @@ class Run:
         if evidence:
             evidence.save(self.directory / "evidence.json")
             problems = checks.judge(evidence)
-        return self._sum_up(problems, exits)
+        return self._sum_up(problems, exits, evidence.timers.counts if evidence else None)
 
     def _network(self):
         if self.arguments.network == "proxies":
@@ -218,7 +218,7 @@ class Run:
             [each for each in workload.bot_api.sent if each[1] != program.ANSWER],
             self.supervisor.unexcused(), sorted(set(workload.customers.surprises)),
             self.storm.members.lost_clicks, workload.program_project, workload.menu_project,
-            workload.listed(nodes[0].url))
+            workload.listed(nodes[0].url), workload.timer_project)
 
     def _wait_for_menu_timeouts(self, operations):
         """Gives the menu time to hand over its last requests. The checks report any that stay."""
@@ -249,7 +249,7 @@ class Run:
             path.read_text(errors="replace").count('"message":"snapshot installed"')
             for path in self.directory.glob("node*.log"))
 
-    def _sum_up(self, problems, exits):
+    def _sum_up(self, problems, exits, timers):
         acknowledgements = self.workload.customers.acknowledgements if self.workload else []
         ended = self.ended or time.monotonic()
         problems["service_resumes"] = self.problems + list(slow_recoveries(
@@ -269,6 +269,7 @@ class Run:
             "exits": _count(
                 f"{excuse or 'unexcused'}: {code}" for _, _, code, excuse in exits),
             "snapshots": self._snapshots(),
+            "timers": timers,
             "violations": sum(len(each) for each in problems.values()),
             "longest_unavailability_ms": round(
                 longest_gap(acknowledgements, self.began or ended, ended)),

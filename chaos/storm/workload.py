@@ -5,7 +5,7 @@ import threading
 
 from driver.seeding import SECRET, seed, sign_in_all
 
-from . import menu_bot, program
+from . import menu_bot, program, timer_bot
 from .client import Browser, NodeClient
 from .customers import Bot, Customers
 from .desk import Agent, Manager
@@ -21,8 +21,8 @@ TURN, CLAIM = 0, 1
 
 
 class Workload:
-    """Two projects with six agents and a manager, one with a program, one with a menu, and the
-    customers of all four."""
+    """Two projects with six agents and a manager, one with a program, one with a menu, one with a
+    short auto-complete time, and the customers of all five."""
 
     def __init__(self, history, seed_number, rate, click_rate):
         self.history = history
@@ -80,7 +80,7 @@ class Workload:
             self.seed)
         self.lists = {each.project: everybody for each in self.seeded}
         self.bot_api = BotAPI(hub, bot_port, self.history)
-        return [*browsers, self._prepare_menu(clients, limits)]
+        return [*browsers, self._prepare_menu(clients, limits), *self._prepare_timer(clients)]
 
     def _prepare_menu(self, clients, limits):
         """Makes the project with the menu; gives its agent's signed-in browser."""
@@ -98,6 +98,22 @@ class Workload:
         self.hasty = menu_bot.HastyAgent(
             self.history, Browser(clients, self.menu_browser.cookie), str(self.seed))
         return self.menu_browser
+
+    def _prepare_timer(self, clients):
+        """Makes the project with the short auto-complete time; returns its agents' browsers."""
+        seeded = seed(
+            self.admin, timer_bot.AGENTS, timer_bot.SETTINGS, (), timer_bot.LIMITS, PERMISSIONS)
+        self.timer_project = seeded.project
+        browsers = sign_in_all(self.admin.url, seeded)
+        agents = {
+            agent["id"]: Browser(clients, api.cookie)
+            for agent, api in zip(seeded.agents, browsers)}
+        bot = Bot(seeded.project, len(self.bots) + 1, 0, [])
+        self.conversations = [
+            timer_bot.Conversations(
+                self.customers, bot, self.bot_api, agents, f"{self.seed} {number}")
+            for number in range(timer_bot.CONVERSATIONS_AT_ONCE)]
+        return browsers
 
     def listed(self, url):
         """The sessions in the lists of the menu's agent. The queue is read twice, because a session
@@ -139,7 +155,8 @@ class Workload:
             customers, self.program.run(customers), self.partner.run(), self.manager.run(),
             self.hasty.run(),
             menu_bot.turn_day_and_night(self.customers, self.manager.browser, self.menu_project),
-            *(each.run() for each in (*self.agents, *self.menu_customers)))
+            timer_bot.alternate_modes(self.customers, self.manager.browser, self.timer_project),
+            *(each.run() for each in (*self.agents, *self.menu_customers, *self.conversations)))
         self._done.set()
         # The Bot API stays for what the outbox still holds; the process ends it.
         await asyncio.Event().wait()
