@@ -9,10 +9,12 @@ import json
 import time
 
 import pytest
+from desk import new_user
 from driver.api import request
 from driver.bot_api import PROGRAM_PATH
 from driver.programs import EXAMPLE, running_program
 from driver.waiting import pause, wait_until
+from guide_assistant import mock_model, running_assistant, wait_for_suggestion
 from manual_pages import DOCS, code_blocks
 from manual_reader import BOT, BOT_TOKEN, MARTA, Page, new_reader
 
@@ -140,8 +142,12 @@ def test_integrations(reader):
         page.run_through("/history")
         page.blocks.insert(0, page.blocks[0])  # The guide says that the reply is safe to repeat.
         assert page.run_through("Idempotency-Key") == page.run_through("Idempotency-Key")
-        reader.wait_for_chat(
-            MARTA, ["/start", "Hello", "How can I help?", "Your order has shipped."])
+        page.run_through("/complete")
+        page.blocks.insert(0, page.blocks[0])
+        assert page.run_through("/notices") == page.run_through("/notices")
+        reader.wait_for_chat(MARTA, [
+            "/start", "Hello", "How can I help?", "We will send your order today.",
+            "Your order has shipped."])
 
         page.run_through("hook create")
         page.save_program("receiver.py")
@@ -151,6 +157,13 @@ def test_integrations(reader):
         page.poll("events.log")
         page.poll("hook list")
 
+        page.run_through("ASSISTANT_TOKEN=")
+        page.save_program("suggest.py")
+        with mock_model() as url:
+            reader.replacements["https://llm.example.com/v1"] = url
+            page.run_through("python3 suggest.py")
+            page.poll(".suggestion")
+
     log = reader.directory / "events.log"
     event = log.read_bytes()
     secret = json.loads((reader.directory / "hook.json").read_text())["secret"]
@@ -158,6 +171,35 @@ def test_integrations(reader):
     assert post_event(reader, event, secret, age=600) == 401
     assert post_event(reader, event, secret) == 204
     assert log.read_bytes() == event, "the receiver handled a duplicate"
+
+
+def test_the_assistant_survives_errors_and_keeps_private_text_from_the_model(new_desk):
+    desk, user, other = new_desk("Ana"), new_user(), new_user()
+    desk.admin.put(f"/api/v1/projects/{desk.id}/moderation", {"rules": [
+        {"text": word, "match": "word", "direction": "in", "action": action}
+        for word, action in [("casino", "confirm"), ("lottery", "block")]]})
+    desk.wait_known()
+    desk.write(other, "The model always fails on this")
+    for text in ("Hello", "Visit my casino", "Play my lottery", "Where is my order?"):
+        desk.write(user, text)
+    session = desk.session_of(user)["id"]
+    for kind in ("notes", "remarks"):
+        desk.admin.post(f"/api/v1/sessions/{session}/{kind}", {"text": "A difficult customer"})
+    prompts = []
+
+    def respond(texts):
+        if texts[0] != "Hello":
+            return None
+        prompts.append(texts)
+        if len(prompts) == 2:
+            desk.write(user, "It is number 1042")
+        return f"Draft {len(prompts)}" if len(prompts) > 1 else None
+
+    # The first attempt fails, and the customer writes during the second.
+    with mock_model(respond) as url, running_assistant(desk, url):
+        assert wait_for_suggestion(desk, session) == "Draft 3"
+    assert prompts[2] == ["Hello", "Where is my order?", "It is number 1042"]
+    assert desk.session_of(user)["unansweredSince"]
 
 
 def test_customers(reader):

@@ -14,6 +14,7 @@ from driver.api import request
 from driver.processes import ROOT, bound_to_parent
 from driver.translation import NODE_SETTINGS
 from driver.waiting import free_ports, wait_until
+from guide_assistant import running_assistant, wait_for_suggestion
 
 HOME = ROOT.resolve() / ".build" / "real-translators"
 RUSSIAN = ["Здравствуйте, где мой заказ?", "Я оплатил вчера картой", "Не могу найти номер заказа",
@@ -164,3 +165,12 @@ def test_a_model_keeps_to_the_schema_or_is_cut_off(desk, llama):
             assert "cut off" in result["detail"]
         elif result["text"] == text or "JSON" in result["text"]:
             assert result["warning"]
+
+
+def test_the_guides_assistant_suggests_a_reply(new_desk, llama):
+    desk, user = new_desk("Ana"), new_user()
+    for text in ("Hello", "Where is my order?"):
+        desk.write(user, text)
+    with running_assistant(desk, llama["url"]):
+        print(wait_for_suggestion(desk, desk.session_of(user)["id"], seconds=120))
+    assert desk.session_of(user)["unansweredSince"]
