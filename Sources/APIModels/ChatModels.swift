@@ -21,6 +21,7 @@ extension API {
         var signsReplies: Bool?
         var anonymousAdministrators: String?
         var answeredBy: String?
+        var mentionsOnly: Bool?
 
         /// The options that replace `current`.
         package func options(replacing current: ChatOptions) throws(Problem) -> ChatOptions {
@@ -31,6 +32,7 @@ extension API {
                 try choice(anonymousAdministrators, "anonymousAdministrators")
                 ?? current.anonymousAdministrators
             new.answeredBy = try choice(answeredBy, "answeredBy") ?? current.answeredBy
+            new.mentionsOnly = mentionsOnly ?? current.mentionsOnly
             return new
         }
 
@@ -74,6 +76,7 @@ extension API {
         var signsReplies: Bool
         var anonymousAdministrators: String
         var answeredBy: String
+        var mentionsOnly: Bool
 
         package init(_ chat: ConnectedChat, in state: RoutingState) {
             id = "\(chat.id)"
@@ -88,6 +91,7 @@ extension API {
             signsReplies = chat.options.signsReplies
             anonymousAdministrators = chat.options.anonymousAdministrators.word
             answeredBy = chat.options.answeredBy.word
+            mentionsOnly = chat.options.mentionsOnly
             username = chat.username.unlessEmpty
             addedBy = chat.addedBy.map {
                 Inviter(

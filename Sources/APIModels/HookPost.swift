@@ -30,6 +30,11 @@ package struct HookPost: Encodable {
             var failure: String?
             var failureCode: String?
             var author: API.Author?
+            /// Only for a notice: the ID that its sender got.
+            var outbox: String?
+        }
+        struct Customer: Encodable {
+            var id: String
         }
         struct Tags: Encodable {
             var added: [String]
@@ -46,6 +51,7 @@ package struct HookPost: Encodable {
             var at: String
         }
         var session: Session?
+        var customer: Customer?
         /// Who has the session, or had it last.
         var agent: API.Named?
         var link: Link?
@@ -91,6 +97,8 @@ package struct HookPost: Encodable {
             data.link = HookPost.link(id, in: state)
             data.click = Data.Click(id: "\(key.epoch)-\(key.sequence)", at: clickedAt.text)
         case .ping: break
+        case .customer(let event):
+            (data.customer, data.cause) = (.init(id: "\(event.customer)"), event.cause?.word)
         case .conversation(let event):
             let content = state.content(of: delivery, to: hook.id)?.permitted(by: settings)
             data.session = HookPost.session(event.session, event.version, settings, in: state)
@@ -152,6 +160,7 @@ extension HookPost.Data.Message {
     fileprivate init?(_ event: ConversationEvent, _ content: HookContent?) {
         guard let message = event.message else { return nil }
         self.init(ordinal: "\(message.ordinal)", from: message.from.word, kind: message.kind.string)
+        outbox = event.notice.map { "\($0)" }
         text = content?.text.unlessEmpty
         fileName = content?.fileName.unlessEmpty
         author = content?.author.map(API.Author.init)
@@ -190,6 +199,16 @@ extension ConversationEvent.Speaker {
     }
 }
 
+extension CustomerEvent.Cause {
+    fileprivate var word: String {
+        switch self {
+        case .customer: "customer"
+        case .staff: "staff"
+        case .import: "import"
+        }
+    }
+}
+
 extension Hook {
     /// What a delivery is called outside, for good.
     package func name(of delivery: HookDelivery) -> String { "\(id)-\(delivery.sequence)" }
@@ -219,6 +238,11 @@ extension HookDelivery.Kind {
         case .customerUpdated: "customer.updated"
         case .outcomeRecorded: "outcome.recorded"
         case .outcomeCorrected: "outcome.corrected"
+        case .customerErased: "customer.erased"
+        case .customerUnsubscribed: "customer.unsubscribed"
+        case .customerSubscribed: "customer.subscribed"
+        case .customerBlocked: "customer.blocked"
+        case .customerUnblocked: "customer.unblocked"
         }
     }
 }

@@ -276,6 +276,10 @@ package enum API {
         var undelivered: Undelivered?
         /// Only in Business accounts and groups.
         var sending: Sending?
+        /// Absent below level 6.
+        var updatedAt: String?
+        var completedAt: String?
+        var suggestion: SuggestionView?
         /// Only for one session: why its owner was chosen.
         package var decision: Decision?
         /// Only for one session that waits: what refuses each agent now.
@@ -322,6 +326,9 @@ package enum API {
             json.field("profileRevision", ifAny: profileRevision)
             json.field("undelivered", object: undelivered)
             json.field("sending", encoding: sending)
+            json.field("updatedAt", ifAny: updatedAt)
+            json.field("completedAt", orNull: completedAt)
+            json.field("suggestion", encoding: suggestion)
             json.field("decision", object: decision)
             json.field("blockers", objects: blockers)
             json.field("releases", encoding: releases)
@@ -459,6 +466,8 @@ package enum API {
         var externalReply: ExternalReply?
         /// The quoted part of the message that it replies to.
         var quote: String?
+        /// The beginning of that message, as Telegram sent it along.
+        var repliedText: String?
         /// True when it is of a kind that can't be shown.
         var unsupported: Bool?
         /// The file in it; see `GET /api/v1/sessions/{id}/messages/{ordinal}/file`.
@@ -510,6 +519,7 @@ package enum API {
         /// Telegram's numbers of the messages that were deleted in a Business chat.
         var numbers: [String]?
         var noteChange: NoteChangeView?
+        var notice: NoticeDetails?
         package var decision: Decision?
 
         package func writeFields(to json: inout JSONWriter) {
@@ -534,6 +544,7 @@ package enum API {
             json.field("forwardedFrom", encoding: forwardedFrom)
             json.field("externalReply", encoding: externalReply)
             json.field("quote", ifAny: quote)
+            json.field("repliedText", ifAny: repliedText)
             json.field("unsupported", ifAny: unsupported)
             json.field("file", encoding: file)
             json.field("opening", ifAny: opening)
@@ -568,6 +579,7 @@ package enum API {
             json.field("staff", encoding: staff)
             json.field("numbers", texts: numbers)
             json.field("noteChange", encoding: noteChange)
+            json.field("notice", encoding: notice)
             json.field("decision", object: decision)
         }
     }

@@ -47,6 +47,7 @@ struct Features: Equatable, Sendable {
 enum FeatureTimer: Hashable, Comparable, Sendable {
     case menu(ProjectID)
     case pushDevice(PushDeviceID)
+    case customerEvents(HookID)
 }
 
 // MARK: Events that every feature answers
@@ -98,6 +99,7 @@ extension RoutingState {
         switch timer {
         case .menu(let project): noteMenuDue(in: roomSlots[project]!)
         case .pushDevice(let id): endPushDevice(id)
+        case .customerEvents(let id): expireCustomerEvent(of: id)
         }
     }
 
@@ -217,7 +219,25 @@ extension RoutingState {
         if level >= .fifth { followEditInMenu(edit, in: slot) }
     }
 
-    mutating func didBar(_ chat: Chat) { withdrawBroadcasts(to: chat) }
+    mutating func didSetBarred(_ isBarred: Bool, _ chat: Chat) {
+        if isBarred { withdrawBroadcasts(to: chat) }
+        tellHooks(isBarred ? .customerBlocked : .customerUnblocked, of: chat, by: .staff)
+    }
+
+    /// A customer whose session is evicted turns out to have blocked the bot.
+    mutating func didFindBlock(byEvicted chat: Chat) {
+        tellHooks(.customerBlocked, of: chat, by: .customer)
+    }
+
+    mutating func didSetSubscribed(_ isSubscribed: Bool, _ chat: Chat, by actor: Unsubscriber) {
+        let cause: CustomerEvent.Cause =
+            switch actor {
+            case .customer: .customer
+            case .staff: .staff
+            case .import: .import
+            }
+        tellHooks(isSubscribed ? .customerSubscribed : .customerUnsubscribed, of: chat, by: cause)
+    }
 
     /// A row of a customer list was applied. Returns whether a listener changed anything.
     mutating func didImport(_ customer: ImportedCustomer, as chat: Chat) -> Bool {
@@ -241,6 +261,8 @@ extension RoutingState {
         if previous.hasRating { session.rating.request = previous.rating.request }
         carryProfile(from: previous, to: &session)
     }
+
+    mutating func willStore(_ session: Session) { tellHooks(ofBlockIn: session) }
 
     mutating func didOpen(_ session: Session, by touch: Touch?) {
         tellHooks(opened: session, by: touch)

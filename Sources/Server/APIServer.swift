@@ -75,6 +75,8 @@ package final class APIServer: NodeDelegate {
             DeskHandlers(context: context, moderation: moderation),
             MentionHandlers(context: context),
             NoteChangeHandlers(context: context),
+            NoticeHandlers(context: context, moderation: moderation),
+            SuggestionHandlers(context: context),
             SearchHandlers(context: context),
             LiveHandlers(context: context, live: services.live),
             account, signIns, agents, projects, intake, segments, links, profiles, monitoring,

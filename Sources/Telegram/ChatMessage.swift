@@ -40,6 +40,9 @@ public struct ChatMessage: Hashable, Sendable {
     public var repliedSender: Int64
     /// Who first wrote a forwarded message or story; 0 if unknown.
     public var forwardedSender: Int64
+    /// The sender of the message that this one replies to, and the people whom it mentions without
+    /// a username.
+    public var addressees: [ChatParty] = []
     /// Whether a field was longer than `UpdateLimits` allow.
     public var isTruncated = false
     /// What the message is.
@@ -80,8 +83,9 @@ public struct ChatMessage: Hashable, Sendable {
         let replied = LazyObject(object.scanner(at: "reply_to_message"))
         firstTopicName = replied["forum_topic_created"].field("name")
         let repliedSender = replied.has("forum_topic_created") ? nil : Self.sender(of: replied)
+        let origin: JSONValue? = object["external_reply"]["origin"]
         self.repliedSender =
-            Self.senderID(of: object["external_reply"]["origin"])
+            Self.senderID(of: origin)
             ?? ChatParty(object["reply_to_story"]["chat"])?.id
             ?? Self.senderID(of: replied["forward_origin"]) ?? repliedSender?.id ?? 0
         forwardedSender =
@@ -95,17 +99,46 @@ public struct ChatMessage: Hashable, Sendable {
         let decoded = try? MessageDecoder.decode(&json, kind: "", readsOnlyContent: true)
         guard case .message(var message)? = decoded, message.messageID > 0 else { return }
         message.topic = 0
+        // A forward involves two people, and an erasure or a block would find only one of them.
+        if chat.isGroup, replied.has("forward_origin") { message.repliedText = "" }
         (content, isTruncated) = (.written(message), json.hasTruncated)
+        if let addressee = Self.sender(ofOrigin: origin) ?? repliedSender {
+            addressees = [addressee]
+        }
+        guard message.entities.contains(where: { $0.type == "text_mention" }) else { return }
+        let entities = object[object.has("entities") ? "entities" : "caption_entities"].elements
+        addressees += (entities ?? []).compactMap { ChatParty($0["user"]) }
     }
+
+    /// Whether it begins with a command, and so is meant for a bot.
+    public var isCommand: Bool {
+        guard case .written(let message) = content else { return false }
+        return message.entities.contains { $0.type == "bot_command" && $0.offset == 0 }
+    }
+
+    /// The word after each `@` of the text, as in a mention or in a command for one bot. The text
+    /// is searched because only a message's first entities are kept.
+    public var mentionedUsernames: [Text] {
+        guard case .written(let message) = content else { return [] }
+        return message.text.utf8
+            .split(separator: UInt8(ascii: "@"), omittingEmptySubsequences: false).dropFirst()
+            .map { Text(Array($0.prefix(while: Self.usernameBytes.contains))) }
+            .filter { !$0.isEmpty }
+    }
+
+    private static let usernameBytes = Set(
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_".utf8)
 
     /// With `sender_chat`, `from` is a placeholder that all such senders share.
     private static func sender(of message: LazyObject) -> ChatParty? {
         ChatParty(message["sender_chat"]) ?? ChatParty(message["from"])
     }
 
-    private static func senderID(of origin: JSONValue?) -> Int64? {
-        ChatParty(origin?["sender_user"] ?? origin?["sender_chat"] ?? origin?["chat"])?.id
+    private static func sender(ofOrigin origin: JSONValue?) -> ChatParty? {
+        ChatParty(origin?["sender_user"] ?? origin?["sender_chat"] ?? origin?["chat"])
     }
+
+    private static func senderID(of origin: JSONValue?) -> Int64? { sender(ofOrigin: origin)?.id }
 
     private static func event(in object: LazyObject, of chat: ChatParty) -> Content? {
         if let new = object["migrate_to_chat_id"].int {

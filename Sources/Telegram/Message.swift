@@ -152,6 +152,10 @@ public struct Message: Hashable, Sendable {
     public var replyTo: Int64?
     /// The callback data of that message's last button.
     public var repliedButton: Text?
+    /// The beginning of that message's text, or the name of its file; may be empty.
+    public var repliedText: Text = ""
+    /// A digest of the attachment's `file_unique_id`; 0 without one.
+    public var fileKey: UInt64 = 0
     /// Groups the parts of an album; may be empty.
     public var mediaGroup: Text
     /// How the text or caption is to look.

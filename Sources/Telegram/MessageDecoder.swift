@@ -12,6 +12,7 @@ struct MessageDecoder {
     private var caption: Text = ""
     private var replyTo: Int64?
     private var repliedButton: Text?
+    private var repliedText: Text = ""
     private var mediaGroup: Text = ""
     /// The content found so far and its rank: an animation also comes as a document, a venue also
     /// as a location, and the more telling one wins.
@@ -69,6 +70,7 @@ struct MessageDecoder {
             mediaGroup: mediaGroup)
         message.entities = isText ? entities : captionEntities
         (message.file, message.repliedButton) = (file.facts, repliedButton)
+        (message.fileKey, message.repliedText) = (file.key, repliedText)
         (message.editDate, message.topic, message.isFromBot) = (editDate, topic, isFromBot)
         for var reference in referenceValues {
             var references = message.references ?? MessageReferences()
@@ -175,7 +177,7 @@ struct MessageDecoder {
         self.file = file
     }
 
-    /// Returns the ID of the message that this one replies to, and notes its last button.
+    /// Returns the ID of the message that this one replies to, and notes its text and last button.
     private mutating func repliedMessage(_ json: inout JSONScanner) throws(WireError) -> Int64? {
         guard try json.beginObjectOrSkip() else { return nil }
         var id: Int64?
@@ -186,6 +188,7 @@ struct MessageDecoder {
                 id = try json.lenientInt64()
             } else {
                 if json.keyIs("forum_topic_created") { isTopicStart = true }
+                noteRepliedText(json)
                 if json.keyIs("reply_markup") {
                     var markup = json
                     let row = (try? markup.value())?["inline_keyboard"]?.elements?.last
@@ -196,6 +199,23 @@ struct MessageDecoder {
         }
         return isTopicStart ? nil : id
     }
+
+    /// Reads a member of that message from a copy of the scanner, because cutting its text does not
+    /// truncate the update. A file is named only if it has no caption.
+    private mutating func noteRepliedText(_ member: JSONScanner) {
+        let isText = member.keyIs("text") || member.keyIs("caption")
+        guard isText || (repliedText.isEmpty && Self.namedFiles.contains { member.keyIs($0) })
+        else { return }
+        var json = member
+        // The caller skips the same value, and reports what is wrong with it.
+        guard let value = try? json.value() else { return }
+        let text = isText ? value.text : MessageSummary.ofMedia(member.key, value)
+        repliedText = (text ?? "").shortened(toBytes: UpdateLimits.repliedText)
+    }
+
+    private static let namedFiles: [StaticString] = [
+        "photo", "document", "video", "audio", "voice",
+    ]
 
     private static let filedKinds: [(StaticString, Text)] = [
         ("sticker", "sticker"), ("voice", "voice"), ("video", "video"), ("audio", "audio"),
@@ -225,7 +245,10 @@ struct MessageDecoder {
         "paid_message_price_changed", "forum_topic_created", "forum_topic_edited",
         "forum_topic_closed", "forum_topic_reopened", "managed_bot_created",
         "general_forum_topic_hidden", "general_forum_topic_unhidden",
-        "direct_message_price_changed",
+        "direct_message_price_changed", "channel_chat_created", "community_chat_added",
+        "community_chat_removed", "community_chat_joined", "suggested_post_approved",
+        "suggested_post_approval_failed", "suggested_post_declined", "suggested_post_paid",
+        "suggested_post_refunded",
     ]
 }
 
@@ -235,7 +258,9 @@ extension Message {
         guard var summary = MessageSummary.of(kind, value) else {
             let rich = RichMessage(value)
             (text, entities) = (rich.text, rich.entities)
-            if let found = rich.file { (fileID, file) = (found.id, found.facts) }
+            if let found = rich.file {
+                (fileID, file, fileKey) = (found.id, found.facts, found.key)
+            }
             return rich.isTruncated
         }
         payment = PaymentFacts(kind, value)

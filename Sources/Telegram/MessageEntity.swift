@@ -105,6 +105,8 @@ public struct FileFacts: Hashable, Sendable {
 struct FoundFile {
     var id: Text = ""
     var facts = FileFacts()
+    /// A digest of `file_unique_id`.
+    var key: UInt64 = 0
     /// The emoji that a sticker stands for.
     var emoji: Text = ""
 
@@ -125,6 +127,11 @@ struct FoundFile {
         while try json.nextKey() {
             if json.keyIs("file_id") {
                 file.id = try json.lenientText(maxBytes: UpdateLimits.fileID) ?? ""
+            } else if json.keyIs("file_unique_id") {
+                guard let unique = try json.lenientText(maxBytes: .max) else { continue }
+                var digest = Digest64()
+                digest.absorb(unique.utf8)
+                file.key = digest.value
             } else if json.keyIs("file_name") {
                 let name = try json.lenientText(maxBytes: .max) ?? ""
                 if name.utf8.count > UpdateLimits.fileName { json.hasTruncated = true }

@@ -7,6 +7,8 @@ public enum UpdateLimits {
     public static let richText = 64 << 10
     /// A quote (1,024 characters at Telegram), and the summary of a message in another chat.
     public static let quote = 4 << 10
+    /// The excerpt of the message that a customer replies to.
+    public static let repliedText = 1 << 10
     /// A file name, as on common file systems.
     public static let fileName = 255
     /// Names (64 characters at Telegram), usernames, language codes, callback data and every other

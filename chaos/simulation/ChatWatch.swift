@@ -206,18 +206,29 @@ struct ChatWatch {
         try checkPlace(of: session, post, state)
         let newest = newestRequests[session.id] ?? 0
         newestRequests[session.id] = newest
-        guard post.act == .write else {
-            counts[post.act == .edit ? .edit : .deletion, default: 0] += 1
-            return nil
+        if case .edited = stored.what, !isBlocked, state.level >= .sixth,
+            session.state != .completed || update.extras?.addressing != .aside
+        {
+            newestRequests[session.id] = max(newest, post.updateID)
         }
         if case .inbound(let message) = stored.what {
+            let isAside = !post.hasMention && message.extras.addressing == .aside
+            if isAside, message.opening != .none { throw Violation("\(name) opened a session") }
+            if isAside, session.state == .completed { return nil }
             newestRequests[session.id] = max(newest, post.updateID)
             guard !isBlocked else { return nil }
             counts[post.connection == nil ? .groupRequest : .businessRequest, default: 0] += 1
             return .request(messageID: message.messageID)
         }
+        guard post.act == .write else {
+            counts[post.act == .edit ? .edit : .deletion, default: 0] += 1
+            return nil
+        }
         if case .client = post.writer { throw Violation("\(name) is taken for staff") }
-        guard post.writer.canAnswer, post.updateID > newest, session.state != .completed else {
+        let saysSomething = state.level < .sixth || ["text", "voice"].contains(post.kind)
+        guard post.writer.canAnswer, saysSomething, post.updateID > newest,
+            session.state != .completed
+        else {
             counts[.staffAside, default: 0] += 1
             return nil
         }
@@ -229,7 +240,9 @@ struct ChatWatch {
     private static func records(_ item: HistoryItem.What, _ post: ClientChats.Post) -> Bool {
         let number = MessageNumber.stored(post.messageID, inChat: post.siteID)
         return switch item {
-        case .inbound(let message): post.act == .write && message.messageID == number
+        // An edit with a mention can open a session.
+        case .inbound(let message):
+            (post.act == .write || post.hasMention) && message.messageID == number
         case .edited(let message): post.act == .edit && message.messageID == number
         case .staff(let message):
             message.isEdit == (post.act == .edit) && message.messageID == number
@@ -279,7 +292,7 @@ struct ChatWatch {
         guard message.keyboard == nil, message.origin == nil else {
             throw Violation("\(name) is a menu, a rating or a broadcast")
         }
-        if message.agent == .automatic {
+        if message.isProjectText {
             let options = state.address(of: customer).flatMap { decisions[$0.chat]?.options }
             guard options?.automaticMessages == true,
                 Workload.automaticOpenings.contains(where: {

@@ -62,6 +62,9 @@ final class ClientChats {
         let connection: Text?
         let messageID: Int64
         let text: Text
+        var kind: Text = "text"
+        /// Whether a client mentions the bot.
+        var hasMention = false
     }
 
     /// The owner of the second account, who may be erased.

@@ -13,13 +13,18 @@ public struct RequestCounts: Sendable {
     public var comments = 0
     /// Completions that were refused because the customer had written meanwhile.
     public var races = 0
+    /// Notices to customers who were waiting for an answer.
+    public var notices = 0
+    /// Sessions that their agents unassigned.
+    public var unassignments = 0
 }
 
 /// Checks after every committed command, from feature level 5 on, that no request is lost: a
 /// customer's message reaches a person or the program unless it is a command, a keyword, the label
 /// of Back or Skip, or an answer; and a customer who asked for a person stays in a list until an
 /// agent ends the conversation or the program takes it back. In an approved Business chat or group,
-/// every client's message must reach a person, and only an agent or staff can answer it.
+/// every client's message must reach a person, and only an agent or staff can answer it. From
+/// level 6 on, no timer completes a session that waits for a colleague, and notices answer nothing.
 ///
 /// The clients' records decide what is an answer and what an agent has read. The history rows only
 /// show what the cluster did. The workload sets no flood limit and archives no project.
@@ -45,6 +50,8 @@ struct RequestWatch {
     /// The length of the history that an agent had read when they gave a command.
     private var readings: [Command: Int64] = [:]
     private var debts: [SessionID: Debt] = [:]
+    /// The sessions that their agents unassigned, and that no person has attended to since.
+    private var awaitingColleague: Set<SessionID> = []
     /// The position of each session's last handover in its history.
     private var handovers: [SessionID: Int64] = [:]
     /// The messages with which each session's current step has asked its question.
@@ -119,7 +126,15 @@ struct RequestWatch {
         }
         if case .request(let messageID)? = meaning { request = messageID }
         if case .answer(let session)? = meaning { debts[session]?.hasReply = true }
-        for item in items { try follow(item, request: request, read: readings[command]) }
+        let isNotice = command.of(NoticeCommand.self) != nil
+        for item in items {
+            if isNotice, case .outbound = item.what {
+                if debts[item.session]?.hasReply == false { counts.notices += 1 }
+                continue
+            }
+            try followUnassignment(item)
+            try follow(item, request: request, read: readings[command])
+        }
         if let update { try check(update, outcome, items) }
         for case .sessionChanged(let id) in applied.events { try checkPlace(of: id) }
     }
@@ -253,6 +268,26 @@ struct RequestWatch {
 
     // MARK: What the cluster does
 
+    private mutating func followUnassignment(_ item: Item) throws(Violation) {
+        let id = item.session
+        if case .gaveBack = item.what, state.routing.level >= .sixth {
+            awaitingColleague.insert(id)
+            counts.unassignments += 1
+        }
+        guard awaitingColleague.contains(id) else { return }
+        let hasAgent = state.routing.session(id)?.owner != nil
+        let isAttended: Bool
+        switch item.what {
+        case .autoCompleted:
+            throw Violation("session \(id) completed itself while it waited for a colleague")
+        case .claimed, .tookOver, .transferred: isAttended = true
+        case .outbound(let message): isAttended = hasAgent && message.agent != .automatic
+        case .staff(let message): isAttended = hasAgent && message.isAnswer
+        default: isAttended = Ending(item.what) != nil
+        }
+        if isAttended { awaitingColleague.remove(id) }
+    }
+
     private mutating func follow(_ item: Item, request: Int64?, read: Int64?) throws(Violation) {
         let id = item.session
         let isChecked = isGuaranteed && !exempt.contains(id)
@@ -338,7 +373,7 @@ struct RequestWatch {
             }
             throw Violation("an agent ended session \(id) without reading message \(unread.id)")
         case .timer:
-            guard !debt.hasReply, !debt.messages.isEmpty else { return }
+            guard !debt.hasReply, !debt.messages.isEmpty || debt.hasAskedForPerson else { return }
             throw Violation("session \(id) completed itself without a reply: \(debt)")
         case .bot: throw Violation("the bot ended session \(id), which needed a person: \(debt)")
         case .block: break

@@ -67,11 +67,16 @@ extension Workload {
         cluster.clientChats.places[customer.user] = post.place
         var message = InboundMessage(
             user: customer.user, name: "Acme", language: "de", messageID: post.messageID,
-            text: post.text)
+            kind: post.kind, text: post.text)
         var context = MessageContext()
         context.chatKind = cluster.clientChats.sites[post.place.site].kind
         if context.chatKind == .group || sender != nil {
             context.author = Author(id: post.writer.person?.rawValue ?? post.siteID, name: "Ada")
+        }
+        if context.chatKind == .group, sender == nil,
+            view?.state.connectedChat(of: customer)?.options.mentionsOnly == true
+        {
+            context.addressing = post.hasMention ? .toTeam : .aside
         }
         // Some members quote the person who may be erased.
         if context.chatKind == .group, post.messageID.isMultiple(of: 5) {

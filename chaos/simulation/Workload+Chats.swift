@@ -91,9 +91,11 @@ extension Workload {
         let site = cluster.clientChats.sites[place.site]
         guard site.membership != .removed, site.connection?.isEnabled != false else { return }
         let messageID = nextMessageID
-        let post = ClientChats.Post(
+        var post = ClientChats.Post(
             updateID: newUpdateID(), act: .write, place: place, writer: writer, siteID: site.id,
             connection: site.connection?.id, messageID: messageID, text: text)
+        post.kind = cluster.chance.pick(["text", "text", "text", "voice", "sticker", "hologram"])
+        post.hasMention = cluster.chance.happens(permille: 500)
         cluster.clientChats.add(post)
         // Otherwise it arrives when Telegram repeats it, behind later ones.
         if cluster.chance.happens(permille: 900) { try ingest(post, project) }
@@ -131,7 +133,10 @@ extension Workload {
             let number = state.customer(at: chat.id, topic: place.topic)
         {
             site.closedTopics = isOpen ? [] : [place.topic]
-            let facts: [CustomerFact] = [.topic(isOpen ? .open : .closed), .topicName("Billing")]
+            var facts: [CustomerFact] = [.topic(isOpen ? .open : .closed), .topicName("Billing")]
+            if state.level >= .sixth {
+                facts.append(.staffUsername(cluster.chance.pick(Self.team), "renamed"))
+            }
             let customer = Chat(project: project, user: number)
             command = .note(customer, cluster.chance.pick(facts), updateID: updateID)
         } else {
@@ -169,6 +174,7 @@ extension Workload {
         options.signsReplies = cluster.chance.happens(permille: 500)
         options.anonymousAdministrators = cluster.chance.pick([.client, .staff])
         options.answeredBy = cluster.chance.pick([.agents, .both])
+        options.mentionsOnly = senderLevel >= .sixth && cluster.chance.happens(permille: 300)
         return options
     }
 

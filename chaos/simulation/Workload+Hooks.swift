@@ -6,9 +6,10 @@ extension Workload {
     func hook(_ project: ProjectID) throws {
         guard let view else { return }
         let hooks = view.state.hooks(of: project)
+        let events = HookEvents.all.subtracting(view.state.level >= .sixth ? [] : .ofCustomers)
         let settings = HookSettings(
             url: "https://crm.example/h",
-            events: senderLevel >= .fourth ? .all : [.assigned, .completed, .clicked],
+            events: senderLevel >= .fourth ? events : [.assigned, .completed, .clicked],
             isEnabled: cluster.chance.happens(permille: 900),
             includesContent: senderLevel >= .fourth && cluster.chance.happens(permille: 700))
         guard let hook = hooks.first, cluster.chance.happens(permille: 800) else {

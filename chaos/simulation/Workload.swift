@@ -109,6 +109,7 @@ final class Workload {
         case 36..<38: try evict(project)
         case 38..<40: try snoozeOrMention()
         case 40..<45: try read()
+        case 45..<47 where senderLevel >= .sixth: try actAsIntegration(project)
         case 45..<51: try repeatMessage()
         case 51: try configure(project)
         case 52..<64: try renew()

@@ -9,6 +9,7 @@ extension RoutingState {
         var view = view(item, ordinal: ordinal)
         if session?.isDeleted(item) == true { view.deleted = true }
         if session?.textBesideDeletedQuote(in: item) != nil { view.quote = nil }
+        if session?.repliesToDeleted(item) == true { view.repliedText = nil }
         return view
     }
 
@@ -58,6 +59,7 @@ extension RoutingState {
                 summary: context.repliedSummary.unlessEmpty)
         }
         view.quote = context.quote.unlessEmpty
+        view.repliedText = context.repliedText.unlessEmpty
     }
 
     func show(_ edited: HistoryItem.Edited, in view: inout API.Item) {
@@ -98,6 +100,7 @@ extension RoutingState {
         view.from = message.agent == .automatic ? "system" : "agent"
         view.agent = message.agent == .automatic ? nil : named(message.agent)
         view.text = message.text.string
+        view.notice = message.noticeSender.map { API.NoticeDetails(agent: named($0)) }
         view.messageKind = message.file?.kind.word.string ?? "text"
         view.file = message.file.map { API.File($0) }
         view.entities = Array(shown: message.entities)

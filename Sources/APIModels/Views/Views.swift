@@ -138,7 +138,10 @@ extension RoutingState {
                     messages: $0.messages.map { "\($0)" }, index: "\($0.index)",
                     author: named($0.author), agent: session.decidingAgent.map { named($0) })
             },
-            sending: sendingView(of: session, at: time))
+            sending: sendingView(of: session, at: time),
+            updatedAt: lastChange(of: session, at: time)?.text,
+            completedAt: session.completedAt?.text,
+            suggestion: API.SuggestionView(of: session, in: self))
     }
 
     /// Where a customer came from.

@@ -244,8 +244,7 @@ package final class Delivery: Job {
     /// Nobody could correct a menu's or an automatic message while its customer waits. An agent
     /// can, and a broadcast must not go to everyone without its links.
     private func mayDropEntities(of message: OutboxMessage) -> Bool {
-        message.agent == .automatic && message.origin == nil && !message.entities.isEmpty
-            && !unformatted.contains(message.id)
+        message.isProjectText && !message.entities.isEmpty && !unformatted.contains(message.id)
     }
 
     private func retryUnformatted(_ message: OutboxMessage, _ reason: Text) -> DeliveryResult {

@@ -40,14 +40,13 @@ final class WalletGate {
 
     /// Whether a message is blocked, and its customer must be handed over to a person.
     func needsHandover(_ message: OutboxMessage) -> Bool {
-        message.agent == .automatic && message.origin == nil && blocks(message)
-            && leavesCustomerAlone(message)
+        message.isProjectText && blocks(message) && leavesCustomerAlone(message)
     }
 
     /// Whether a blocked message is part of a menu that still has the customer, or that ended with
     /// it. Below level 5, only the message's own failure hands over to the right pool.
     func leavesCustomerAlone(_ message: OutboxMessage) -> Bool {
-        guard message.agent == .automatic, message.origin == nil, message.feature != .rating,
+        guard message.isProjectText, message.feature != .rating,
             node.state.level >= .fifth || message.feature != .menu,
             node.state.outbox(message.id) != nil, let session = node.state.session(message.session)
         else { return false }

@@ -28,6 +28,8 @@ extension API {
             var language: String
             /// Absent unless the customer chose one in a menu.
             var chosenLanguage: String?
+            /// Absent unless a program has suggested a reply that is still on offer.
+            var suggestion: String?
             var tags: [String]
             var links: [Led]
             /// Absent if the session has none.
@@ -215,6 +217,7 @@ extension API.CustomerData.OneSession {
         username = session.username.string
         language = session.language.string
         chosenLanguage = session.chosenLanguage.isEmpty ? nil : session.chosenLanguage.string
+        suggestion = session.suggestion?.text.string
         tags = state.tags(of: session.id).map(\.string)
         links = session.touches.map { .init($0, piece.clicks[$0.key], in: state, zone: zone) }
         if session.hasOutcomes { outcomes = session.outcomes.map { state.view($0, in: session) } }

@@ -19,7 +19,7 @@ public struct ChatAddress: Hashable, Sendable {
         case open = 0
         /// It does not until an administrator reopens it.
         case closed = 1
-        /// It never will again.
+        /// Telegram has refused a message as if the topic did not exist.
         case deleted = 2
     }
 

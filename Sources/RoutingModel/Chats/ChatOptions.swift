@@ -42,6 +42,9 @@ public struct ChatOptions: Hashable, Sendable {
     public var anonymousAdministrators = Side.client
     /// It matters only in a project with a bot program.
     public var answeredBy = Answerer.agents
+    /// Whether a group opens sessions only for messages that mention the bot or a colleague, or
+    /// reply to one (level 6).
+    public var mentionsOnly = false
 
     /// The defaults.
     public init() {}
@@ -51,7 +54,7 @@ extension ChatOptions: Coded {
     private static let extras = ExtraFields<ChatOptions>([
         .init(1, \.automaticMessages, default: false), .init(2, \.signsReplies, default: false),
         .init(3, \.anonymousAdministrators, default: .client),
-        .init(4, \.answeredBy, default: .agents),
+        .init(4, \.answeredBy, default: .agents), .init(5, \.mentionsOnly, default: false),
     ])
 
     package func encode(into writer: inout ByteWriter) { Self.extras.encode(self, into: &writer) }

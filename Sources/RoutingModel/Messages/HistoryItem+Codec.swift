@@ -354,13 +354,13 @@ extension HistoryItem.Outbound {
     /// Whether it has a combination that no form before level 4 can hold.
     fileprivate var needsFields: Bool {
         album != nil || keyboard != nil || broadcast != nil || original != nil
-            || (file != nil && replyTo != nil)
+            || (file != nil && replyTo != nil) || noticeSender != nil
     }
 
     fileprivate static let fields = ExtraFields<Self>([
         .init(1, \.entities, default: []), .init(2, \.changedAt), .init(3, \.file),
         .init(4, \.replyTo), .init(5, \.album), .init(6, \.keyboard), .init(7, \.broadcast),
-        .init(8, \.original),
+        .init(8, \.original), .init(9, \.noticeSender),
     ])
 }
 

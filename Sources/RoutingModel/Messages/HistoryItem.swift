@@ -190,6 +190,8 @@ public struct HistoryItem: Hashable, Sendable {
         public var broadcast: BroadcastOrigin?
         /// The agent's own words, if `text` is their translation.
         public var original: OriginalText?
+        /// The account that sent it, if it is a notice (level 6).
+        public var noticeSender: AgentID?
     }
     /// The log index at which it happened.
     public var index: Int64

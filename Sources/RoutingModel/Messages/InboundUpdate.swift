@@ -89,10 +89,13 @@ public struct InboundMessage: Hashable, Sendable {
 extension InboundUpdate {
     /// The lowest level that can encode the update.
     package var level: FeatureLevel {
-        if presser != nil || repliedButton != nil || stop != nil { return .fifth }
-        if case .staff = content { return .fifth }
-        if case .deletion = content { return .fifth }
         let extras = extras
+        if extras?.context?.needsSixthLevel == true { return .sixth }
+        if presser != nil || repliedButton != nil || stop != nil { return .fifth }
+        if case .staff(let message, _, _) = content {
+            return message.extras.context?.needsSixthLevel == true ? .sixth : .fifth
+        }
+        if case .deletion = content { return .fifth }
         if extras?.context?.needsFifthLevel == true { return .fifth }
         if let codeStart { return codeStart.clickHash == nil ? .fourth : .fifth }
         if reading?.details != nil { return .fifth }

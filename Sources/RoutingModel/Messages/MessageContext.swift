@@ -2,6 +2,16 @@ import Wire
 
 /// When and where a customer wrote a message, and whose words it repeats. From level 3 on.
 public struct MessageContext: Hashable, Sendable {
+    /// Whether a message in a connected chat is meant for the other side.
+    public enum Addressing: UInt8, CaseIterable, Sendable, Coded {
+        /// The chat does not make that distinction.
+        case unchecked = 0
+        /// It mentions the bot or a colleague, or replies to one.
+        case toTeam = 1
+        /// Clients or colleagues talk among themselves. It opens and answers nothing.
+        case aside = 2
+    }
+
     /// When the customer wrote a message that Telegram delivered late; nil if it came promptly.
     /// Only the flood limit and the display use this time.
     public var writtenAt: LogTime?
@@ -24,6 +34,13 @@ public struct MessageContext: Hashable, Sendable {
     /// The Telegram ID of the first sender of a forwarded message, or else of a shared contact; 0
     /// if it is not noted.
     public var forwardedAuthor: Int64 = 0
+    /// The beginning of the message that this one replies to. This and the following fields exist
+    /// from level 6 on.
+    public var repliedText: Text = ""
+    /// A digest of the file's `file_unique_id`, because its file ID can change; 0 without one.
+    public var fileKey: UInt64 = 0
+    /// Whom the message is meant for.
+    public var addressing = Addressing.unchecked
 
     /// An empty context.
     public init() {}
@@ -36,7 +53,11 @@ public struct MessageContext: Hashable, Sendable {
         chatKind != .bot || author != nil || repliedAuthor != 0 || forwardedAuthor != 0
     }
 
-    /// All of its text, for search and moderation.
+    /// Whether it has a field that level 5 cannot encode.
+    var needsSixthLevel: Bool { !repliedText.isEmpty || fileKey != 0 || addressing != .unchecked }
+
+    /// Its text for search and moderation. `repliedText` is left out, as the customer did not
+    /// choose it.
     public var words: Text {
         (forwardedFrom?.words ?? "").joined(repliedOrigin?.words ?? "").joined(repliedSummary)
             .joined(quote)
@@ -72,9 +93,15 @@ public struct Origin: Hashable, Sendable {
 }
 
 extension MessageContext: Coded {
+    private static let extras = ExtraFields<MessageContext>([
+        .init(1, \.repliedText, default: ""), .init(2, \.fileKey, default: 0),
+        .init(3, \.addressing, default: .unchecked),
+    ])
+
     package func encode(into writer: inout ByteWriter) {
         let isLonger = needsFifthLevel
-        writer.u8(writtenAt == nil ? 0 : 1, isLonger: isLonger)
+        writer.u8((writtenAt == nil ? 0 : 1) | (needsSixthLevel ? 2 : 0), isLonger: isLonger)
+        if needsSixthLevel { Self.extras.encode(self, into: &writer) }
         if let writtenAt { writer.put(writtenAt) }
         writer.put(topic)
         writer.put(forwardedFrom)
@@ -90,9 +117,11 @@ extension MessageContext: Coded {
 
     package init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
-        let (hasTime, isLonger) = try reader.u8OrLonger()
-        guard hasTime <= 1 else { throw WireError(.badValue("message context"), offset: start) }
-        if hasTime == 1 { writtenAt = try LogTime(from: &reader) }
+        let (flags, isLonger) = try reader.u8OrLonger()
+        guard flags <= 3 else { throw WireError(.badValue("message context"), offset: start) }
+        let hasExtras = flags & 2 != 0
+        if hasExtras { try Self.extras.decode(into: &self, from: &reader) }
+        if flags & 1 != 0 { writtenAt = try LogTime(from: &reader) }
         topic = try reader.take()
         forwardedFrom = try reader.take()
         repliedOrigin = try reader.take()
@@ -104,7 +133,7 @@ extension MessageContext: Coded {
             repliedAuthor = try reader.take()
             forwardedAuthor = try reader.take()
         }
-        guard !isEmpty, isLonger == needsFifthLevel else {
+        guard !isEmpty, isLonger == needsFifthLevel, hasExtras == needsSixthLevel else {
             throw WireError(.badValue("message context"), offset: start)
         }
     }

@@ -62,6 +62,11 @@ public struct MessageExtras: Hashable, Sendable {
     /// The kind of chat in which it was written.
     public var chatKind: ChatKind { isEmpty ? .bot : parts.context?.chatKind ?? .bot }
 
+    /// Whom the message is meant for.
+    public var addressing: MessageContext.Addressing {
+        isEmpty ? .unchecked : parts.context?.addressing ?? .unchecked
+    }
+
     /// The author of the context.
     public var author: Author? { isEmpty ? nil : parts.context?.author }
 

@@ -58,6 +58,8 @@ public struct OutboxMessage: Hashable, Sendable {
     public package(set) var connectedChat: ConnectedChatID?
     /// Whether `notBefore` comes from Telegram's rate limit for `connectedChat`.
     package var isPostponed = false
+    /// The account that sent it, if it is a notice. `agent` is then `.automatic` (level 6).
+    public package(set) var noticeSender: AgentID?
 
     package init(
         id: OutboxID, session: SessionID, ordinal: Int64, project: ProjectID, chat: TelegramID,
@@ -94,6 +96,9 @@ public struct OutboxMessage: Hashable, Sendable {
         if case .sendFile(let file) = act { return file }
         return nil
     }
+
+    /// Whether it is one of the project's own texts, such as a welcome or a step of a menu.
+    public var isProjectText: Bool { agent == .automatic && origin == nil && noticeSender == nil }
 
     /// Whether it has a file that its holder still needs.
     public var isHeld: Bool {
@@ -190,6 +195,7 @@ extension OutboxMessage {
         outbound.keyboard = keyboard
         outbound.broadcast = origin
         outbound.original = original
+        outbound.noticeSender = noticeSender
         if picture != nil { outbound.file = sentPicture }
         guard let target = act.target else { return .outbound(outbound) }
         return .revised(

@@ -111,15 +111,12 @@ extension InboundUpdate {
             case .blocked: content
             // A correction makes an answered session unanswered.
             case .edit(let message) where message.isCorrection && verdict?.action != .block:
-                .edit(
-                    InboundMessage(
-                        user: message.user, name: "",
-                        messageID: reading == nil ? 0 : message.messageID, kind: "", text: ""))
+                .edit(message.editForJournal(keepsID: reading != nil))
             // The data of a menu or rating button has only numbers.
             case .callback(let user, let data) where ButtonPress(data: data) != nil:
                 .callback(user: user, data: ButtonPress(data: data)!.forJournal.data)
             case .staff(let message, let sender, false):
-                .staff(message.forJournal(keepsID: false), sender, isEdit: false)
+                .staff(message.staffForJournal, sender, isEdit: false)
             // They join a history, which no decision looks at, and count apart from messages.
             case .edit, .callback, .unsupported, .staff, .deletion: .unsupported(kind: "")
             }
@@ -132,6 +129,20 @@ extension InboundUpdate {
 }
 
 extension InboundMessage {
+    /// An edit that addresses the team can open a session, as a message does.
+    fileprivate func editForJournal(keepsID: Bool) -> InboundMessage {
+        guard extras.addressing == .unchecked else { return forJournal(keepsID: keepsID) }
+        return InboundMessage(
+            user: user, name: "", messageID: keepsID ? messageID : 0, kind: "", text: "")
+    }
+
+    /// The kind only shows whether the message can be an answer.
+    fileprivate var staffForJournal: InboundMessage {
+        var message = forJournal(keepsID: false)
+        message.kind = AnswerRule.hasAnsweringContent(self) ? "text" : ""
+        return message
+    }
+
     /// In a menu, the ID shows whether the message was written after a question.
     fileprivate func forJournal(keepsID: Bool) -> InboundMessage {
         var payload = start
@@ -152,6 +163,7 @@ extension InboundMessage {
             var context = MessageContext()
             (context.writtenAt, context.chatKind) = (whole.writtenAt, whole.chatKind)
             context.author = whole.author.map { Author(id: Int64($0.floodKey), name: "") }
+            context.addressing = whole.addressing
             message.extras.context = context
         }
         return message
@@ -188,7 +200,7 @@ extension Session {
         session.deletedMessages = DeletedMessages()
         (session.recentBotMessages, session.hasMessageUnseenByProgram) = (.init(), false)
         session.menuProgress = menuProgress?.forJournal
-        session.reportedClickAt = nil
+        (session.reportedClickAt, session.changedAt, session.suggestion) = (nil, nil, nil)
         if hasBroadcastMark { session.broadcastMark.receipt = nil }
         // What joins a history is in no journal.
         (session.flood, session.asides, session.moving) = (flood.forJournal, Flood(), nil)

@@ -129,6 +129,11 @@ extension Session {
         return nil
     }
 
+    /// Whether an item replies to a deleted message.
+    public func repliesToDeleted(_ item: HistoryItem) -> Bool {
+        !deletedMessages.isEmpty && item.extras.map { deletedMessages.contains($0.replyTo) } == true
+    }
+
     /// Empties the preview if it shows this deleted message.
     package mutating func withholdPreview(of messageID: Int64) {
         let shown = last?.from == .customer ? lastKey ?? messageID : last?.messageID

@@ -210,4 +210,6 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case ssoIdentity = 241
     /// Why the checks of linked accounts fail: (0).
     case ssoCheckFailure = 242
+    /// Pages of evicted sessions by the time of their last change: (project, first time).
+    case evictedByChange = 243
 }

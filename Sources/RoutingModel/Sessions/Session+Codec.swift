@@ -28,10 +28,11 @@ extension Session {
         return fields
     }
 
-    /// The row's value. Times are written as distances from the opening.
-    package func encoded() -> [UInt8] {
+    /// The row's value. Times are written as distances from the opening. A `newTime` takes the
+    /// place of `changedAt`, which saves the caller a copy of the session.
+    package func encoded(changedAt newTime: LogTime? = nil) -> [UInt8] {
         let texts = name.utf8.count + username.utf8.count + (last?.text.utf8.count ?? 0)
-        var writer = ByteWriter(capacity: 64 + texts + packedProfile.count + 40 * touches.count)
+        var writer = ByteWriter(capacity: 72 + texts + packedProfile.count + 40 * touches.count)
         let fields = fields
         writer.u8(fields.rawValue)
         let more = more
@@ -70,8 +71,11 @@ extension Session {
         if asides != Flood() { writer.put(asides) }
         if delivery != 0 { writer.u8(delivery) }
         if !rest.isEmpty { encode(rest, into: &writer) }
-        let extras = extras
+        let extras = newTime == nil ? extras : extras.union(.changedAt)
         if !extras.isEmpty { encode(extras, into: &writer) }
+        if let time = newTime ?? changedAt {
+            writer.zigzag(time.milliseconds &- openedAt.milliseconds)
+        }
         return writer.bytes
     }
 
@@ -112,6 +116,9 @@ extension Session {
         static let staleContactButton = Extras(rawValue: 1 << 30)
         static let connectedChat = Extras(rawValue: 1 << 31)
         static let noteChanged = Extras(rawValue: 1 << 32)
+        static let changedAt = Extras(rawValue: 1 << 33)
+        static let suggestion = Extras(rawValue: 1 << 34)
+        static let awaitsColleague = Extras(rawValue: 1 << 35)
     }
 
     private var extras: Extras {
@@ -149,6 +156,9 @@ extension Session {
         if writtenIndex != 0 { extras.insert(.writtenIndex) }
         if reportedClickAt != nil { extras.insert(.reportedClickAt) }
         if noteChangedIndex != 0 { extras.insert(.noteChanged) }
+        if changedAt != nil { extras.insert(.changedAt) }
+        if case .some = suggestion { extras.insert(.suggestion) }
+        if awaitsColleague { extras.insert(.awaitsColleague) }
         return extras
     }
 
@@ -182,6 +192,7 @@ extension Session {
         if !chosenLanguage.isEmpty { writer.text(chosenLanguage) }
         if chatKind != .bot { encodeConnectedChat(into: &writer) }
         if noteChangedIndex != 0 { writer.put(noteChangedIndex) }
+        if let suggestion { writer.put(suggestion) }
     }
 
     private func encodeConnectedChat(into writer: inout ByteWriter) {
@@ -232,6 +243,11 @@ extension Session {
         if found.contains(.chosenLanguage) { chosenLanguage = try reader.text() }
         if found.contains(.connectedChat) { try takeConnectedChat(from: &reader) }
         if found.contains(.noteChanged) { noteChangedIndex = try reader.zigzag() }
+        if found.contains(.suggestion) { suggestion = try Suggestion(from: &reader) }
+        if found.contains(.changedAt) {
+            changedAt = LogTime(milliseconds: openedAt.milliseconds &+ (try reader.zigzag()))
+        }
+        awaitsColleague = found.contains(.awaitsColleague)
         isBotOnly = found.contains(.botOnly)
         isImported = found.contains(.imported)
         isSilentSinceHandover = found.contains(.silentSinceHandover)

@@ -215,6 +215,13 @@ public struct Session: Hashable, Sendable {
     public package(set) var undelivered: UndeliveredReplies?
     /// The log index of the customer's last message or edit; 0 if there was none since level 5.
     public package(set) var writtenIndex: Int64 = 0
+    /// When the session or its history last changed; nil if that was before level 6.
+    package var changedAt: LogTime?
+    /// The draft that a program offers to the agent (level 6).
+    public package(set) var suggestion: Suggestion?
+    /// Whether its agent unassigned it, and nobody has taken it by hand or answered as its next
+    /// agent. No timer completes it meanwhile (level 6).
+    package var awaitsColleague = false
 
     package init(
         id: SessionID, project: ProjectID, user: TelegramID, name: Text, username: Text,
@@ -253,6 +260,15 @@ public struct Session: Hashable, Sendable {
         isAlerted = false
         isByHand = byHand
     }
+
+    /// A person has written an answer. One that leaves the session in the queue does not take it.
+    package mutating func notePersonsAnswer() {
+        suggestion = nil
+        if state == .assigned { awaitsColleague = false }
+    }
+
+    /// It is completed, or returns to the bot.
+    package mutating func leaveAgents() { (suggestion, awaitsColleague) = (nil, false) }
 
     /// It waits no more: what was noted of its wait is forgotten.
     package mutating func leaveQueue() {

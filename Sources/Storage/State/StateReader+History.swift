@@ -72,7 +72,8 @@ extension StateReader {
         }
     }
 
-    private func storedSession(_ id: SessionID) throws(StorageError) -> Session? {
+    /// A session, whether or not it is evicted.
+    public func storedSession(_ id: SessionID) throws(StorageError) -> Session? {
         try row(.session, major: id.rawValue).flatMap { try? Session(id: id, value: $0) }
     }
 

@@ -88,7 +88,7 @@ class Shift:
             common = [
                 self.customer_writes, self.transfer_away, self.transfer_away_and_back, self.go_on,
                 self.view_photo, self.click_message, self.click_tag, self.visit_other,
-                self.slow_down]
+                self.slow_down, self.escape]
             steps = [(KINDS * count)[:count], (rare + common * count)[:count]]
             for kind, interrupt in zip(*(self.dice.sample(each, count) for each in steps),
                                        strict=True):
@@ -241,6 +241,9 @@ class Shift:
                 if self.has("dialog"):
                     self.click("dialog [type=submit]")
                     self.tab.expect("dialog [type=submit]:disabled", [])
+            # The session's old row must be gone, or it could vanish while it is being opened.
+            self.tab.expect(f'a.session[data-id="{self.sessions[self.user]}"]', [])
+            self.wait_idle()
             self.act("transfer", to=self.office.ids["Ana"], confirm=True)
             self.open(self.user)
 
@@ -313,6 +316,11 @@ class Shift:
     def click_tag(self, kind):
         if kind != "dialog":
             self.click(".tagset .tag")
+
+    def escape(self, kind):
+        """Goes to the list by accident, and types prose there."""
+        if kind not in FIELDS:
+            self.tab.press("Escape", self.dice.choice("jk"), "Enter")
 
     def visit_other(self, kind):
         if kind not in FIELDS:

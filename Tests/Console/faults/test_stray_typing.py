@@ -139,6 +139,17 @@ def test_replies_and_notes_wait_apart_for_the_connection(office):
     expect(page.locator(".remark")).to_have_text("Patient")
 
 
+def test_discarding_a_waiting_reply_cancels_the_completion_behind_it(office):
+    page = TwoSessions(office).page
+    let_go = hold(page, "**/reply")
+    page.keyboard.type("One\nWrong\n")
+    page.keyboard.press("Alt+e")
+    button(page.locator(".message.waiting"), "Discard").click()
+    let_go()
+    expect(page.get_by_text("An earlier reply was not confirmed")).to_be_visible()
+    assert office.admin.sessions("completed", project=office.project) == []
+
+
 def test_tab_stays_in_a_note_while_the_names_for_a_mention_load(office):
     page = TwoSessions(office).page
     hold(page, "**/viewers")
@@ -280,3 +291,45 @@ def test_a_late_moderation_question_does_not_interrupt_a_note(office):
     expect_only_in(page, note_box(page), "she never paid")
     button(page.get_by_role("log"), "Send again").click()
     expect(page.get_by_role("dialog")).to_be_visible()
+
+
+def test_prose_after_escape_or_an_ignored_shortcut_reaches_no_customer(office):
+    desk = TwoSessions(office)
+    page = desk.page
+    page.keyboard.type("First\n")
+    desk.wait_received(1)
+    expect(page.locator(".message.ours").get_by_role("button", name="Edit")).to_be_attached()
+    page.keyboard.press("ArrowUp")
+    expect(page.locator("dialog rich-text")).to_be_focused()
+    begin_note(page, "secret")
+    expect(page.locator("dialog rich-text")).to_have_js_property("value", "First")
+    page.keyboard.press("Escape")
+
+    page.keyboard.press("Alt+r")
+    page.keyboard.press("Control+e")
+    expect(page.locator(".emoji-picker")).to_be_visible()
+    begin_note(page, "angry")
+    for word in ("just", "ask"):
+        page.keyboard.press("Escape")
+        page.keyboard.type(f"{word}\n!")
+        expect_open(page, "First One")
+    expect_only_in(page, note_box(page), "angry!!")
+    page.keyboard.press("Alt+r")
+    expect(page.locator(".modes .drafted")).to_have_text("Note")
+
+
+def test_a_note_that_begins_in_a_dialog_or_without_a_session_is_no_reply(office):
+    desk = TwoSessions(office)
+    page = desk.page
+    for opener in ("Alt+/", "Alt+z"):
+        page.keyboard.press("Alt+r")
+        page.keyboard.press(opener)
+        expect(page.get_by_role("dialog")).to_be_visible()
+        begin_note(page, "x y\n")
+        expect(page.get_by_role("dialog")).to_be_visible()
+        page.keyboard.press("Escape")
+        expect(note_box(page)).to_be_visible()
+        assert desk.is_active()
+    page.keyboard.press("Alt+u")
+    begin_note(page, "just check\nsecret")
+    expect(page.locator(".composer")).to_have_count(0)

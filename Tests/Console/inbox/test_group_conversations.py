@@ -181,3 +181,20 @@ def test_a_busy_group_does_not_grow_the_page_without_bound(inbox: Inbox) -> None
     oldest = int(log.locator(".message .text").first.inner_text().split()[1].rstrip("."))
     page.locator(".talk .scroll").evaluate("node => { node.scrollTop = 0; }")
     expect(log).to_contain_text(f"Message {oldest - 1}.")
+
+
+def test_a_reply_shows_the_offer_from_before_the_session(inbox: Inbox) -> None:
+    page, group = inbox.ana, client_group(inbox, "Northwind", approve=False)
+    offer = group.write(new_person(inbox), "Forty <i>chairs</i> at 25")
+    group.approve()
+    group.write(new_person(inbox), "We take this one", reply_to=offer)
+    read_session(page, "Northwind")
+    expect(page.locator(".message .quote")).to_contain_text("Forty <i>chairs</i> at 25")
+
+
+def test_the_block_dialog_warns_that_group_messages_are_discarded(inbox: Inbox) -> None:
+    business_account(inbox).customer_writes(new_person(inbox, "Ada Byron"), "Hello")
+    read_session(inbox.ana, "Ada Byron")
+    inbox.ana.get_by_role("button", name="Block", exact=True).click()
+    expect(inbox.ana.get_by_role("dialog")).to_contain_text("in groups is discarded")
+    inbox.ana.keyboard.press("Escape")

@@ -21,9 +21,10 @@ function reloaded(work) {
 
 const CHOICES = [
     ['chooseMode', 'reply'], ['stepIn'], ['typeReply', plain('Dear')], ['typeNote', 'Rude'],
-    ['choosePrivacy', true],
+    ['choosePrivacy', true], ['acceptSuggestion', { id: '7', text: 'Tomorrow' }],
 ];
 const OTHERS = [
+    ['discardReply', 'r'], ['settleSuggestion', '7'],
     ['preferReply'], ['countEdit'], ['setQuote', { ordinal: '1', words: 'Hello' }],
     ['setPreview', { state: 'ready' }], ['addFile', { key: 'f', request: { key: 'u' } }],
     ['updateFiles', ['f'], { kind: 'photo' }], ['beginUpload', plain('Look')], ['endUpload'],

@@ -118,6 +118,7 @@ def test_a_partial_update_keeps_the_omitted_fields(client, models, desk):
 
 def test_files_are_stored_downloaded_and_sent(client, models, desk):
     stored = client.call("storeFile", desk.id, name="logo.png", body=upload(PNG))
+    assert stored.mime_type == "image/png"
     assert client.call("getStoredFile", desk.id, stored.id).payload.read() == PNG
     session = answered_session(client, models, desk, new_user())
     for kind in (models.SendFileKind.DOCUMENT, models.SendFileKind.PHOTO):

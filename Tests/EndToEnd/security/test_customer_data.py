@@ -277,6 +277,8 @@ STORED = {
         location=PLACE, venue={"location": PLACE, "title": "Home", "address": m}),
     "forwarded from": lambda c, m: c.sends(text="Look", forward_origin={
         "type": "hidden_user", "date": 1, "sender_user_name": m}),
+    "replied text": lambda c, m: c.sends(
+        text="This one", reply_to_message={"message_id": 999_999, "text": m}),
     "click's browser": lambda c, m: c.sends(text=c.clicks(**{"User-Agent": m})),
     "click's referrer": lambda c, m: c.sends(text=c.clicks(Referer=f"https://{m}.example/{m}")),
     "click's query": lambda c, m: c.sends(text=c.clicks(f"who={m}")),
@@ -287,6 +289,7 @@ STORED = {
     "reply": lambda c, m: c.agent("reply", text=m),
     "agent's file": agent_file,
     "edited reply": edited_reply,
+    "notice": lambda c, m: c.desk.admin.post(f"{c.path}/notices", {"text": m}),
     "translation": translation,
     "original of a reply": lambda c, m: c.agent(
         "reply", text="Hallo", original={"text": m, "language": "en"}),

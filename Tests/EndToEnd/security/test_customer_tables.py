@@ -23,12 +23,14 @@ NOT_EXPORTED = {"private note", "file ID"}
 # How the export shows the tables whose rows have no text to put a marker in.
 WITHOUT_TEXT = {"unsubscribed": lambda export: export["isUnsubscribed"],
                 "customer": lambda export: export["isBarred"],
+                "hookDelivery": lambda export: export["isBarred"],
                 "chatCustomer": lambda export: any(
                     session["kind"] == "business" for session in export["sessions"])}
-# After the erasure, this one still has the rows of the group.
-SHARED = {"chatCustomer"}
-# These last until a manager removes them, as docs/operating/privacy.md states.
-KEPT_BY_RETENTION = {"unsubscribed", "customer", "colleague"}
+# After the erasure, these still have the rows of the group, and the events without a user ID.
+SHARED = {"chatCustomer", "hookDelivery"}
+# These last until a manager removes them, as docs/operating/privacy.md states. An event with a user
+# ID expires by itself, which CustomerEventTests.swift covers.
+KEPT_BY_RETENTION = {"unsubscribed", "customer", "colleague", "hookDelivery"}
 # These have rows only after an eviction; test_eviction.py, test_damaged_sessions.py and
 # EvictedRecipientTests.swift cover them.
 EVICTED = {"evictedSession", "evictedTags", "evictedByCustomer", "evictedResults", "parkedUpdate"}
@@ -68,7 +70,7 @@ class Scenario:
         receiver.answers = [500] * 1000
         desk.admin.post(f"{customer.project}/hooks", {
             "url": receiver.url, "includeContent": True,
-            "events": ["message.received", "message.sent", "session.tagged"]})
+            "events": ["message.received", "message.sent", "session.tagged", "customer.blocked"]})
         desk.open_console("Ana")
         self.before = {}
         self.before = self.rows()

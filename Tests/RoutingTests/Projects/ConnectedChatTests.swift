@@ -288,13 +288,13 @@ import Wire
         #expect(address?.isPaused == false && address?.lastIncomingAt == team.world.time)
     }
 
-    @Test func `A topic follows its newest update, and stays deleted`() {
+    @Test func `A topic follows its newest update, which disproves a deletion`() {
         var team = Team()
         let id = team.group()
         let customer = team.serve(id)
         let steps: [(ChatAddress.TopicState, update: Int64, expected: ChatAddress.TopicState)] = [
             (.closed, 5, .closed), (.open, 4, .closed), (.open, 6, .open), (.deleted, 0, .deleted),
-            (.open, 7, .deleted),
+            (.closed, 0, .deleted), (.open, 5, .deleted), (.open, 7, .open),
         ]
         for (state, update, expected) in steps {
             team.world.done(.chat(.note(customer, .topic(state), updateID: update)))

@@ -210,7 +210,9 @@ import Wire
         #expect(level(HookSettings(url: url, events: .assigned, includesContent: true)) == .fourth)
         for kind in HookDelivery.Kind.allCases where kind.rawValue > HookDelivery.Kind.ping.rawValue
         {
-            #expect(level(HookSettings(url: url, events: HookEvents(of: kind))) == .fourth)
+            let events = HookEvents(of: kind)
+            let expected: FeatureLevel = HookEvents.ofCustomers.contains(events) ? .sixth : .fourth
+            #expect(level(HookSettings(url: url, events: events)) == expected)
         }
         #expect(
             [.assigned, .completed, .clicked, .overdue, .ping].map(HookEvents.init(of:))

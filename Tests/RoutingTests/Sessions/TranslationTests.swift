@@ -130,6 +130,7 @@ import Wire
         shop.store()
         expected.historyCount += 1
         expected.translatedThrough = expected.historyCount
+        expected.changedAt = shop.world.time
         #expect(shop.world.state.session(shop.session) == expected)
         #expect(shop.world.history(shop.session).last?.what == .translation(.sample()))
         #expect(

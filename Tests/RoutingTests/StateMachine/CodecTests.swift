@@ -165,6 +165,7 @@ extension Session {
         (session.chosenLanguage, session.isImported, session.noteChangedIndex) = ("", false, 0)
         session.deletedMessages = DeletedMessages()
         session.recentBotMessages = RecentBotMessages()
+        (session.changedAt, session.suggestion, session.awaitsColleague) = (nil, nil, false)
         session.forgetHandover()
         return session
     }

@@ -24,7 +24,7 @@ import Wire
     }
 
     @Test func `The worlds have turns of tiers, too`() {
-        #expect((1...5).reduce(0) { $0 + play($1).laws.tierTurns } > 10)
+        #expect((1...15).reduce(0) { $0 + play($1).laws.tierTurns } > 30)
     }
 
     @Test func `The worlds have turns of phones, too`() {

@@ -73,6 +73,8 @@ import Wire
         (session.isSilentSinceHandover, session.hasMessageUnseenByProgram) = (true, true)
         session.prefer = MemberRule(tags: ["billing"])
         session.moving = MovingPlace(messageID: 15, ordinal: 16)
+        (session.changedAt, session.awaitsColleague) = (time(20_000), true)
+        session.suggestion = Suggestion(index: 44, agent: AgentID(45), text: "Hello", seen: 41)
         return session
     }()
 

@@ -13,9 +13,11 @@ extension RandomWorld {
         switch dice.roll(1...8) {
         case 1: return .chat(.migrate(project, from: dice.pick(groups), to: dice.pick(groups)))
         case 2:
+            let renames = world.state.level >= .sixth && update.isMultiple(of: 2)
+            let owner = TelegramID(ChatSighting.served(.business).telegramID)
             let facts: [CustomerFact] = [
-                .topicName("Billing"), .topic(.closed), .topic(.open), .paused(true),
-                .answerDeleted,
+                renames ? .staffUsername(owner, "renamed") : .topicName("Billing"),
+                .topic(.closed), .topic(.open), .paused(true), .answerDeleted,
             ]
             return .chat(
                 .note(dice.pick(connectedCustomers).chat, dice.pick(facts), updateID: update))

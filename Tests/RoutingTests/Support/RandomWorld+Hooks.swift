@@ -13,6 +13,7 @@ extension RandomWorld {
         if settings.events.contains(.overdue) {
             settings.events.formUnion(
                 HookEvents.all.subtracting([.assigned, .completed, .clicked]))
+            if world.state.level < .sixth { settings.events.subtract(.ofCustomers) }
             settings.includesContent = settings.events.contains(.assigned)
         }
         let hooks = world.state.hooks(of: project)

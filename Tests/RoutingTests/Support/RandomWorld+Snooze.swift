@@ -8,6 +8,7 @@ extension RandomWorld {
     mutating func snoozeOrMention(in session: SessionID, by agent: AgentID) -> Command {
         let version = world.version(session)
         switch dice.roll(1...8) {
+        case 1 where world.state.level >= .sixth: return integrating(in: session, by: agent)
         case 1, 2:
             return .mentions(
                 .mention(session, by: agent, text: "look", colleagues: [dice.pick(agents)]))

@@ -100,7 +100,7 @@ enum Samples {
             + frontDoor + moderation + throughTokens + hooks + conditional + privacy + formatted
             + files + unreachable + whole + seen + [
                 createAgentWithKey, signInFromNetwork, .resetTime,
-            ] + newer + noteChanges
+            ] + newer + noteChanges + integrations
     }
 
     private static var personErasure: [Command] {

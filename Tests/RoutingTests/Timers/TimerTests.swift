@@ -7,9 +7,10 @@ import Wire
 /// What happens by itself: first-reply timer, agent gone, auto-complete.
 @Suite struct TimerTests {
     private func desk(
-        _ count: Int = 3, _ change: (inout Timers) -> Void
+        _ count: Int = 3, level: FeatureLevel = .newest, _ change: (inout Timers) -> Void
     ) -> (World, [AgentID], ProjectID) {
-        var world = World.newest
+        var world = World()
+        world.done(.raiseLevel(to: level))
         let agents = (0..<count).map { world.agent(Text("agent\($0)")) }
         let project = world.project(agents) { change(&$0.timers) }
         world.show(agents)
@@ -410,8 +411,8 @@ import Wire
         #expect(world.state.session(session)?.state == .completed)
     }
 
-    @Test func `An answered session completes by itself where nobody has it, too`() throws {
-        var (world, agents, project) = desk(1) { _ in }
+    @Test func `Below level 6, an answered session completes after it is unassigned`() throws {
+        var (world, agents, project) = desk(1, level: .fifth) { _ in }
         let sessions = (1...2).map { world.write(project, user: $0) }
         for session in sessions {
             world.done(.reply(session, by: agents[0], text: "hello"))

@@ -72,7 +72,9 @@ import Wire
             profileRevision: "p",
             undelivered: API.Undelivered(
                 messages: ["q"], index: "r", author: Self.named, agent: Self.named),
-            sending: API.Sending(canReply: true, canDelete: false),
+            sending: API.Sending(canReply: true, canDelete: false), updatedAt: "s",
+            completedAt: "t",
+            suggestion: API.SuggestionView(id: "1", text: "u", agent: Self.named, isOutdated: true),
             decision: Self.decision,
             blockers: [], releases: [API.Release(code: "j", text: "k")], triedAll: false)
         check(session, absent: ["waiting"])
@@ -83,6 +85,7 @@ import Wire
             ordinal: "1", at: "a", kind: "b", from: "c", agent: Self.named, to: Self.named,
             text: "d", messageKind: "e", entities: [], number: "f", album: "g", replyTo: "h",
             replyToNumber: "i", summary: true, writtenAt: "j", topic: "k", quote: "l",
+            repliedText: "L",
             unsupported: false, opening: "m", source: "n", delivery: "o", failure: "p",
             failureCode: "q", advice: "r", outbox: "s", of: "t", ofNumber: "u", changed: true,
             deleted: true, override: false, remark: "v", mentions: [Self.named],
@@ -108,6 +111,7 @@ import Wire
             noteChange: API.NoteChangeView(
                 NoteChange(by: AgentID(1), index: 2, at: .init(milliseconds: 3), isDeletion: true),
                 by: Self.named),
+            notice: API.NoticeDetails(agent: Self.named),
             decision: Self.decision)
         check(
             item,

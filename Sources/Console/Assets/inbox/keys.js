@@ -17,7 +17,7 @@ const PUNCTUATION = { Slash: '/', ArrowDown: 'j', ArrowUp: 'k' };
 const FIELDS = 'input, textarea, rich-text, select';
 
 /** The label of a shortcut, such as "Alt+E". */
-const shortcutLabel = (key) => `${IS_APPLE ? 'Ctrl+Option' : 'Alt'}+${key.toUpperCase()}`;
+export const shortcutLabel = (key) => `${IS_APPLE ? 'Ctrl+Option' : 'Alt'}+${key.toUpperCase()}`;
 
 /** The key that is pressed with Alt. Keys that type no Latin letter go by their position. */
 function altKeyOf(event) {
@@ -29,16 +29,23 @@ function altKeyOf(event) {
 
 /** Handles a keydown on the desk, whose commands are listed in `desk.js`. */
 export function pressed(event, desk) {
-    if (event.defaultPrevented || event.target.closest('dialog, :popover-open')) return;
-    const isTyping = event.target.matches(FIELDS) && event.target.checkVisibility();
     const key = altKeyOf(event);
+    const popover = event.target.closest(':popover-open');
+    const hasDialog = document.querySelector('dialog[open]');
+    if (event.defaultPrevented || (!key && (popover || hasDialog))) return;
+    const isTyping = event.target.matches(FIELDS) && event.target.checkVisibility();
     let run = null;
     if (key) run = altCommand(key, desk, event.repeat);
     else if (isTyping) run = fieldCommand(event, desk);
-    else run = moveCommand(event, desk) || bareCommand(event, desk);
+    else run = bareCommand(event, desk);
     if (!run) return;
     event.preventDefault();
-    run();
+    popover?.hidePopover();
+    if (!hasDialog) return run();
+    // The keys that follow a shortcut are not for the dialog, and after Alt+N not for Reply.
+    leaveField();
+    document.activeElement.blur();
+    if (key === 'n') run();
 }
 
 function altCommand(key, desk, isRepeat) {
@@ -59,6 +66,7 @@ function altCommand(key, desk, isRepeat) {
     return {
         j: step(1), k: step(-1), i: desk.togglePanel, s: search, u: showList,
         r: () => compose('reply'), n: () => compose('note'), '/': showKeys,
+        g: () => document.querySelector('.suggestion .use')?.click(),
     }[key] ?? tabCommand(key, desk);
 }
 
@@ -68,14 +76,10 @@ function fieldCommand({ key, target }, { list }) {
     return isLeaving && !target.matches('select') && (() => {
         leaveField();
         list.moveFocus(0);
+        // On another customer's row, the rest of a text would open their session.
+        const row = document.activeElement;
+        if (target.closest('.composer') && row.dataset.id !== state.route.id) row.blur();
     });
-}
-
-/** J and K move in the list. */
-function moveCommand(event, { list }) {
-    const distance = choice('shortcuts') === 'yes' && { j: 1, k: -1 }[event.key];
-    const isInList = !state.route.id || event.target.closest('.rows');
-    return distance && isInList && isPrintable(event) && (() => list.moveFocus(distance));
 }
 
 /** Single keys work only while no session is open, so stray text cannot run them. */

@@ -31,7 +31,7 @@ export function showShortcuts(alt) {
             [sendKey, t('keys.send')],
             [doesEnterSend() ? 'Shift+Enter' : 'Enter', t('keys.newLine')],
             ['↑', t('keys.editLast')], [sendKey, t('keys.saveEdit')], ['/', t('canned.title')],
-            [keyLabel('Shift+V'), t('keys.pastePlain')],
+            [keyLabel('Shift+V'), t('keys.pastePlain')], [alt('g'), t('keys.suggestion')],
         ]),
         group(t('keys.notes'), [
             [alt('n'), t('keys.note')], [keyLabel('Enter'), t('keys.saveNote')],
@@ -46,7 +46,7 @@ export function showShortcuts(alt) {
             ...hasOutcomes ? [[alt('m'), t('talk.recordOutcome')]] : [],
         ]),
         group(t('keys.list'), [
-            ['Esc', t('keys.toList')], [['↓', 'J'], t('keys.down')], [['↑', 'K'], t('keys.up')],
+            ['Esc', t('keys.toList')], ['↓', t('keys.down')], ['↑', t('keys.up')],
             [['Home', 'End'], t('keys.ends')], ['Enter', t('keys.open')],
             ['Space', t('keys.select')],
         ])),

@@ -89,6 +89,9 @@ export function formDialog(title, fields, { verb, submit, reload, late, isDanger
             } finally {
                 for (const type of TYPING) removeEventListener(type, typed, true);
                 button.disabled = false;
+                // A disabled button loses the focus.
+                const isLost = node.open && !hasTyped && document.activeElement === document.body;
+                if (isLost) button.focus();
             }
         },
     }, fields, said, h('footer',

@@ -36,8 +36,8 @@ const textFor = ({ customer: { kind } }, key) => (
     TEXT_KINDS.includes(kind) ? t(`privacy.kind.${kind}.${key.split('.')[1]}`) : t(key));
 
 /** What blocking or erasing does. */
-const explanation = (target, key) => h('p', textFor(target, key),
-    target.hasChats && !TEXT_KINDS.includes(target.customer.kind) && [' ', t('privacy.allChats')]);
+const explanation = (target, key, inChats = t('privacy.allChats')) => h('p', textFor(target, key),
+    target.hasChats && !TEXT_KINDS.includes(target.customer.kind) && [' ', inChats]);
 
 const pathOf = ({ project, customer }) => `/projects/${project}/customers/${customer.id}`;
 
@@ -47,7 +47,7 @@ const lateAlert = ({ customer }, what) => (problem) => (
 
 function block(target) {
     const { name } = target.customer;
-    const text = explanation(target, 'privacy.blockText');
+    const text = explanation(target, 'privacy.blockText', h('strong', t('privacy.blockInChats')));
     const dialog = formDialog(t('privacy.blockTitle', { name }), text, {
         verb: t('privacy.block'),
         isDanger: true,

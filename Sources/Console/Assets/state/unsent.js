@@ -92,17 +92,19 @@ export const isSending = (id) => isUploading(id) || pendingReplies(id).some(isPo
 
 /**
  * Waits until nothing is being sent any more, in one session or in all. An action that ends the
- * agent's right to reply must await this. Throws if a reply or a file fails meanwhile.
+ * agent's right to reply must await this. Throws if a reply or a file fails meanwhile, or if the
+ * agent takes a reply back.
  */
 export async function afterSending(id) {
     const failed = () => pendingReplies(id).flatMap((each) => each.problem ?? []);
-    const failedBefore = failed();
+    const [failedBefore, { discards }] = [failed(), unsentIn(id)];
     // A text that is too long for a caption is posted after its files.
     while (isSending(id)) {
         await Promise.all([afterReplies(id), ...uploadsOf(id).map(async ({ isSent }) => {
             if (await isSent === false) throw new Problem(0, { code: 'earlierFile' });
         })]);
-        if (failed().some((each) => !failedBefore.includes(each))) {
+        if (unsentIn(id).discards > discards
+            || failed().some((each) => !failedBefore.includes(each))) {
             throw new Problem(0, { code: 'earlierReply' });
         }
     }

@@ -9,7 +9,7 @@ struct Recording: Sendable {
         case fixed(Chat, by: AgentID)
         /// A customer turned out to be out of reach.
         case unreachable(Chat, Unreachable)
-        /// A customer's message or press that went to the bot.
+        /// A customer's message or press that went to the bot, or addressed nobody in a group.
         case forBot(Chat)
         /// A comment on a rating, or the press of an old menu button, which must not affect a
         /// session under any rules.
@@ -80,7 +80,7 @@ struct Recording: Sendable {
         }
         if let chat = entry.command.messageChat, outcome.isDone {
             let hasBot = entry.command.of(BotCommand.self) != nil || state.hasMenu(chat.project)
-            if hasBot, !state.isWithPerson(chat) {
+            if hasBot || update?.extras?.addressing == .aside, !state.isWithPerson(chat) {
                 notes[entry.index] = .forBot(chat)
             } else {
                 paces[chat, default: Pace()].messages += 1

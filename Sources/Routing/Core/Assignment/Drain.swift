@@ -261,7 +261,8 @@ extension RoutingState {
     /// Whether a session of an agent who is gone is to be taken away: it is unanswered, and no
     /// person gave it to them knowing that they were gone.
     func isNeglected(_ session: Session, by desk: Int) -> Bool {
-        if session.isAnswered || session.isOutOfReach || session.isSnoozed { return false }
+        if session.isAnswered, !session.awaitsColleague { return false }
+        if session.isOutOfReach || session.isSnoozed { return false }
         guard session.isByHand else { return true }
         // Who was never there was given it by somebody who knew.
         guard let since = desks[desk].account.offlineSince else { return false }

@@ -141,6 +141,7 @@ extension RoutingState {
         session.version += 1
         session.completedAt = now.time
         session.wokeAt = nil
+        session.leaveAgents()
         session.leaveQueue()
         clearExclusions(&session)
         listCompleted(
@@ -189,7 +190,8 @@ extension RoutingState {
     }
 
     private mutating func store(timed session: Session, in slot: Int) {
-        sessions.put(session)
+        willStore(session)
+        sessions.put(session, changedAt: level >= .sixth ? now.time : nil)
         draft.sessions.note(session.id)
         if rooms[slot].unanswered.update(session),
             rooms[slot].project.settings.replyTargetMilliseconds != nil

@@ -10,6 +10,8 @@ public enum CustomerFact: Hashable, Sendable {
     case paused(Bool)
     /// The last answer in the open session was deleted in Telegram.
     case answerDeleted
+    /// A member of the team wrote to the customer under a new username (level 6).
+    case staffUsername(TelegramID, Text)
 }
 
 /// What a manager does with a connected chat.
@@ -47,9 +49,10 @@ extension Command {
 extension ChatCommand: CommandFamily {
     var traits: CommandTraits {
         switch self {
+        case .note(_, .staffUsername, _): CommandTraits(.sixth, isIdempotent: true)
         case .observe, .register, .migrate, .note: CommandTraits(.fifth, isIdempotent: true)
         case .decide(let id, let by, let decision):
-            CommandTraits(.fifth, by: by, audit: (decision.act, .connectedChat(id)))
+            CommandTraits(decision.level, by: by, audit: (decision.act, .connectedChat(id)))
         }
     }
 
@@ -60,14 +63,14 @@ extension ChatCommand: CommandFamily {
             sighting.isValid ? .chat(.observe(project, sighting.forJournal)) : .advance
         case .register(let id, let person, let topic, _):
             .chat(.register(id, person: person, topic: topic, topicName: ""))
-        case .note(_, .topicName, _): .advance
+        case .note(_, .topicName, _), .note(_, .staffUsername, _): .advance
         case .migrate, .note, .decide: .chat(self)
         }
     }
 
     var customerTraces: [CustomerTrace] {
         switch self {
-        case .observe, .register: [.unknown]
+        case .observe, .register, .note(_, .staffUsername, _): [.unknown]
         case .note(let customer, _, _): [.customer(customer)]
         case .migrate, .decide: []
         }
@@ -151,6 +154,10 @@ extension CustomerFact: Coded {
             writer.u8(2)
             writer.put(isPaused)
         case .answerDeleted: writer.u8(3)
+        case .staffUsername(let user, let username):
+            writer.u8(4)
+            writer.put(user)
+            writer.put(username)
         }
     }
 
@@ -161,12 +168,20 @@ extension CustomerFact: Coded {
         case 1: self = .topic(try reader.takeCase())
         case 2: self = .paused(try reader.take())
         case 3: self = .answerDeleted
+        case 4: self = .staffUsername(try reader.take(), try reader.take())
         default: throw reader.unknown(tag, at: start)
         }
     }
 }
 
 extension ChatDecision: Coded {
+    fileprivate var level: FeatureLevel {
+        switch self {
+        case .approve(let options), .configure(let options): options.mentionsOnly ? .sixth : .fifth
+        case .decline, .forget: .fifth
+        }
+    }
+
     fileprivate var act: AuditLine.Act {
         switch self {
         case .approve: .approvedChat
@@ -212,6 +227,7 @@ extension AuditSubject {
             facts.add("signsReplies", chat.options.signsReplies)
             facts.add("anonymousAdministrators", Text(chat.options.anonymousAdministrators.word))
             facts.add("answeredBy", Text(chat.options.answeredBy.word))
+            if state.level >= .sixth { facts.add("mentionsOnly", chat.options.mentionsOnly) }
         }
     }
 }

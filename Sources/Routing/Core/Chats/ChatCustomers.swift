@@ -5,6 +5,18 @@ extension RoutingState {
     /// How long a new customer is kept without a session. A moderation rule can discard the message
     /// for which they were registered, and retention finds customers only through their sessions.
     private static let provisionalMilliseconds: Int64 = 3_600_000
+    /// The same for a topic from level 6 on, unless session retention is shorter. Telegram may tell
+    /// its name only when it is created, long before anybody writes in it.
+    private static let unusedTopicMilliseconds: Int64 = 365 * 86_400_000
+
+    private func provisionalEnd(of address: ChatAddress, in id: ProjectID) -> LogTime {
+        var span = Self.provisionalMilliseconds
+        if level >= .sixth, address.topic != 0 {
+            let retention = project(id)?.settings.sessionRetentionMilliseconds ?? .max
+            span = max(span, min(retention, Self.unusedTopicMilliseconds))
+        }
+        return now.time.adding(milliseconds: span)
+    }
 
     mutating func registerCustomer(
         in id: ConnectedChatID, person: TelegramID?, topic: Int64, named name: Text
@@ -19,7 +31,7 @@ extension RoutingState {
         }
         var address = ChatAddress(chat: id, person: person, topic: topic)
         address.topicName = name.asChatText
-        address.provisionalUntil = now.time.adding(milliseconds: Self.provisionalMilliseconds)
+        address.provisionalUntil = provisionalEnd(of: address, in: chat.project)
         let number = TelegramID(customerAt: now.index)
         store(address, of: Chat(project: chat.project, user: number))
         return .done(id: number.rawValue)
@@ -55,12 +67,15 @@ extension RoutingState {
         switch fact {
         case .topicName(let name): address.topicName = name.asChatText
         case .topic(let state):
-            guard address.topicState != .deleted, !updateID.isUpdate(before: address.topicUpdate)
-            else { return }
+            // A deletion is only inferred, and an update about the topic disproves it.
+            let exists = address.topicState != .deleted || (level >= .sixth && updateID != 0)
+            guard exists, !updateID.isUpdate(before: address.topicUpdate) else { return }
             address.topicState = state
             if updateID != 0 { address.topicUpdate = updateID }
         case .paused(let isPaused): address.isPaused = isPaused
         case .answerDeleted: return noteDeletedAnswer(to: customer)
+        case .staffUsername(let user, let username):
+            return setUsername(username, ofStaff: user, in: customer.project)
         }
         guard address != before else { return }
         store(address, of: customer)
@@ -83,11 +98,19 @@ extension RoutingState {
         removeCustomer(customer)
     }
 
+    /// Removes the topics of a chat in which nobody has written.
+    mutating func releaseUnusedTopics(of id: ConnectedChatID) {
+        guard level >= .sixth, let chat = connectedChat(id), chat.isForum else { return }
+        for number in customers(of: id) {
+            releaseCustomer(Chat(project: chat.project, user: number))
+        }
+    }
+
     /// Moves the customers' times out of the future, after log time was set back.
     mutating func resetCustomerTimes() {
-        let latest = now.time.adding(milliseconds: Self.provisionalMilliseconds)
         for customer in chats.addresses.keys.sorted() {
             var address = chats.addresses[customer]!
+            let latest = provisionalEnd(of: address, in: customer.project)
             address.lastIncomingAt = address.lastIncomingAt.map { min($0, now.time) }
             address.provisionalUntil = address.provisionalUntil.map { min($0, latest) }
             store(address, of: customer)

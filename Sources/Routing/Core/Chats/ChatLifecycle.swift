@@ -125,6 +125,7 @@ extension RoutingState {
             chat.addedBy = nil
         }
         store(chat)
+        if decision == .decline { releaseUnusedTopics(of: id) }
         return .done(id: id.rawValue)
     }
 
@@ -148,6 +149,7 @@ extension RoutingState {
 
     /// A deleted project keeps its history, so a chat with customers goes with the last of them.
     mutating func removeConnectedChats(of project: ProjectID) {
+        for id in connectedChatIDs(in: project) { releaseUnusedTopics(of: id) }
         for id in connectedChatIDs(in: project) where customerCount(of: id) == 0 {
             remove(connectedChat: id)
         }
@@ -196,8 +198,9 @@ extension RoutingState {
         return rooms[slot].sessions.contains(id) && !rooms[slot].completed.contains(id) ? id : nil
     }
 
-    /// Sends sessions to the consoles again, because their views include facts of their chat.
+    /// Shows sessions to consoles and pollers again, since their views have facts of their chat.
     mutating func announce(_ ids: [SessionID]) {
+        if level >= .sixth { draft.rewritten += ids }
         draft.applied.events += ids.map(Event.sessionChanged)
     }
 }

@@ -100,6 +100,16 @@ struct PackedPairs: Equatable, Sendable {
         return Array(keys.prefix(limit))
     }
 
+    /// At most `limit` pairs that follow a pair, in order.
+    func pairs(after start: Pair, limit: Int) -> [Pair] {
+        var found: [Pair] = []
+        for page in pages[(place(of: start.key) ?? 0)...] {
+            guard found.count < limit else { break }
+            found += page.pairs.drop { $0 <= start }
+        }
+        return Array(found.prefix(limit))
+    }
+
     /// At most `limit` keys in descending order, from the end or from before a key.
     func descending(before: Int64?, limit: Int) -> [Int64] {
         var keys: [Int64] = []

@@ -44,6 +44,7 @@ public struct FamilyCommand: Hashable, Sendable {
         LifecycleCommand.self,
         MentionCommand.self,
         NoteCommand.self,
+        NoticeCommand.self,
         ParkingCommand.self,
         PhoneCommand.self,
         PreferenceCommand.self,
@@ -54,6 +55,7 @@ public struct FamilyCommand: Hashable, Sendable {
         SendingCommand.self,
         SnoozeCommand.self,
         StaffCommand.self,
+        SuggestionCommand.self,
         TotalsCommand.self,
         UndeliveredCommand.self,
     ]

@@ -29,6 +29,8 @@ struct EvictionIndex: Equatable, Sendable {
         case starts(epoch: UInt64)
         /// Session and `EvictedSession.checksum`, for those evicted from feature level 5 on.
         case checksums
+        /// `Session.changedAt` and session, for those that changed from feature level 6 on.
+        case changes(ProjectID)
 
         /// The table and major key of the pages. The minor key is a page's first key.
         fileprivate var rows: (table: RowTable, major: Int64) {
@@ -40,6 +42,7 @@ struct EvictionIndex: Equatable, Sendable {
             case .latest(let project): (.evictedByCustomer, project.rawValue)
             case .starts(let epoch): (.evictedByClick, Int64(bitPattern: epoch))
             case .checksums: (.evictedChecksums, 0)
+            case .changes(let project): (.evictedByChange, project.rawValue)
             }
         }
     }
@@ -112,12 +115,13 @@ struct EvictionIndex: Equatable, Sendable {
             Self.entries(of: session, isLatest: true, checksum: checksum(of: session.id)), &changed)
     }
 
-    /// Removes a session from the lists of clicks without knowing its tokens. Reads those lists.
-    mutating func removeStarts(of id: SessionID, _ changed: inout ChangedPages) {
+    /// Removes a session whose row is lost from the lists of clicks and changes. Reads those lists.
+    mutating func removeLost(_ id: SessionID, of project: ProjectID, _ changed: inout ChangedPages)
+    {
         let epochs = lists.keys.compactMap { list -> UInt64? in
             if case .starts(let epoch) = list { epoch } else { nil }
         }
-        for list in epochs.sorted().map({ List.starts(epoch: $0) }) {
+        for list in epochs.sorted().map({ List.starts(epoch: $0) }) + [.changes(project)] {
             remove(self[list].keys(of: id.rawValue).map { (list, ($0, id.rawValue)) }, &changed)
         }
     }
@@ -152,6 +156,9 @@ struct EvictionIndex: Equatable, Sendable {
             entries.append((.starts(epoch: key.epoch), (Int64(bitPattern: key.sequence), id)))
         }
         if let checksum { entries.append((.checksums, (id, checksum))) }
+        if let time = session.changedAt {
+            entries.append((.changes(project), (time.milliseconds, id)))
+        }
         return entries
     }
 }

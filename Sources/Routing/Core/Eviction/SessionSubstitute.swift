@@ -53,11 +53,12 @@ extension RoutingState {
                 == true
         else { return .done(id: 0) }
         var pages = EvictionIndex.ChangedPages()
-        sessions.evicted.removeStarts(of: session.id, &pages)
+        sessions.evicted.removeLost(session.id, of: session.project, &pages)
         bringBack(session, &pages)
         pages.write(to: &draft.applied)
         draft.applied.write(.evictedTags, session.id.rawValue, as: nil)
         didRebuild(session)
+        if level >= .sixth { draft.rewritten.append(session.id) }
         return .done(id: 1)
     }
 }

@@ -193,6 +193,7 @@ extension RoutingState {
     mutating func returnToBot(_ session: inout Session, by agent: AgentID?, in slot: Int) {
         if session.state == .assigned { release(&session) } else { dequeue(&session, in: slot) }
         session.forgetHandover()
+        session.leaveAgents()
         session.leaveQueue()
         session.forgetNeglect(byHand: false)
         (session.wokeAt, session.editedAt) = (nil, nil)

@@ -33,12 +33,12 @@ extension RoutingState {
     }
 
     /// Whether too many messages wait for a session's customer, or for their whole group.
-    func isOutboxFull(for session: Session) -> Bool {
-        if outgoing.isFull(session.chat) { return true }
+    func isOutboxFull(for session: Session, percent: Int = 100) -> Bool {
+        if outgoing.isFull(session.chat, percent: percent) { return true }
         guard session.chatKind == .group, let group = address(of: session.chat)?.chat else {
             return false
         }
-        return outgoing.count(of: group) >= Outbox.groupLimit
+        return outgoing.count(of: group) >= Outbox.groupLimit * percent / 100
     }
 
     /// A new leader's office: what an older one was sending is in doubt. What it was changing or

@@ -68,8 +68,10 @@ struct Outbox: Equatable, Sendable {
         messages.allSatisfy { _, message in condition(message) }
     }
 
-    /// Whether a chat takes no more.
-    func isFull(_ chat: Chat) -> Bool { (lines[chat]?.ids.count ?? 0) >= Self.chatLimit }
+    /// Whether a chat has reached this share of its limit.
+    func isFull(_ chat: Chat, percent: Int = 100) -> Bool {
+        (lines[chat]?.ids.count ?? 0) >= Self.chatLimit * percent / 100
+    }
 
     /// Whether a message is its chat's next: nothing queued before it, no call under way.
     func isNext(_ id: OutboxID) -> Bool {

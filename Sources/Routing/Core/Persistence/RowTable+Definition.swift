@@ -228,6 +228,7 @@ extension RowTable {
         case .evictedByClick:
             .evictionPages(customerData: false) { .starts(epoch: UInt64(bitPattern: $0.major)) }
         case .evictedChecksums: .evictionPages(customerData: false) { _ in .checksums }
+        case .evictedByChange: .evictionPages(customerData: false) { .changes(ProjectID($0.major)) }
         case .parkedUpdate:
             .loaded(.major, journal: .omit, customerData: true) { state, row throws(WireError) in
                 state.parked[row.major] = try ParkedUpdate(alone: row.value)

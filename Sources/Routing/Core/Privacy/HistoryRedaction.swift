@@ -110,13 +110,14 @@ public struct HistoryRedaction: Sendable {
             (text, fileID, extras) = ("", "", MessageExtras())
             // A shared contact has no origin.
             if context.forwardedFrom != nil { context.forwardedFrom = Self.erasedOrigin }
-            context.forwardedAuthor = 0
+            (context.forwardedAuthor, context.fileKey) = (0, 0)
         }
         if context.repliedAuthor == person || isHiddenPerson(context.repliedOrigin) {
             context.forgetQuote()
         }
         text = names.masked(text)
         context.quote = names.masked(context.quote)
+        context.repliedText = names.masked(context.repliedText)
         context.repliedSummary = names.masked(context.repliedSummary)
         for place in extras.entities.indices {
             extras.entities[place].value = names.masked(extras.entities[place].value)
@@ -161,5 +162,6 @@ extension HistoryItem {
 extension MessageContext {
     fileprivate mutating func forgetQuote() {
         (quote, repliedSummary, repliedOrigin, repliedAuthor) = ("", "", nil, 0)
+        repliedText = ""
     }
 }

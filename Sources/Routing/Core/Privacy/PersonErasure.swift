@@ -128,6 +128,8 @@ extension RoutingState {
                 session.last?.forgetAuthor()
             }
         }
+        // It may repeat what the person wrote.
+        session.suggestion = nil
         didRedact(Set(items.map(\.ordinal)), in: session)
         writeErasure(place)
         store(session)

@@ -101,7 +101,7 @@ extension RoutingState {
 
     /// A customer's sessions are deleted oldest first. Otherwise a restart would take an older
     /// session for the customer's latest.
-    func earlierSession(_ session: Session) -> SessionID? {
+    public func earlierSession(_ session: Session) -> SessionID? {
         let legacy = session.isErased ? nil : legacyPredecessor(of: session.id)
         return (session.previous ?? legacy).flatMap { id in
             (sessions[id].map { $0.chat == session.chat } ?? isEvicted(id)) ? id : nil

@@ -18,6 +18,7 @@ extension RoutingState {
             if let verdict = update.verdict, verdict.action == .block {
                 return note(nil, verdict, message.user, in: slot)
             }
+            if let outcome = keepAside(message, of: update, in: slot) { return outcome }
             if let stop, let outcome = featureTakes(stop, message, of: update, in: slot) {
                 return outcome
             }
@@ -35,7 +36,8 @@ extension RoutingState {
             if let verdict = update.verdict, verdict.action == .block {
                 return note(nil, verdict, message.user, in: slot)
             }
-            return edit(message, of: update, in: slot)
+            return editOutsideSession(message, of: update, in: slot)
+                ?? edit(message, of: update, in: slot)
         case .callback(let user, let data):
             if let presser = update.presser { learn(presser, as: user, in: slot) }
             if level >= .fourth, let press = ButtonPress(data: data) {
@@ -343,7 +345,7 @@ extension RoutingState {
         edited.fileID = message.fileID
         edited.extras = message.extras
         if level >= .fourth, message.isCorrection {
-            let (outcome, isKept) = correct(message, edited, verdict, in: slot)
+            let (outcome, isKept) = correct(message, edited, of: update, in: slot)
             var arrival = Arrival(
                 message: message, verdict: verdict, update: update.updateID, skipsFloodLimit: false,
                 reading: update.reading)
@@ -376,8 +378,10 @@ extension RoutingState {
 
     /// A customer's edit of a text or file, which an agent must see.
     private mutating func correct(
-        _ message: InboundMessage, _ edited: HistoryItem.Edited, _ verdict: Verdict?, in slot: Int
+        _ message: InboundMessage, _ edited: HistoryItem.Edited, of update: InboundUpdate,
+        in slot: Int
     ) -> (Outcome, isKept: Bool) {
+        let verdict = update.verdict
         let chat = Chat(project: rooms[slot].project.id, user: message.user)
         guard let id = latest[chat], var session = sessions[id] else {
             return (.done(id: 0), false)
@@ -399,6 +403,9 @@ extension RoutingState {
             record(verdict: verdict, in: &session)
         }
         if !isBarred(chat.user, of: chat.project) {
+            if level >= .sixth, session.chatKind != .bot, !session.isOutdated(update.updateID) {
+                session.lastUpdate = update.updateID
+            }
             if !session.isOfBot { noteEdit(of: &session, in: slot) }
             if isKept, session.last?.from != .bot { showEdit(message, verdict, in: &session) }
             wakeForCustomer(&session)
@@ -408,7 +415,7 @@ extension RoutingState {
     }
 
     /// Something that joins the customer's latest session and never opens one.
-    private mutating func note(
+    mutating func note(
         _ what: HistoryItem.What?, _ verdict: Verdict?, _ user: TelegramID,
         _ extras: MessageExtras = MessageExtras(), in slot: Int
     ) -> Outcome {

@@ -38,7 +38,8 @@ extension RoutingState {
         for holder in holders { setBlock(isBarred, of: holder, in: slot) }
         for user in covered where self.isBarred(user, of: project) == isBarred {
             let chat = Chat(project: project, user: user)
-            if isBarred { didBar(chat) } else { releaseCustomer(chat) }
+            didSetBarred(isBarred, chat)
+            if !isBarred { releaseCustomer(chat) }
             guard var session = latest[chat].flatMap({ sessions[$0] }),
                 session.state != .completed || told.contains(user)
             else { continue }

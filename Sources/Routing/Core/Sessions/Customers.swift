@@ -22,10 +22,10 @@ extension RoutingState {
 
     /// The same for an edit or a reaction with these extras.
     mutating func isFloodingAside(
-        _ session: inout Session, _ extras: MessageExtras, in slot: Int
+        _ session: inout Session, _ extras: MessageExtras, album: Text = "", in slot: Int
     ) -> Bool {
         let asides = Self.counter(\.asides, of: extras)
-        return isTooMuch(&session, asides, "", extras.context?.writtenAt, in: slot)
+        return isTooMuch(&session, asides, album, extras.context?.writtenAt, in: slot)
     }
 
     /// In a group each author has a counter, so that one cannot silence the others.

@@ -100,6 +100,7 @@ extension RoutingState {
         let slot = roomSlots[session.project]!
         endWait(&session, by: agent, writtenAt: now.time)
         markAnswered(&session, in: slot)
+        session.notePersonsAnswer()
         didReply(in: &session, by: agent, slot)
         session.last = Session.Preview(
             of: text, kind: kind, at: now.time, from: .agent, level: level)
@@ -131,6 +132,7 @@ extension RoutingState {
         let slot = roomSlots[session.project]!
         release(&session)
         session.forgetNeglect(byHand: false)
+        session.awaitsColleague = level >= .sixth
         exclude(agent, from: &session)
         let decision = arrive(&session, cause: .giveBack, in: slot)
         record(.gaveBack(agent), decision, in: &session)
@@ -186,6 +188,7 @@ extension RoutingState {
         case .bot: takeFromBot(&session, by: agent, in: slot)
         case .completed: preconditionFailure("the session is completed")
         }
+        session.awaitsColleague = false
     }
 
     /// Opens a completed session again for the agent who asks, who must see it. More than they may

@@ -7,6 +7,10 @@ import Wire
 /// about a microsecond. So a node can't know more of a session than it would after a restart.
 struct SessionTable: Sendable {
     private var rows = ShardedDictionary<SessionID, [UInt8]>()
+    /// The sessions in memory that have a `changedAt`, in that order. Derived from the rows.
+    private(set) var byChange: [ProjectID: OrderedSet<QueuePlace>] = [:]
+    /// No session counts as changed before this time. See `RoutingState.lastChange`.
+    var changesBegin = LogTime(milliseconds: 0)
     /// The sessions that exist only on disk.
     var evicted = EvictionIndex()
     /// Rows of evicted sessions, in a copy of the state that is only read.
@@ -39,19 +43,34 @@ struct SessionTable: Sendable {
     func row(of id: SessionID) -> [UInt8]? { rows[id] }
 
     /// Keeps a session, in the place of the one with its id.
-    mutating func put(_ session: Session) {
-        let row = session.encoded()
+    /// Without a new time of change, it keeps its own.
+    mutating func put(_ session: Session, changedAt time: LogTime? = nil) {
+        let row = session.encoded(changedAt: time)
+        if let new = time ?? session.changedAt { list(session, changedAt: new) }
         let isTight = row.capacity - row.count <= Self.spareBytes
         rows[session.id] = isTight ? row : row.withUnsafeBytes { Array($0) }
     }
 
     /// Removes a session.
-    mutating func remove(_ id: SessionID) { rows.removeValue(forKey: id) }
+    mutating func remove(_ id: SessionID) {
+        if let session = self[id] { list(session, changedAt: nil) }
+        rows.removeValue(forKey: id)
+    }
+
+    private mutating func list(_ session: borrowing Session, changedAt new: LogTime?) {
+        let (id, old) = (session.id, session.changedAt)
+        func move(in places: inout OrderedSet<QueuePlace>) {
+            if let old, old != new { places.remove(QueuePlace(since: old, session: id)) }
+            if let new { places.insert(QueuePlace(since: new, session: id)) }
+        }
+        move(in: &byChange[session.project, default: OrderedSet()])
+    }
 
     /// Takes the session of a row, and gives it.
     mutating func load(_ id: SessionID, row: [UInt8]) throws(WireError) -> Session {
         let session = try Session(id: id, value: row)
         rows[id] = row
+        if let time = session.changedAt { list(session, changedAt: time) }
         return session
     }
 
@@ -70,7 +89,7 @@ struct SessionTable: Sendable {
 extension SessionTable: Equatable {
     /// Equal rows are equal sessions: only those that differ are read.
     static func == (a: SessionTable, b: SessionTable) -> Bool {
-        a.count == b.count && a.evicted == b.evicted
+        a.count == b.count && a.evicted == b.evicted && a.changesBegin == b.changesBegin
             && a.rows.allSatisfy { id, row in row == b.rows[id] || a[id] == b[id] }
     }
 }

@@ -11,10 +11,12 @@ extension RoutingState {
         let chat = Chat(project: rooms[slot].project.id, user: message.user)
         var session = latest[chat].flatMap { sessions[$0] } ?? holder(for: message, chat, in: slot)
         var item = StaffMessage(message, by: sender, isEdit: false)
-        // Telegram can deliver it after a message that the customer wrote later.
-        if sender.role.answers, !session.isOutdated(update) {
+        if AnswerRule.accepts(message, from: sender, update: update, in: session, at: level) {
             item.isAnswer = session.state != .completed
             answer(&session, with: item, in: slot)
+        } else if level >= .sixth, sender.role.answers, session.state == .completed {
+            // Retention counts from the preview.
+            show(item, at: now.time, in: &session)
         }
         if session.chatKind == .business { session.deletedMessages.noteMessage(item.messageID) }
         willRecord(item, in: session)
@@ -47,12 +49,14 @@ extension RoutingState {
         return .done(id: session.id.rawValue)
     }
 
-    private mutating func holder(for message: InboundMessage, _ chat: Chat, in slot: Int) -> Session
-    {
+    /// A new session that is completed from the start. The caller stores it.
+    mutating func holder(
+        for message: InboundMessage, _ chat: Chat, after previous: Session? = nil, in slot: Int
+    ) -> Session {
         var session = Session.opened(by: message, in: chat, at: now)
         // The language is the writer's, and must not become the customer's.
         session.language = ""
-        makeLatest(&session, after: nil)
+        makeLatest(&session, after: previous)
         rooms[slot].sessions.insert(session.id)
         (session.state, session.completedAt) = (.completed, now.time)
         listCompleted(session.id, lastOwner: nil, isBotOnly: false, in: slot)
@@ -65,6 +69,7 @@ extension RoutingState {
         if item.isAnswer, !session.isAnswered { judgeAnswer(&session, by: item.sender.agent) }
         if unopenedCount > 0, let owner = session.owner { forgetOpening(of: session.id, by: owner) }
         markAnswered(&session, in: slot)
+        session.notePersonsAnswer()
         // The customer has this answer, so a reply that fails later does not make them wait again.
         (session.answer, session.editedAt) = (nil, nil)
         show(item, at: now.time, in: &session)

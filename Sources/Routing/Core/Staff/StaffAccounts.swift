@@ -84,8 +84,37 @@ extension RoutingState {
             return StaffMember(agent: agent)
         }
         guard let listed = records.staff.colleagues[project]?[user], isActive(listed, in: project)
-        else { return nil }
+        else { return ownsApprovedAccount(user, in: project) ? StaffMember(agent: nil) : nil }
         return StaffMember(agent: listed.agent)
+    }
+
+    /// Whether a person owns one of a project's approved Business accounts.
+    public func ownsApprovedAccount(_ user: TelegramID, in project: ProjectID) -> Bool {
+        user.rawValue > 0
+            && connectedChat(telegramID: user.rawValue, in: project)?.status == .approved
+    }
+
+    /// Whether a project knows a member of its team by another username.
+    public func isNewUsername(_ username: Text, of user: TelegramID, in project: ProjectID) -> Bool
+    {
+        guard level >= .sixth, staffMember(user, in: project) != nil else { return false }
+        let known: [Text?] = [
+            records.staff.owners[user].flatMap { telegramAccount(of: $0) }?.account.username,
+            colleague(user, of: project)?.account.username,
+            connectedChat(telegramID: user.rawValue, in: project)?.username,
+        ]
+        return known.contains { $0 != nil && $0 != username }
+    }
+
+    /// Whether any of these lower-case usernames is that of somebody whom `staffMember` accepts.
+    public func hasStaffMember(among usernames: Set<Text>, in project: ProjectID) -> Bool {
+        let accounts =
+            linkedAccounts(in: project)
+            + colleagues(of: project).filter { isActive($0, in: project) }
+        return accounts.contains { usernames.contains($0.account.username.lowercased) }
+            || connectedChatIDs(.business, .approved, in: project).contains {
+                usernames.contains(chats.all[$0]!.username.lowercased)
+            }
     }
 
     /// False if the account's agent has left the project.

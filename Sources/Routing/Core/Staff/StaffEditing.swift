@@ -102,6 +102,26 @@ extension RoutingState {
         draft.applied.write(.accountLink, agent.rawValue, as: link?.encodedAlone())
     }
 
+    /// Renames each account by which a project knows a member of its team.
+    mutating func setUsername(_ username: Text, ofStaff user: TelegramID, in project: ProjectID) {
+        let renamed = { (old: StaffAccount) in
+            StaffAccount(
+                account: TelegramAccount(user, name: old.account.name, username: username),
+                agent: old.agent, since: old.since)
+        }
+        if let agent = records.staff.owners[user], var link = records.staff.links[agent] {
+            link.linked = link.linked.map(renamed)
+            setAccountLink(link, agent)
+        }
+        if let listed = colleague(user, of: project) {
+            setColleague(renamed(listed), as: Chat(project: project, user: user))
+        }
+        if var account = connectedChat(telegramID: user.rawValue, in: project) {
+            account.username = username.asChatText
+            store(account)
+        }
+    }
+
     /// Adds, replaces or deletes a listed colleague and their row.
     mutating func setColleague(_ colleague: StaffAccount?, as chat: Chat) {
         records.staff.set(colleague, as: chat)

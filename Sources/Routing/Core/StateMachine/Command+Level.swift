@@ -32,6 +32,7 @@ extension RoutingState {
     private mutating func migrate() {
         if level == .fourth { beginTotals() }
         if level == .fifth { for project in projects { didChangeFeatureUse(in: project.id) } }
+        if level == .sixth { restartChangeTimes() }
         guard level == .second else { return }
         beginOnlineTime()
         beginTimers()

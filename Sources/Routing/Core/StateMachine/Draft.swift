@@ -5,6 +5,8 @@ struct Draft: Sendable {
     /// Rows of the entry; history comes as it happens, everything else once, at the end.
     var applied = Applied()
     var sessions: [SessionID] = []
+    /// Sessions with a history item that was written again; one can occur twice.
+    var rewritten: [SessionID] = []
     var desks: [Int] = []
     var loads: [Int] = []
     var rooms: [Int] = []
@@ -73,6 +75,8 @@ enum Scalar: Int64, CaseIterable, Sendable {
     case leavingMore = 5
     /// `Restorations.outdatedBefore`; no row means 0.
     case outdatedBefore = 6
+    /// `SessionTable.changesBegin`; no row means 0.
+    case changesBegin = 7
     /// `isTwoFactorRequired`; no row means false.
     case twoFactorRequired = 125
 }
@@ -85,6 +89,7 @@ extension Leaving {
 extension RoutingState {
     /// Writes one row for everything touched, and tells the consoles.
     mutating func writeRows() {
+        if !draft.rewritten.isEmpty { writeRewrittenSessions() }
         for id in draft.sessions {
             draft.applied.write(.session, id.rawValue, as: sessions.row(of: id))
             draft.applied.events.append(.sessionChanged(id))
@@ -194,6 +199,7 @@ extension RoutingState {
         case .epoch: writer.varint(epoch)
         case .level: writer.put(level)
         case .outdatedBefore: writer.put(restorations.outdatedBefore)
+        case .changesBegin: writer.put(sessions.changesBegin)
         case .twoFactorRequired:
             guard isTwoFactorRequired else { return nil }
             writer.bool(true)

@@ -16,8 +16,13 @@ extension RoutingState {
         var owned = 0
         var completed = 0
         var ofBots = 0
+        var dated: [QueuePlace] = []
+        defer { checkChangeOrder(of: dated) }
         for id in sessions.sortedKeys {
             let session = sessions[id]!
+            if let time = session.changedAt { dated.append(QueuePlace(since: time, session: id)) }
+            precondition(
+                !session.hasEnded || (session.suggestion == nil && !session.awaitsColleague))
             let slot = roomSlots[session.project]!
             check(session, in: slot)
             checkSnooze(of: session)

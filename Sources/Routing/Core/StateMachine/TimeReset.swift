@@ -5,6 +5,7 @@ extension RoutingState {
     /// Applies `Command.resetTime`; the entry's time is the new log time.
     mutating func resetTime() -> Outcome {
         resetSessions()
+        restartChangeTimes()
         resetConnections()
         resetFileTimes()
         announceTimeReset(.early)

@@ -69,9 +69,8 @@ extension RoutingState {
 extension Session {
     /// Since when an answered session rests, with its id; nil: it does not.
     var restingPlace: QueuePlace? {
-        guard state != .completed, state != .bot, isAnswered, !isSnoozed, let last else {
-            return nil
-        }
+        guard state != .completed, state != .bot, isAnswered, !isSnoozed, !awaitsColleague, let last
+        else { return nil }
         let since = max(last.at, assignedAt ?? last.at, restsFrom ?? last.at)
         return QueuePlace(since: since, session: id)
     }

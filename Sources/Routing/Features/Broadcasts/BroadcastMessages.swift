@@ -151,6 +151,7 @@ extension RoutingState {
             }
             guard let unreachable else { return }
             if isEvicted(message.session) {
+                if unreachable == .blockedBot { didFindBlock(byEvicted: message.address) }
                 setEvictedResult(.unreachable, of: message.session, to: Int64(unreachable.rawValue))
             }
             // The mark would change an open session's routing or a due rating, which a replay

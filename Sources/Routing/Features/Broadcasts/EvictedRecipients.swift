@@ -86,6 +86,7 @@ extension RoutingState {
         }
         if let reason = evictedResults[.unreachable, id] {
             session.unreachable = Unreachable(rawValue: UInt8(clamping: reason))
+            if level >= .sixth { draft.rewritten.append(id) }
             setEvictedResult(.unreachable, of: id, to: nil)
         }
     }

@@ -134,6 +134,7 @@ extension RoutingState {
         let isCounted = broadcast(id).map { $0.project == chat.project && $0.startedAt != nil }
         let source = isCounted == true ? id : BroadcastID(0)
         setUnsubscribed(chat, to: source.rawValue)
+        didSetSubscribed(false, chat, by: .customer)
         changeProgress(of: source) { $0.report.unsubscribed += 1 }
         withdrawBroadcasts(to: chat)
         return true
@@ -142,6 +143,7 @@ extension RoutingState {
     /// Returns whether the customer was unsubscribed.
     private mutating func resubscribe(_ chat: Chat) -> Bool {
         guard unsubscriber(of: chat) != nil else { return false }
+        didSetSubscribed(true, chat, by: .customer)
         if let source = forgetUnsubscribed(chat) {
             changeProgress(of: source) { $0.report.unsubscribed -= 1 }
         }

@@ -75,6 +75,7 @@ extension RoutingState {
     @discardableResult mutating func unsubscribe(_ chat: Chat, onBehalf by: Unsubscriber) -> Bool {
         guard canUnsubscribe(chat, onBehalf: by) else { return false }
         setUnsubscribed(chat, to: by.stored)
+        didSetSubscribed(false, chat, by: by)
         withdrawBroadcasts(to: chat)
         return true
     }
@@ -84,6 +85,7 @@ extension RoutingState {
     {
         guard let by = unsubscriber(of: chat), kinds.contains(by) else { return false }
         setUnsubscribed(chat, to: nil)
+        didSetSubscribed(true, chat, by: .staff)
         return true
     }
 

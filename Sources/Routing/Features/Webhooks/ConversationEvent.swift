@@ -47,11 +47,13 @@ public struct ConversationEvent: Hashable, Sendable {
     public var rating: RatingItem?
     /// The outcome of an outcome event, without its transaction ID.
     public var outcome: CustomerOutcome?
+    /// The outbox ID of the notice that the message is a part of (level 6).
+    public var notice: OutboxID?
 
     private static let extras = ExtraFields<ConversationEvent>([
         .init(1, \.isWithBot, default: false), .init(2, \.agent), .init(3, \.link),
         .init(4, \.queueCause), .init(5, \.message), .init(6, \.isUncertain, default: false),
-        .init(7, \.handoverCause), .init(17, \.rating), .init(18, \.outcome),
+        .init(7, \.handoverCause), .init(17, \.rating), .init(18, \.outcome), .init(19, \.notice),
     ])
 }
 
@@ -142,7 +144,11 @@ extension RoutingState {
         else { return }
         tellHooks(kind, in: session) { event, content in
             let isAutomatic = message.agent == .automatic
-            event.agent = isAutomatic ? nil : message.agent
+            event.agent = isAutomatic ? message.noticeSender : message.agent
+            if message.noticeSender != nil {
+                let part = message.id.rawValue % OutboxMessage.partsPerReply
+                event.notice = OutboxID(message.id.rawValue - part)
+            }
             event.message = ConversationEvent.Message(
                 ordinal: message.ordinal, from: isAutomatic ? .system : .agent,
                 kind: message.file?.kind.word ?? "text")
@@ -199,7 +205,7 @@ extension RoutingState {
         tell(features.hooks.ofProject[session.project]!, .conversation(event), content)
     }
 
-    private func hasSubscriber(to kind: HookDelivery.Kind, in project: ProjectID) -> Bool {
+    func hasSubscriber(to kind: HookDelivery.Kind, in project: ProjectID) -> Bool {
         guard !features.hooks.ofProject.isEmpty, let ids = features.hooks.ofProject[project] else {
             return false
         }

@@ -110,6 +110,9 @@ extension HookDelivery {
         case .conversation(let event):
             writer.u8(5)
             writer.put(event)
+        case .customer(let event):
+            writer.u8(6)
+            writer.put(event)
         }
         return writer.bytes
     }
@@ -132,6 +135,7 @@ extension HookDelivery {
         case 4:
             what = .overdue(try reader.take(), owner: try reader.take(), version: try reader.take())
         case 5: what = .conversation(try reader.take())
+        case 6: what = .customer(try reader.take())
         default: throw reader.unknown(tag, at: start)
         }
         self.init(sequence: sequence, at: at, what: what)

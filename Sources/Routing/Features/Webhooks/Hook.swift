@@ -14,6 +14,12 @@ public struct HookEvents: OptionSet, Hashable, Sendable {
     public static let clicked = HookEvents(rawValue: 4)
     /// A session missed the reply target (level 4).
     public static let overdue = HookEvents(rawValue: 8)
+    /// The types of `CustomerEvent` (level 6).
+    public static let ofCustomers = HookEvents(
+        [
+            .customerErased, .customerUnsubscribed, .customerSubscribed, .customerBlocked,
+            .customerUnblocked,
+        ].map(HookEvents.init(of:)))
     /// All of them.
     public static let all = HookEvents(HookDelivery.Kind.allCases.map(HookEvents.init(of:)))
 
@@ -25,7 +31,10 @@ public struct HookEvents: OptionSet, Hashable, Sendable {
     }
 
     /// The lowest feature level that has these events.
-    var level: FeatureLevel { isSubset(of: [.assigned, .completed, .clicked]) ? .second : .fourth }
+    var level: FeatureLevel {
+        guard isDisjoint(with: .ofCustomers) else { return .sixth }
+        return isSubset(of: [.assigned, .completed, .clicked]) ? .second : .fourth
+    }
 }
 
 /// What managers set of a hook.
@@ -49,7 +58,7 @@ public struct HookSettings: Hashable, Sendable {
     }
 
     /// The lowest feature level that has these settings.
-    var level: FeatureLevel { includesContent ? .fourth : events.level }
+    var level: FeatureLevel { max(includesContent ? .fourth : .second, events.level) }
 
     /// Whether a new event of this type is queued.
     func subscribes(to kind: HookDelivery.Kind) -> Bool {
@@ -110,7 +119,8 @@ public struct Hook: Hashable, Sendable {
     /// Retries after 5 and 30 seconds, 2 and 10 minutes, and then hourly, for 24 hours.
     public static let retryPolicy = RetryPolicy(
         pausesMilliseconds: [5_000, 30_000, 120_000, 600_000, 3_600_000],
-        expiryMilliseconds: 24 * 3_600_000)
+        expiryMilliseconds: expiryMilliseconds)
+    static let expiryMilliseconds: Int64 = 24 * 3_600_000
 }
 
 /// An event on its way to a hook. It never changes: what grows with each try is the hook's.
@@ -129,13 +139,15 @@ public struct HookDelivery: Hashable, Sendable {
         case ping
         /// Any other event of a session (level 4).
         indirect case conversation(ConversationEvent)
+        /// An event of a customer (level 6).
+        case customer(CustomerEvent)
 
         /// The session that the event is about.
         var session: SessionID? {
             switch self {
             case .assigned(let id, _, _), .completed(let id, _, _), .overdue(let id, _, _): id
             case .conversation(let event): event.session
-            case .clicked, .ping: nil
+            case .clicked, .ping, .customer: nil
             }
         }
 
@@ -148,6 +160,7 @@ public struct HookDelivery: Hashable, Sendable {
             case .overdue: .overdue
             case .ping: .ping
             case .conversation(let event): event.kind
+            case .customer(let event): event.kind
             }
         }
     }
@@ -173,6 +186,11 @@ public struct HookDelivery: Hashable, Sendable {
         case ratedPoor = 17
         case outcomeRecorded = 18
         case outcomeCorrected = 19
+        case customerErased = 20
+        case customerUnsubscribed = 21
+        case customerSubscribed = 22
+        case customerBlocked = 23
+        case customerUnblocked = 24
     }
     /// Names it for good within its hook: the log index, and which of the entry's deliveries.
     public let sequence: Int64

@@ -60,6 +60,7 @@ extension RoutingState {
         let delivery = HookDelivery(sequence: sequence, at: now.time, what: what)
         features.hooks.queues[id, default: HookQueue()].append(delivery)
         draft.applied.write(.hookDelivery, id.rawValue, sequence, as: delivery.encoded())
+        if case .customer = what { scheduleCustomerEvents(of: id) }
         if let content {
             features.hooks.queues[id]!.contents.insert(content, for: sequence)
             draft.applied.write(.hookContent, id.rawValue, sequence, as: content.encodedAlone())
@@ -76,7 +77,9 @@ extension RoutingState {
 
     /// Takes a delivery out of its queue; false: it does not wait any more.
     mutating func take(_ sequence: Int64, from id: HookID) -> Bool {
+        let expiresNext = features.hooks.queues[id]?.oldestCustomerEvent?.sequence == sequence
         guard features.hooks.queues[id]?.remove(sequence) == true else { return false }
+        if expiresNext { scheduleCustomerEvents(of: id) }
         removeContent(of: sequence, from: id)
         if features.hooks.queues[id]!.count == 0 { features.hooks.queues[id] = nil }
         draft.applied.write(.hookDelivery, id.rawValue, sequence, as: nil)

@@ -8,10 +8,13 @@ struct HookQueue: Equatable, Sendable {
     /// A full queue drops the events of a lower priority first.
     fileprivate enum Priority: Int, CaseIterable {
         case clicks
+        /// Blocks and subscriptions, of which one import or action can change thousands.
+        case customers
         /// Events that customers can cause in any number, and all events with `HookContent`.
         case activity
         /// Changes of who has a session.
         case routing
+        case erasures
     }
 
     private var lanes = Priority.allCases.map { _ in Lane() }
@@ -21,6 +24,15 @@ struct HookQueue: Equatable, Sendable {
     var count: Int { lanes.reduce(0) { $0 + $1.waiting.count } }
     /// All that wait.
     var waiting: [HookDelivery] { page(after: .min, limit: .max) }
+
+    /// The events of blocks and subscriptions.
+    var customerChanges: ArraySlice<HookDelivery> { lanes[Priority.customers.rawValue].waiting }
+    /// The oldest of those and of the erasures.
+    var oldestCustomerEvent: HookDelivery? {
+        let erasure = lanes[Priority.erasures.rawValue].waiting.first
+        guard let change = customerChanges.first else { return erasure }
+        return erasure?.sequence ?? .max < change.sequence ? erasure : change
+    }
 
     /// The oldest after this number.
     func next(after sequence: Int64) -> HookDelivery? { page(after: sequence, limit: 1).first }
@@ -79,6 +91,9 @@ extension HookDelivery.Kind {
             .customerUpdated, .botCompleted:
             .activity
         case .rated: .activity
+        case .customerUnsubscribed, .customerSubscribed, .customerBlocked, .customerUnblocked:
+            .customers
+        case .customerErased: .erasures
         case .ratedPoor: .routing
         case .outcomeRecorded, .outcomeCorrected: .routing
         case .assigned, .completed, .overdue, .unassigned, .handover, .returnedToBot: .routing

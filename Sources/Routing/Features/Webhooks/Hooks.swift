@@ -78,6 +78,7 @@ extension RoutingState {
             }
         }
         if features.hooks.histories.removeValue(forKey: id) != nil { writeHistory(ofHook: id) }
+        scheduleCustomerEvents(of: id)
         features.hooks.all[id] = nil
         features.hooks.ofProject[hook.project]!.removeAll { $0 == id }
         if features.hooks.ofProject[hook.project]!.isEmpty {
@@ -132,6 +133,7 @@ extension RoutingState {
 
     /// Ends the backoffs that `resetTime` left in the future.
     mutating func resetHookTimes() {
+        resetCustomerEventTimes()
         for id in features.hooks.all.keys.sorted()
         where features.hooks.all[id]!.notBefore ?? now.time > now.time {
             features.hooks.all[id]!.retry.notBefore = nil

@@ -25,10 +25,11 @@ struct WebhookFeature: Feature {
             state, row throws(WireError) in
             state.features.hooks.add(try Hook(id: HookID(row.major), value: row.value))
         },
-        .hookDelivery: .loaded(.majorAndMinor, journal: .omit, customerData: false) {
+        .hookDelivery: .loaded(.majorAndMinor, journal: .omit, customerData: true) {
             state, row throws(WireError) in
             try state.features.hooks.loadDelivery(
                 of: HookID(row.major), minor: row.minor, value: row.value)
+            state.scheduleCustomerEvents(of: HookID(row.major))
         },
         .hookContent: .loaded(.majorAndMinor, journal: .omit, customerData: true) {
             state, row throws(WireError) in
@@ -40,6 +41,7 @@ struct WebhookFeature: Feature {
     static func hasData(of chat: Chat, in state: RoutingState) -> Bool { false }
     static func erase(_ chat: Chat, latest: Session?, in state: inout RoutingState) {
         state.removeHookContent(writtenBy: chat)
+        state.tellHooks(erased: chat)
     }
     static func erase(_ session: inout Session, in state: inout RoutingState) {
         state.removeHookContent(of: session)

@@ -1,4 +1,5 @@
 import APIModels
+import Base
 import Bots
 import HTTP
 import NodeRuntime
@@ -65,8 +66,11 @@ struct StoredFileHandlers: Handlers {
             if let known = call.exchange.room as? UploadShare { known } else {
                 try roomToStore(size, call)
             }
+        // Generated clients give every upload the same type.
+        let isUntyped = call.mediaType == Text(FileType.unknown)
+        let type = isUntyped ? Text(FileType.of(call.exchange.request.body)) : call.mediaType
         let command = FileCommand.create(
-            in: project, by: call.caller.agent, name: try call.fileName, mimeType: call.mediaType,
+            in: project, by: call.caller.agent, name: try call.fileName, mimeType: type,
             size: Int64(size))
         call.submit(.files(command)) { id in
             storeNextChunk(of: StoredFileID(id), in: project, share, call)

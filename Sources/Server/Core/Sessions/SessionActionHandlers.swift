@@ -65,11 +65,17 @@ struct SessionActionHandlers: Handlers {
     private func command(
         ifSeen field: String?, _ make: (Int64) -> SeenCommand
     ) throws(Problem) -> Command {
-        guard let field else { return make(0).action }
+        guard let index = try Self.index(seen: field) else { return make(0).action }
+        return node.level >= .fifth ? .ifSeen(make(index)) : make(index).action
+    }
+
+    /// The value of the field `seen`.
+    static func index(seen field: String?) throws(Problem) -> Int64? {
+        guard let field else { return nil }
         guard let index = Int64(field), index >= 0 else {
             throw .invalidField("seen", .format, "must be a log index.")
         }
-        return node.level >= .fifth ? .ifSeen(make(index)) : make(index).action
+        return index
     }
 
     private func snooze(_ call: APICall) throws(Problem) {

@@ -20,6 +20,9 @@ struct SessionListHandlers: Handlers {
             }
             projects = [ProjectID(number)]
         }
+        if let filter = try SessionFilter(call) {
+            return try listFiltered(by: filter, in: projects, limit, call)
+        }
         if call.parameter("state") != nil { return try listBotSessions(projects, limit, call) }
         let list = call.parameter("list") ?? "mine"
         if ["mine", "snoozed", "waiting"].contains(list) {
@@ -149,7 +152,7 @@ struct SessionListHandlers: Handlers {
         }
     }
 
-    private func respondPage(_ ids: [SessionID], next: String?, _ call: APICall) {
+    func respondPage(_ ids: [SessionID], next: String?, _ call: APICall) {
         call.borrow(listed: ids) {
             // A session may have changed hands since it was listed.
             let sessions = ids.filter { state.canSee(call.caller.agent, $0) }.compactMap(

@@ -5,6 +5,9 @@ import Wire
 /// Converts an update of an approved account or group into the content of a command, and decides
 /// whether a client or the team wrote it.
 struct ChatConversion {
+    /// How long Telegram lets a member edit a message. A later edit stands for a reaction.
+    private static let editableSeconds: Int64 = 48 * 3_600
+
     let chat: ConnectedChat
     let state: RoutingState
     let now: LogTime
@@ -34,13 +37,22 @@ struct ChatConversion {
                 messageID: written.messageID, kind: written.knownKind, text: written.text,
                 fileID: written.fileID)
             inbound.extras = MessageExtras(written, keptText: written.text)
-            var context = MessageContext(written, now: now) ?? MessageContext()
+            var context = MessageContext(written, now: now, level: state.level) ?? MessageContext()
             if chat.kind == .group || staff != nil {
                 context.author = message.sender.map {
                     author($0, in: message.chat, message.signature)
                 }
             }
+            context.addressing = addressing(of: message, by: staff)
+            if context.addressing == .toTeam, isEdit,
+                written.date < now.milliseconds / 1000 - Self.editableSeconds
+            {
+                context.addressing = .aside
+            }
             context.repliedAuthor = message.repliedSender
+            if state.isBarred(TelegramID(message.repliedSender), of: chat.project) {
+                context.repliedText = ""
+            }
             context.forwardedAuthor =
                 message.forwardedSender != 0
                 ? message.forwardedSender : written.contact?.userID ?? 0
@@ -91,14 +103,45 @@ struct ChatConversion {
 
     /// Nil for a client. A client's scheduled message is `isFromOffline` too, and still a request.
     private func staff(of message: ChatMessage) -> Staff? {
-        if chat.kind == .group {
-            if message.isAutomaticForward { return Staff(.channel) }
-            return message.sender.flatMap { staff($0, in: message.chat) }
+        if message.isAutomaticForward, chat.kind == .group { return Staff(.channel) }
+        let writer = message.sender.flatMap {
+            chat.kind == .group ? staff($0, in: message.chat) : staff($0, writing: message)
         }
-        guard isFromOwner(message) else { return nil }
-        if message.isFromOffline { return Staff(.automatic) }
-        let owner = state.staffMember(TelegramID(chat.telegramID), in: chat.project)
-        return Staff(.owner, agent: owner?.agent)
+        return message.isFromOffline && writer?.role.answers == true ? Staff(.automatic) : writer
+    }
+
+    /// The same for the sender of a message in a Business chat.
+    private func staff(_ sender: ChatParty, writing message: ChatMessage) -> Staff? {
+        if sender.isBot { return Staff(.bot) }
+        let person = TelegramID(isFromOwner(message) ? chat.telegramID : sender.id)
+        guard isFromOwner(message) || state.level >= .sixth,
+            state.ownsApprovedAccount(person, in: chat.project)
+        else { return nil }
+        let agent = state.staffMember(person, in: chat.project)?.agent
+        return Staff(isFromOwner(message) ? .owner : .colleague, agent: agent)
+    }
+
+    private func addressing(of message: ChatMessage, by staff: Staff?) -> MessageContext.Addressing
+    {
+        guard state.level >= .sixth else { return .unchecked }
+        // Another account's owner must not answer a session in which they are the customer.
+        guard chat.kind == .group else { return staff?.role == .colleague ? .aside : .unchecked }
+        guard staff == nil else { return message.isCommand ? .aside : .unchecked }
+        guard chat.options.mentionsOnly else { return .unchecked }
+        return isForTeam(message) ? .toTeam : .aside
+    }
+
+    /// Whether a message in a group mentions the bot or a colleague, or replies to one.
+    private func isForTeam(_ message: ChatMessage) -> Bool {
+        guard let bot = state.project(chat.project)?.settings else { return true }
+        let isTeam = { (party: ChatParty) in
+            party.id == bot.botID || party.username.lowercased == bot.botUsername.lowercased
+                || staff(party, in: message.chat)?.role.answers == true
+        }
+        let names = Set(message.mentionedUsernames.map(\.lowercased))
+        return message.addressees.contains(where: isTeam)
+            || names.contains(bot.botUsername.lowercased)
+            || (!names.isEmpty && state.hasStaffMember(among: names, in: chat.project))
     }
 
     private func staff(_ member: ChatParty, in group: ChatParty) -> Staff? {

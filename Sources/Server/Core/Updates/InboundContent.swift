@@ -67,7 +67,9 @@ extension UpdateHandler {
             person.isOwn = true
             inbound.extras.enclosure = .contact(person)
         }
-        if let context = MessageContext(message, now: node.logTime) { add(context, to: &inbound) }
+        if let context = MessageContext(message, now: node.logTime, level: node.level) {
+            add(context, to: &inbound)
+        }
         if message.isFromBot { keepCustomer(of: &inbound, in: project) }
         return inbound
     }

@@ -9,12 +9,13 @@ extension MessageContext {
     private static let lateSeconds: ClosedRange<Int64> = 5...604_800
 
     /// The context of a message that arrives at `now`; nil if there is nothing to keep.
-    init?(_ message: borrowing Message, now: LogTime) {
+    init?(_ message: borrowing Message, now: LogTime, level: @autoclosure () -> FeatureLevel) {
         let writtenAt = Self.lateTime(message.editDate ?? message.date, now: now)
-        guard writtenAt != nil || message.topic != 0 || message.references != nil else {
-            return nil
-        }
+        let hasDetails = (message.fileKey != 0 || !message.repliedText.isEmpty) && level() >= .sixth
+        guard writtenAt != nil || message.topic != 0 || message.references != nil || hasDetails
+        else { return nil }
         self.init()
+        if hasDetails { (fileKey, repliedText) = (message.fileKey, message.repliedText) }
         self.writtenAt = writtenAt
         topic = message.topic
         guard let references = message.references else { return }

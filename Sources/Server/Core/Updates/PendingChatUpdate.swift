@@ -26,7 +26,7 @@ struct PendingChatUpdate {
     var foundConnection: BusinessConnectionInfo?
     private var hasMigrated = false
     private var hasObserved = false
-    private var hasNoted = false
+    private var noted: [CustomerFact] = []
 
     init(_ content: ChatUpdate, id: Int64, of project: ProjectID) {
         (self.content, self.id, self.project) = (content, id, project)
@@ -37,7 +37,7 @@ struct PendingChatUpdate {
         switch command {
         case .migrate: hasMigrated = true
         case .observe: hasObserved = true
-        case .note: hasNoted = true
+        case .note(_, let fact, _): noted.append(fact)
         case .register, .decide: break
         }
     }
@@ -62,7 +62,7 @@ struct PendingChatUpdate {
         guard let user = state.customer(at: chat.id, person: place.person, topic: place.topic)
         else {
             guard case .message(let message, isEdit: false) = content,
-                conversion.isRecorded(message)
+                conversion.isRecorded(message) || !message.announcedTopicName.isEmpty
             else { return .ignore(isServed: true) }
             return .submit(
                 .register(
@@ -70,11 +70,13 @@ struct PendingChatUpdate {
                     topicName: message.firstTopicName))
         }
         let customer = Routing.Chat(project: project, user: user)
-        let topicName = state.address(of: customer)?.topicName ?? ""
-        if !hasNoted, let fact = fact(knowing: topicName) {
+        let address = state.address(of: customer)
+        let topicName = address?.topicName ?? ""
+        let news = (address.map(facts(about:)) ?? []) + factsAboutSender(in: chat, state)
+        if let fact = news.first(where: { !noted.contains($0) }) {
             return .submit(.note(customer, fact, updateID: id))
         }
-        if !hasNoted, case .deletion(_, _, let ids) = content {
+        if noted.isEmpty, case .deletion(_, _, let ids) = content {
             // A node that lags may not have the answer yet.
             guard isStateCurrent else { return .catchUp }
             if state.deletesAnswer(ids, to: customer) {
@@ -162,16 +164,33 @@ struct PendingChatUpdate {
         }
     }
 
+    /// A mention has only a username, so a group that depends on mentions keeps them current.
+    private func factsAboutSender(in chat: ConnectedChat, _ state: RoutingState) -> [CustomerFact] {
+        guard chat.options.mentionsOnly, case .message(let message, _) = content,
+            let sender = message.sender,
+            state.isNewUsername(sender.username, of: TelegramID(sender.id), in: project)
+        else { return [] }
+        return [.staffUsername(TelegramID(sender.id), sender.username)]
+    }
+
     /// What the update says about its topic.
-    private func fact(knowing topicName: Text) -> CustomerFact? {
-        guard case .message(let message, _) = content, message.connection == nil else { return nil }
-        switch message.content {
-        case .topicNamed(let name): return message.topic == 0 ? nil : .topicName(name)
-        case .topicClosed(let isClosed): return .topic(isClosed ? .closed : .open)
-        case .written where message.topic != 0 && topicName.isEmpty:
-            return message.firstTopicName.isEmpty ? nil : .topicName(message.firstTopicName)
-        case .written, .migration, .memberLeft, .service: return nil
+    private func facts(about address: ChatAddress) -> [CustomerFact] {
+        guard case .message(let message, _) = content, message.connection == nil else { return [] }
+        if case .topicClosed(let isClosed) = message.content {
+            return [.topic(isClosed ? .closed : .open)]
         }
+        guard message.topic != 0 else { return [] }
+        var name = message.announcedTopicName
+        if name.isEmpty, address.topicName.isEmpty { name = message.firstTopicName }
+        return (name.isEmpty ? [] : [.topicName(name)])
+            + (address.topicState == .deleted ? [.topic(.open)] : [])
+    }
+}
+
+extension ChatMessage {
+    /// The name that the message gives to a topic other than General; may be empty.
+    fileprivate var announcedTopicName: Text {
+        if case .topicNamed(let name) = content, topic != 0 { name } else { "" }
     }
 }
 

@@ -30,6 +30,7 @@ final class UpdateHandler {
     private let log: Log
     private let callbackAnswers: CallbackAnswers
     private let chatIntake: ChatIntake
+    private let editCheck: EditCheck
     private let accountLinking: AccountLinking
     /// Unsealed webhook secrets, by project.
     private var webhookSecrets: [ProjectID: Text] = [:]
@@ -46,6 +47,7 @@ final class UpdateHandler {
         (self.node, self.clicks, self.moderation) = (node, clicks, moderation)
         (loop, log, callbackAnswers) = (services.loop, services.log, services.callbackAnswers)
         chatIntake = ChatIntake(node: node, lookups: services.connections)
+        editCheck = EditCheck(node: node, services: services)
         accountLinking = AccountLinking(node: node, services: services)
     }
 
@@ -123,9 +125,7 @@ final class UpdateHandler {
         {
             inbound.content = .unsupported(kind: raw.kind)
         }
-        if moderation.mayModerate(project), let text = inbound.content.text {
-            inbound.verdict = moderation.verdict(on: text, .inbound, in: project)
-        }
+        if moderation.mayModerate(project) { moderation.moderate(&inbound) }
         if case .message(let message) = inbound.content, message.extras.replyTo != 0 {
             inbound.repliedButton = broadcastButton(repliedToBy: update)
         }
@@ -210,9 +210,7 @@ final class UpdateHandler {
             {
                 return park(body, id: update.id, of: chat, from: source)
             }
-            if moderation.mayModerate(project), let text = inbound.content.text {
-                inbound.verdict = moderation.verdict(on: text, .inbound, in: project)
-            }
+            if moderation.mayModerate(project) { moderation.moderate(&inbound) }
             let hasProgram = hasProgram(project)
             submit(
                 inbound, forProgram: hasProgram ? (body, nil) : nil,
@@ -292,11 +290,36 @@ final class UpdateHandler {
         }
     }
 
-    /// Submits an update without the content that would be discarded, which no erasure could find.
-    /// With `mayBeDiscarded`, even a message or an update for a program is examined for that.
+    /// Submits an update in its chat's order. An edit that changes nothing reaches no session.
     private func submit(
         _ update: InboundUpdate, forProgram raw: (body: [UInt8], presser: Presser?)?,
         mayBeDiscarded: Bool = false, completion: @escaping (Answer) -> Void
+    ) {
+        guard editCheck.concerns(update) else {
+            return submitNow(update, forProgram: raw, mayBeDiscarded, completion: completion)
+        }
+        editCheck.examine(update) { [self] finding in
+            switch finding {
+            case .news: submitNow(update, forProgram: raw, mayBeDiscarded, completion: completion)
+            case .failed(let answer): completion(answer)
+            case .unchanged(let isForProgram):
+                let empty = InboundUpdate(
+                    project: update.project, updateID: update.updateID,
+                    content: .unsupported(kind: ""))
+                guard raw == nil || (isForProgram && !mayBeDiscarded) else {
+                    return node.submit(
+                        .program(.update(empty, asks: nil, nil)), completion: completion)
+                }
+                submitNow(empty, forProgram: raw, false, completion: completion)
+            }
+        }
+    }
+
+    /// Submits an update without the content that would be discarded, which no erasure could find.
+    /// With `mayBeDiscarded`, even a message or an update for a program is examined for that.
+    private func submitNow(
+        _ update: InboundUpdate, forProgram raw: (body: [UInt8], presser: Presser?)?,
+        _ mayBeDiscarded: Bool, completion: @escaping (Answer) -> Void
     ) {
         if let raw, !mayBeDiscarded, isActive(update.project) {
             let command = programCommand(for: update, presser: raw.presser, body: raw.body)
@@ -487,16 +510,6 @@ final class UpdateHandler {
         var response = HTTPResponse.text(why + "\n", status: 503)
         response.headers.append("Retry-After", "1")
         return response
-    }
-}
-
-extension InboundUpdate.Content {
-    /// What a customer wrote, if that is what happened, as rules about texts read it.
-    fileprivate var text: Text? {
-        switch self {
-        case .message(let message), .edit(let message): message.moderatedText
-        case .blocked, .callback, .unsupported, .staff, .deletion: nil
-        }
     }
 }
 

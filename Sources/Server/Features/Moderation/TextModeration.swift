@@ -20,6 +20,32 @@ final class TextModeration {
         count(moderator(of: project).verdict(on: text, way))
     }
 
+    /// Gives an update the verdict on what its customer wrote. The text that a message replies to
+    /// is dropped if a rule discards or hides it, so that a reply is no way around the rule.
+    func moderate(_ update: inout InboundUpdate) {
+        let project = update.project
+        func withoutHiddenQuote(_ message: InboundMessage) -> InboundMessage {
+            guard let text = message.extras.context?.repliedText, !text.isEmpty,
+                let found = moderator(of: project).verdict(on: text, .inbound),
+                found.action != .flag
+            else { return message }
+            var message = message
+            message.extras.context?.repliedText = ""
+            return message
+        }
+        var text: Text?
+        switch update.content {
+        case .message(let message):
+            (text, update.content) = (message.moderatedText, .message(withoutHiddenQuote(message)))
+        case .edit(let message):
+            (text, update.content) = (message.moderatedText, .edit(withoutHiddenQuote(message)))
+        case .staff(let message, let sender, let isEdit):
+            update.content = .staff(withoutHiddenQuote(message), sender, isEdit: isEdit)
+        case .blocked, .callback, .unsupported, .deletion: break
+        }
+        update.verdict = text.flatMap { verdict(on: $0, .inbound, in: project) }
+    }
+
     /// False if the project is known to have no rules.
     func mayModerate(_ project: ProjectID) -> Bool { moderators[project]?.hasWordRules ?? true }
 

@@ -58,6 +58,7 @@ async function chatDialog(project, chat, { title, intro = [], verb, mustChoose =
             fields.row('answeredBy', answerer(chat, mustChoose))],
         fields.row('automaticMessages', toggle(chat.automaticMessages)),
         isGroup && fields.row('signsReplies', toggle(chat.signsReplies)),
+        isGroup && fields.row('mentionsOnly', toggle(chat.mentionsOnly)),
         isGroup && fields.row('anonymousAdministrators', choice(
             options('anonymousAdministrators', ['client', 'staff']), chat.anonymousAdministrators)),
         tagBoxes && fields.track('tags', tagBoxes),

@@ -48,6 +48,7 @@ function approvedFacts(project, chat) {
         chat.membership === 'administrator' && t('chats.administrator'),
         chat.automaticMessages && t('chats.automatic'),
         chat.signsReplies && t('chats.signed'),
+        chat.mentionsOnly && t('chats.mentionsOnly'),
         chat.anonymousAdministrators === 'staff' && t('chats.anonymousStaff'),
         project.botProgram.enabled && t(`chats.answeredBy.${chat.answeredBy}`),
     ];

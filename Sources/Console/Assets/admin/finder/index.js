@@ -82,7 +82,8 @@ export const TAB_CONTENTS = {
         cards: ['chats.title.requested', 'chats.title.approved', 'chats.title.declined',
             'chats.colleagues'],
         rows: ['businessChats', 'groupChats'],
-        further: ['answeredBy', 'automaticMessages', 'signsReplies', 'anonymousAdministrators'],
+        further: ['answeredBy', 'automaticMessages', 'signsReplies', 'mentionsOnly',
+            'anonymousAdministrators'],
     },
     bot: {
         cards: ['program.connect', 'program.handover'],

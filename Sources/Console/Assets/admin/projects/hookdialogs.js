@@ -13,7 +13,8 @@ import { checked, reject } from './validation.js';
 const EVENTS = [
     'session.opened', 'session.assigned', 'session.unassigned', 'session.completed',
     'session.reopened', 'session.overdue', 'session.tagged', 'message.received', 'message.sent',
-    'message.failed', 'link.clicked', 'customer.updated',
+    'message.failed', 'link.clicked', 'customer.updated', 'customer.erased',
+    'customer.unsubscribed', 'customer.subscribed', 'customer.blocked', 'customer.unblocked',
     'bot.handover', 'bot.resumed', 'bot.completed',
     'rating.received', 'rating.poor', 'outcome.recorded', 'outcome.corrected',
 ];

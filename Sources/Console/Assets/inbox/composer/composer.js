@@ -10,6 +10,7 @@ import { replyNotes } from '../conversation/replynotes.js';
 import { accessTo, botReach } from './access.js';
 import { openNoteBox } from './notebox.js';
 import { openReplyBox } from './replybox.js';
+import { suggestionBar } from './suggestion.js';
 
 const MODES = /** @type {const} */ (['reply', 'note']);
 
@@ -21,8 +22,8 @@ export function openComposer(work, onSent) {
     const tabList = h('div.modes', { role: 'tablist', 'aria-label': t('composer.tabs') }, tabs);
     const bar = h('div.closed', { role: 'note' });
     const kept = h('p.kept', { dir: 'auto', tabindex: '0' });
-    const chat = replyNotes();
-    const node = h('div.composer', chat.node, boxes.note.unsaved, kept,
+    const [chat, suggestion] = [replyNotes(), suggestionBar(work)];
+    const node = h('div.composer', chat.node, boxes.note.unsaved, kept, suggestion.node,
         h('div.above', tabList, bar), boxes.reply.node, boxes.note.node);
     /**
      * Without the agent's choice, the mode stays as it was first shown.
@@ -32,11 +33,11 @@ export function openComposer(work, onSent) {
 
     function draw() {
         const each = session(work.id);
-        const { mode: chosen, reply, isErased } = work.state;
+        const { mode: chosen, reply, note, isErased } = work.state;
         const access = accessTo(each, work);
         const isOffered = {
             reply: access.closed === undefined,
-            note: !isErased && (Boolean(each) || chosen === 'note'),
+            note: !isErased && (Boolean(each) || chosen === 'note' || Boolean(note)),
         };
         if (each) beganAsReply ??= isOffered.reply;
         const isReply = isOffered.reply && (chosen ? chosen === 'reply' : beganAsReply ?? true);
@@ -47,10 +48,12 @@ export function openComposer(work, onSent) {
             if (!isShown && boxes[mode].node.contains(document.activeElement)) leaveField();
             boxes[mode].node.hidden = !isShown;
             set(tabs[at], { hidden: !isOffered[mode], 'aria-selected': String(isShown) });
+            tabs[at].classList.toggle('drafted', !isShown && Boolean([reply.text, note][at]));
         });
         boxes.reply.draw(access);
         boxes.note.draw();
         chat.draw(each, isReply);
+        suggestion.draw(isOffered.reply);
         kept.hidden = isOffered.reply || !reply.text;
         setText(kept, kept.hidden ? '' : t('composer.kept', reply));
         const [says, { step }] = [access.closed ?? (each && botReach(each)?.warns), access];

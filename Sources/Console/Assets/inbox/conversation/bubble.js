@@ -49,6 +49,7 @@ const hasAuthor = (item) => Boolean(item.author || item.staff);
 function senderOf(item, isMe) {
     if (hasAuthor(item)) return authorLabel(item);
     if (item.broadcast) return broadcastLabel(item);
+    if (item.notice) return t('message.notice', item.notice.agent);
     if (item.from === 'system') return t('message.automatic');
     if (item.from === 'bot') return t('message.bot');
     if (item.from === 'customer') return t('common.customer');

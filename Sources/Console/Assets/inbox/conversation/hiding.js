@@ -61,8 +61,8 @@ export function withHiding(history, items) {
     const times = deletionTimes(history);
     const causes = hiddenIn(history, times);
     return items.map((item) => {
-        const shown = item.quote && times.get(item.replyToNumber) >= item.at
-            ? { ...item, quote: undefined } : item;
+        const shown = (item.quote || item.repliedText) && times.get(item.replyToNumber) >= item.at
+            ? { ...item, quote: undefined, repliedText: undefined } : item;
         const hiddenBy = causes.get(item.ordinal);
         return hiddenBy ? { ...shown, hiddenBy, revealed: () => revealedIn(history) } : shown;
     });

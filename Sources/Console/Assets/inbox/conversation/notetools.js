@@ -16,7 +16,7 @@ export function noteTools({ item, id, from }) {
     const mayDelete = text && !from && (isMe(agent) || manages(session(id)?.project));
 
     function edit() {
-        const input = h('textarea', { value: text, rows: 5, dir: 'auto' });
+        const input = h('textarea', { value: text, rows: 5, dir: 'auto', required: true });
         const dialog = formDialog(t('notes.edit.title'),
             field(t('message.edit.text'), input, t('notes.edit.hint')), {
                 verb: t('common.save'), late: alertsAbout(id),

@@ -47,8 +47,12 @@ export function quoter(items) {
             ? [item.replyTo, item.replyToNumber] : [item.of, item.ofNumber];
         if (!ordinal && !number) return null;
         const target = byOrdinal.get(ordinal) ?? byNumber.get(number);
-        if (!target) return { ordinal: ordinal ?? null, words: t('message.earlier') };
-        return { ordinal: target.ordinal, words: excerpt(target) };
+        if (target) return { ordinal: target.ordinal, words: excerpt(target) };
+        const sentAlong = item.kind === 'message' && item.repliedText;
+        return {
+            ordinal: ordinal ?? null, words: sentAlong || t('message.earlier'),
+            isWhole: Boolean(sentAlong),
+        };
     };
 }
 
@@ -63,7 +67,9 @@ function excerpt(item) {
 export function quoteOf(quoted, id, title = t('message.inReplyTo')) {
     if (!quoted) return null;
     const words = [h('bdi.unseen', `${title}: `), inlineLines(quoted.words)];
-    if (!quoted.ordinal) return h('p.quote', { dir: 'auto', title }, words);
+    if (!quoted.ordinal) {
+        return h(quoted.isWhole ? 'p.quote.whole' : 'p.quote', { dir: 'auto', title }, words);
+    }
     return h('button.quote', {
         type: 'button', dir: 'auto', title: t('message.showOriginal'),
         onclick: () => dispatchEvent(new CustomEvent('showitem', {

@@ -12,7 +12,7 @@ import { itemsOf, session, state, talk } from '../../state/store.js';
 import { afterReplies, whenWritable } from '../../state/unsent.js';
 import { alertsAbout, customerName } from '../../state/alerts.js';
 import { beginAction } from '../../state/focus.js';
-import { addReply, removeReply, updateReply } from '../../state/composer/changes.js';
+import { addReply, discardReply, removeReply, updateReply } from '../../state/composer/changes.js';
 
 /** Describes a `confirm_text` problem. */
 export function ruleWarning(problem) {
@@ -88,7 +88,7 @@ export async function discard(work, pending) {
     const outcome = pending.isInDoubt ? await cancel(work, pending) : 'cancelled';
     const isGivenUp = outcome === 'cancelled' || (outcome === 'unsupported' && await ask(
         t('delivery.mayArrive.title'), t('delivery.mayArrive.text'), t('delivery.mayArrive.verb')));
-    if (isGivenUp) work.apply(removeReply, pending.key);
+    if (isGivenUp) work.apply(discardReply, pending.key);
     return isGivenUp;
 }
 

@@ -88,6 +88,7 @@ export function timelineRows(one, names, unread = null) {
         const isNext = isMessage && before && before.from === item.from
             && before.agent?.id === item.agent?.id && !before.broadcast && !item.broadcast
             && before.author?.id === item.author?.id && before.staff?.role === item.staff?.role
+            && before.notice?.agent.id === item.notice?.agent.id
             && before.author?.signature === item.author?.signature
             && Math.abs(timeOf(item) - timeOf(before)) < GROUP;
         const isShown = isWritable();

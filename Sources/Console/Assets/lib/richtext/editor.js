@@ -222,9 +222,10 @@ export function openEditor(field, onChanged) {
     }
 
     async function addEmoji() {
-        const opened = revisions;
+        const [opened, focused] = [revisions, document.activeElement];
         try {
             const { pickEmoji } = await queued(() => import('./emoji.js'));
+            if (focused !== document.activeElement) return;
             pickEmoji(toolbar.node.lastChild, (text) => {
                 field.focus();
                 // Another draft may have been loaded while the picker was open.

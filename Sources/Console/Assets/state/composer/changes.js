@@ -1,6 +1,6 @@
 // An agent's unsent work in one session, and every change to it. All functions are pure.
 
-import { EMPTY, joined } from '../../lib/richtext/entities.js';
+import { editable, EMPTY, joined } from '../../lib/richtext/entities.js';
 
 /**
  * @typedef {'reply' | 'note'} Mode
@@ -33,6 +33,8 @@ import { EMPTY, joined } from '../../lib/richtext/entities.js';
  * @property {ReadonlyMap<string, object>} profileEdits By the key of the field.
  * @property {boolean} stepsIn Whether a manager replies without taking the session.
  * @property {number} edits Counts the agent's changes to the reply.
+ * @property {number} discards Counts the sent replies that the agent has taken back.
+ * @property {string | null} settledSuggestion The ID of the one that was last used or dismissed.
  * @property {boolean} isErased
  * @typedef {Readonly<ReplyDraft & Fields>} Work
  */
@@ -46,7 +48,7 @@ import { EMPTY, joined } from '../../lib/richtext/entities.js';
 export const BLANK = {
     mode: null, reply: EMPTY, quote: null, preview: null, note: '', isPrivate: false, files: [],
     caption: null, replies: [], notes: [], profileEdits: new Map(), stepsIn: false, edits: 0,
-    isErased: false,
+    discards: 0, settledSuggestion: null, isErased: false,
 };
 
 /**
@@ -96,7 +98,17 @@ export const typeReply = (work, reply) => ({ ...countEdit(work), mode: 'reply', 
 /** @type {Change<[string]>} */
 export const typeNote = (work, note) => ({ ...work, mode: 'note', note });
 
+/**
+ * Puts a suggestion after what the agent has typed.
+ * @type {Change<[API.Suggestion]>}
+ */
+export const acceptSuggestion = (work, { id, text }) => typeReply(
+    settleSuggestion(work, id), joined(work.reply, editable({ text })));
+
 // The reply's draft and its files.
+
+/** @type {Change<[string]>} */
+export const settleSuggestion = (work, id) => ({ ...work, settledSuggestion: id });
 
 /** @type {Change} */
 export const countEdit = (work) => ({ ...work, edits: work.edits + 1 });
@@ -153,6 +165,10 @@ export const updateReply = (work, key, to) => (
 
 /** @type {Change<[string]>} */
 export const removeReply = (work, key) => ({ ...work, replies: without(work.replies, [key]) });
+
+/** @type {Change<[string]>} */
+export const discardReply = (work, key) => (
+    { ...removeReply(work, key), discards: work.discards + 1 });
 
 /**
  * The history was read again, and lacks the replies that were in doubt.

@@ -14,6 +14,7 @@ import { joined } from '../../lib/richtext/entities.js';
  * @property {Work['mode']} [mode]
  * @property {boolean} [isPrivate]
  * @property {boolean} [stepsIn]
+ * @property {string} [settledSuggestion]
  * @property {Omit<Work['replies'][0], 'state' | 'isInDoubt'>[]} [pending] Unconfirmed replies.
  * @property {Omit<Work['notes'][0], 'isSaving'>[]} [notes] Unconfirmed notes.
  */
@@ -33,10 +34,12 @@ export function toStored(work) {
     const notes = work.notes.map(({ isSaving: _, ...note }) => note);
     const { text: draft, entities: draftEntities } = caption ? joined(caption, reply) : reply;
     const hasText = draft || about || replyTo || pending.length || notes.length;
-    if (!hasText && mode !== 'note' && !isPrivate) return null;
+    const { settledSuggestion } = work;
+    if (!hasText && mode !== 'note' && !isPrivate && !settledSuggestion) return null;
     const preview = work.preview?.state === 'ready' ? work.preview : undefined;
     return {
         draft, draftEntities, about, replyTo, preview, mode, isPrivate, stepsIn, pending, notes,
+        ...(settledSuggestion ? { settledSuggestion } : {}),
     };
 }
 
@@ -53,6 +56,7 @@ export const loadDrafts = (work, stored) => ({
     mode: stored.mode ?? (stored.about ? 'note' : null),
     isPrivate: Boolean(stored.isPrivate),
     stepsIn: work.stepsIn || Boolean(stored.stepsIn),
+    settledSuggestion: stored.settledSuggestion ?? null,
 });
 
 /**

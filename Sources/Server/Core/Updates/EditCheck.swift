@@ -1,0 +1,140 @@
+import NodeRuntime
+import Replica
+import Routing
+import Storage
+import Transport
+import Wire
+
+/// Recognises edits that change nothing, which Telegram sends for reactions and link previews. That
+/// takes a read of the history, and the chat's later updates wait for it. Loop's thread only.
+final class EditCheck {
+    /// What is known about an update when its turn has come.
+    enum Finding {
+        /// It is no edit, it changes something, or its message was not found.
+        case news
+        /// `isForProgram` is false if a bot program must not see it.
+        case unchanged(isForProgram: Bool)
+        /// Telegram must deliver it again.
+        case failed(Answer)
+    }
+
+    private struct Entry {
+        let update: InboundUpdate
+        let completion: (Finding) -> Void
+    }
+
+    private let node: NodeHandle
+    private let services: NodeServices
+    /// The first entry of each lane is being compared.
+    private var lanes: [Chat: [Entry]] = [:]
+    private var count = 0
+
+    init(node: NodeHandle, services: NodeServices) { (self.node, self.services) = (node, services) }
+
+    /// Whether an update is an edit, or must wait behind one.
+    func concerns(_ update: InboundUpdate) -> Bool {
+        if case .some = update.comparableEdit { return true }
+        return count > 0 && update.chat.map { lanes[$0] != nil } == true
+    }
+
+    /// Completes a chat's updates in the order of these calls.
+    func examine(_ update: InboundUpdate, completion: @escaping (Finding) -> Void) {
+        guard let chat = update.chat else { return completion(.news) }
+        let ahead = lanes[chat]?.count ?? 0
+        guard ahead < ChatIntake.Limits.perChat, count < ChatIntake.Limits.total else {
+            return completion(.failed(.refused(.overloaded)))
+        }
+        // Whether it deletes the last answer was decided without the messages that wait here.
+        if case .deletion = update.content { return completion(.failed(.refused(.overloaded))) }
+        count += 1
+        lanes[chat, default: []].append(Entry(update: update, completion: completion))
+        if ahead == 0 { proceed(in: chat) }
+    }
+
+    private func proceed(in chat: Chat) {
+        while let entry = lanes[chat]?.first {
+            if let edit = entry.update.comparableEdit {
+                return compare(edit, isBlocked: entry.update.verdict?.action == .block, in: chat)
+            }
+            finish(.news, in: chat)
+        }
+        lanes[chat] = nil
+    }
+
+    /// The entry stays first meanwhile, so an update that its completion brings joins the lane.
+    private func finish(_ finding: Finding, in chat: Chat) {
+        lanes[chat]?.first?.completion(finding)
+        lanes[chat]?.removeFirst()
+        count -= 1
+    }
+
+    /// An empty command follows the updates that any node has taken, including those that this one
+    /// has only submitted. Without it, an edit that undoes another could seem to change nothing.
+    private func compare(_ edit: InboundMessage, isBlocked: Bool, in chat: Chat) {
+        node.submit(.advance) { [self] answer in
+            guard case .applied = answer else {
+                for _ in lanes[chat] ?? [] { finish(.failed(answer), in: chat) }
+                return proceed(in: chat)
+            }
+            readSession(having: edit, in: chat) { [self] session in
+                let isForProgram = session.map { passesToProgram($0, isBlocked: isBlocked) }
+                finish(isForProgram.map(Finding.unchanged) ?? .news, in: chat)
+                proceed(in: chat)
+            }
+        }
+    }
+
+    /// Once any message was withheld, an edit could be of that message or could quote it.
+    private func passesToProgram(_ session: Session, isBlocked: Bool) -> Bool {
+        session.chatKind != .bot
+            || (session.hasEnded && !session.withholds(editOf: 1) && !isBlocked
+                && !node.state.isBarred(session.user, of: session.project))
+    }
+
+    /// Completes with the customer's latest session if their history has the message as it is in
+    /// the edit. After any failure the edit counts as a change, so that no correction is lost.
+    private func readSession(
+        having edit: InboundMessage, in chat: Chat, completion: @escaping (Session?) -> Void
+    ) {
+        guard let id = node.state.latestSession(project: chat.project, user: chat.user) else {
+            return completion(nil)
+        }
+        let (reader, loop) = (services.stores.reader, services.loop)
+        services.stores.awaitState(through: node.appliedIndex, on: loop) { [services] isWritten in
+            guard isWritten else { return completion(nil) }
+            let isStarted = services.workers.queries.submit(on: loop) { () -> Session? in
+                // The scrub reports damaged rows.
+                guard let session = try? reader.storedSession(id),
+                    let stored = try? reader.newestVersion(of: edit.messageID, from: session)
+                else { return nil }
+                return edit.hasContent(of: stored) ? session : nil
+            } completion: {
+                completion($0)
+            }
+            if !isStarted { completion(nil) }
+        }
+    }
+}
+
+extension InboundUpdate {
+    /// The message of an edit. Reactions and the movements of a live location are always news.
+    fileprivate var comparableEdit: InboundMessage? {
+        switch content {
+        case .edit(let message), .staff(let message, _, isEdit: true):
+            if case .location(let place) = message.extras.enclosure, place.isLive { return nil }
+            return message.kind == HistoryItem.Edited.reactionKind ? nil : message
+        case .message, .staff, .blocked, .callback, .unsupported, .deletion: return nil
+        }
+    }
+}
+
+extension InboundMessage {
+    fileprivate func hasContent(of stored: HistoryItem.Edited) -> Bool {
+        let key = extras.context?.fileKey ?? 0
+        let isSameFile =
+            fileID == stored.fileID || (key != 0 && key == stored.extras.context?.fileKey)
+        return isSameFile && kind == stored.kind && text == stored.text
+            && extras.entities == stored.extras.entities
+            && extras.enclosure == stored.extras.enclosure
+    }
+}
