@@ -55,7 +55,8 @@ def test_typing_never_changes_a_session(desk):
 
 @pytest.mark.quick
 def test_a_session_is_handled_without_a_mouse(desk):
-    desk.keyboard.type("jj")
+    desk.keyboard.press("ArrowDown")
+    desk.keyboard.press("ArrowDown")
     expect(desk.locator(".session", has_text="Second One")).to_be_focused()
     desk.keyboard.press("ArrowUp")
     desk.keyboard.press("Enter")

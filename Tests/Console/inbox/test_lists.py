@@ -113,7 +113,7 @@ def test_the_focus_and_the_visible_rows_stay_while_a_long_list_changes(office):
     page = office.desk_of_admin(at="#/all")
     scroll, focused = page.locator(".list > .scroll"), page.locator(".session:focus")
     expect(page.locator(".session").first).to_be_visible()
-    page.locator(".session").first.focus()
+    page.keyboard.press("ArrowDown")
     for key in ("PageDown", "PageDown", "ArrowDown"):
         page.keyboard.press(key)
     session, place = focused.get_attribute("data-id"), focused.bounding_box()

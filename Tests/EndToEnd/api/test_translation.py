@@ -181,7 +181,9 @@ def test_a_message_is_translated_once_per_language_and_found_in_both(shop):
     assert shop.used() == len(GERMAN + "Thank you very much")
     assert [each.get("text") for each in shop.stored()] == [ENGLISH, None]
     language = {"replyLanguage": {"detected": "de", "chosen": None}}
-    assert shop.ana.get(shop.path) == before | language
+    after = shop.ana.get(shop.path)
+    assert after.pop("updatedAt") > before.pop("updatedAt")
+    assert after == before | language
 
     calls = len(shop.service.requests())
     assert shop.translate(0, 1, 2, node=2) == first

@@ -85,6 +85,7 @@ function fieldCommand({ key, target }, { list }) {
 /** Single keys work only while no session is open, so stray text cannot run them. */
 function bareCommand(event, desk) {
     const { key } = event;
+    if (!state.route.id && key === 'ArrowDown') return () => desk.list.moveFocus(0);
     return !state.route.id && isPrintable(event) && choice('shortcuts') === 'yes'
         && ({ '/': desk.list.focusSearch, '?': showKeys }[key] ?? tabCommand(key, desk));
 }
