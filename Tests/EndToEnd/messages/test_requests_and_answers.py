@@ -195,7 +195,6 @@ def test_a_change_of_the_group_dates_its_open_session(desk):
     group = client_group(desk)
     group.write(new_person(desk), "Help")
     before = group.session()["updatedAt"]
-    desk.cluster.advance(0.01)
     group.rename("Acme Ltd")
     assert group.session()["updatedAt"] > before
 

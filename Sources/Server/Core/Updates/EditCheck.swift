@@ -77,10 +77,27 @@ final class EditCheck {
                 return proceed(in: chat)
             }
             readSession(having: edit, in: chat) { [self] session in
-                let isForProgram = session.map { passesToProgram($0, isBlocked: isBlocked) }
-                finish(isForProgram.map(Finding.unchanged) ?? .news, in: chat)
+                guard let session else { return finishChange(in: chat) }
+                let isForProgram = passesToProgram(session, isBlocked: isBlocked)
+                finish(.unchanged(isForProgram: isForProgram), in: chat)
                 proceed(in: chat)
             }
+        }
+    }
+
+    /// With a program, `handoverCause` needs the latest session, which may be evicted by now.
+    private func finishChange(in chat: Chat) {
+        let loan = node.makeLoan()
+        loan.borrow { [node] in
+            guard !chat.user.isOfConnectedChat, node.state.hasProgram(chat.project),
+                let id = node.state.latestSession(project: chat.project, user: chat.user)
+            else { return [] }
+            return [id]
+        } completion: { [self] isRead in
+            withExtendedLifetime(loan) {
+                finish(isRead ? .news : .failed(.refused(.overloaded)), in: chat)
+            }
+            proceed(in: chat)
         }
     }
 

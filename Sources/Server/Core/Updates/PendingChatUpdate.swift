@@ -167,7 +167,7 @@ struct PendingChatUpdate {
     /// A mention has only a username, so a group that depends on mentions keeps them current.
     private func factsAboutSender(in chat: ConnectedChat, _ state: RoutingState) -> [CustomerFact] {
         guard chat.options.mentionsOnly, case .message(let message, _) = content,
-            let sender = message.sender,
+            let sender = message.sender, !sender.username.isEmpty,
             state.isNewUsername(sender.username, of: TelegramID(sender.id), in: project)
         else { return [] }
         return [.staffUsername(TelegramID(sender.id), sender.username)]
