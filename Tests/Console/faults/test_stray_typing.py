@@ -311,8 +311,10 @@ def test_prose_after_escape_or_an_ignored_shortcut_reaches_no_customer(office):
     begin_note(page, "angry")
     for word in ("just", "ask"):
         page.keyboard.press("Escape")
-        page.keyboard.type(f"{word}\n!")
+        page.keyboard.press("End")
+        page.keyboard.type(f"{word}\n")
         expect_open(page, "First One")
+        begin_note(page, "!")
     expect_only_in(page, note_box(page), "angry!!")
     page.keyboard.press("Alt+r")
     expect(page.locator(".modes .drafted")).to_have_text("Note")

@@ -42,7 +42,7 @@ def post(desk, chat, sender, kind="message", update=None, **fields):
 
 
 def colleague(desk, **names):
-    person = new_person(desk)
+    person = new_person(desk, "Bo", **names)
     desk.admin.put(f"/api/v1/projects/{desk.id}/colleagues/{person}", {"name": "Bo", **names})
     desk.wait_known()
     return person

@@ -75,8 +75,9 @@ function fieldCommand({ key, target }, { list }) {
     const isLeaving = key === 'Escape' || (key === 'ArrowDown' && isEmptySearch);
     return isLeaving && !target.matches('select') && (() => {
         leaveField();
+        // In the list, the rest of a text could open another customer's session.
+        if (target.matches('.composer textarea')) return;
         list.moveFocus(0);
-        // On another customer's row, the rest of a text would open their session.
         const row = document.activeElement;
         if (target.closest('.composer') && row.dataset.id !== state.route.id) row.blur();
     });
