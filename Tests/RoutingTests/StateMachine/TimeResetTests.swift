@@ -4,9 +4,9 @@ import Wire
 @testable import Routing
 @testable import RoutingModel
 
-/// Log time is set back after it ran 40 days ahead.
+/// Log time is set back after it ran 400 days ahead, which is longer than any timer.
 @Suite struct TimeResetTests {
-    private static let ahead: Int64 = 40 * 86_400_000
+    private static let ahead: Int64 = 400 * 86_400_000
 
     private func reset(_ world: inout World) throws {
         world.time = world.time.adding(milliseconds: -Self.ahead)
