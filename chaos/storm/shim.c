@@ -1,5 +1,5 @@
-/* Loaded into a node before the C library (LD_PRELOAD): makes its disk slow or failing, kills it at
- * a sync, or moves its clocks, as a control file says.
+/* Loaded into a node before the C library (LD_PRELOAD): makes its disk slow, hung or failing, kills
+ * it at a sync, or moves its clocks, as a control file says.
  *
  * The file, named by STORM_CONTROL, is mapped and holds `struct control`; the storm writes to it
  * while the node runs. STORM_WALL_SECONDS moves the wall clock by a further, fixed amount. */
@@ -21,6 +21,8 @@
 #define SECOND INT64_C(1000000000)
 /* A thread in a timed wait notices skipped time after at most this long. */
 #define LONGEST_WAIT (SECOND / 20)
+/* A hung sync checks this often whether the disk has been healed. */
+#define HANG_POLL (SECOND / 100)
 /* A deadline after the year 2001 is on the wall clock: no machine has been up that long. */
 #define FIRST_WALL_SECOND 1000000000
 
@@ -33,6 +35,7 @@ struct control {
     volatile int64_t skipped_ns;        /* added to the wall clock and the monotonic clock */
     volatile int64_t hurried_ns;        /* added to the monotonic clock */
     volatile int64_t ended_syncs;       /* the number of `syncs` that have returned */
+    volatile int64_t is_hanging;        /* syncs wait for as long as this is set */
 };
 
 static int kernel_clock(clockid_t clock, struct timespec *time) {
@@ -72,6 +75,7 @@ static int sync_with(int (*real)(int), int file) {
         struct timespec rest = {delay / 1000000, delay % 1000000 * 1000};
         while (nanosleep(&rest, &rest) != 0 && errno == EINTR) {}
     }
+    while (control->is_hanging) nanosleep(&(struct timespec){0, HANG_POLL}, NULL);
     if (control->sync_errors > 0) {
         if (__atomic_sub_fetch(&control->sync_errors, 1, __ATOMIC_RELAXED) >= 0) {
             errno = EIO;

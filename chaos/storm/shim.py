@@ -7,8 +7,8 @@ import shutil
 import subprocess
 
 HERE = pathlib.Path(__file__).resolve().parent
-_FATAL, _DELAY, _ERRORS, _SYNCS, _WALL, _SKIPPED, _HURRIED, _ENDED = range(8)
-_BYTES = 64
+_FATAL, _DELAY, _ERRORS, _SYNCS, _WALL, _SKIPPED, _HURRIED, _ENDED, _HANGING = range(9)
+_BYTES = 72
 
 
 def compiler():
@@ -71,6 +71,10 @@ class Shim:
     def slow_syncs(self, seconds):
         """Makes each sync take this much longer; 0 heals."""
         self._set(_DELAY, int(seconds * 1e6))
+
+    def hang_syncs(self, is_hanging: bool) -> None:
+        """Blocks every sync. False heals, and also releases the syncs that are waiting."""
+        self._set(_HANGING, int(is_hanging))
 
     def fail_syncs(self, count):
         """Lets so many of the next syncs fail; 0 heals."""
