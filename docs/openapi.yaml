@@ -2030,6 +2030,8 @@ paths:
         `failed` or `uncertain`. Each account can hold 128 MiB per node; further uploads fail with 503 `overloaded`. If
         that node restarts or is unreachable for a minute, the message becomes `failed`, or `uncertain` if it was being
         sent. Upload the file again in that case.
+
+        A node that cannot reach Telegram refuses the upload with 503 `telegram_unreachable`.
       parameters:
         - name: kind
           in: query
@@ -6685,8 +6687,9 @@ paths:
       tags: [administration]
       summary: Transfer leadership
       description: >-
-        Makes a reachable voter the leader, like `roundhouse transfer`. The responding node logs the request with the
-        caller's account. Requires an administrator.
+        Makes a reachable voter the leader, like `roundhouse transfer`. The current leader first finishes its calls to
+        Telegram, which can add up to 5 seconds. A draining target is refused with 409 `wrong_state`. The responding
+        node logs the request with the caller's account. Requires an administrator.
       requestBody:
         required: true
         content:
@@ -8137,7 +8140,7 @@ components:
       description: >-
         The node cannot serve the request now, and nothing was changed (`no_quorum`, `overloaded`, `not_ready`,
         `joining`, `behind`, `repairing`, `search_fails`, `reports_building`, `disk_full`, `disks_full`,
-        `translation_busy`). Retry later or on another node.
+        `translation_busy`, `telegram_unreachable`). Retry later or on another node.
       headers: {Retry-After: {schema: {type: string}}}
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     JournalBeginsLater:
@@ -8251,6 +8254,7 @@ components:
             - stretch_too_long
             - target_too_long
             - telegram
+            - telegram_unreachable
             - text_blocked
             - token_managed
             - too_large
@@ -14016,6 +14020,12 @@ components:
               actor: {$ref: '#/components/schemas/MaybeNamed', description: The person who made the assignment.}
               override: {type: boolean, description: Whether the assignment overrode the agent's presence or limits.}
               onPhone: {type: boolean, description: Present and true if the agent was available only on their phone.}
+    CertificateExpiry:
+      type: string
+      format: date-time
+      description: >-
+        When a node's certificate expires or expired. Present only from 60 days before the node's certificate or its CA
+        expires, or once its public listener's certificate has expired. If several apply, it is the earliest.
     ClusterOverview:
       type: object
       required: [cluster, node, leader, term, level, nodes, elections]
@@ -14037,6 +14047,17 @@ components:
               role: {type: string, enum: [leader, follower, learner]}
               isReachable: {type: boolean}
               isReady: {type: [boolean, 'null']}
+              reason: {type: string, description: 'Why the node is not ready, in English. The wording can change.'}
+              fault:
+                type: string
+                enum: [disk, certificate, telegram]
+                description: |
+                  Present if the node is not ready for one of these reasons:
+
+                  - `disk`: Its disk completes no writes.
+                  - `certificate`: Its certificate has expired.
+                  - `telegram`: It cannot reach Telegram, although other nodes can.
+              certificateExpiresAt: {$ref: '#/components/schemas/CertificateExpiry'}
               peer: {type: [string, 'null'], description: The address at which other nodes reach that node.}
               lag: {type: [integer, 'null'], description: The number of log entries by which the node trails the leader.}
               disk: {enum: [ok, low, full, null]}
@@ -14107,6 +14128,9 @@ components:
                 type: boolean
                 description: Whether this voter does not count yet, because its data directory is new or outdated.
               isReachable: {type: boolean}
+              isReady: {type: boolean, description: Absent if unknown to the responding node.}
+              reason: {type: string, description: 'Why the node is not ready, in English. The wording can change.'}
+              certificateExpiresAt: {$ref: '#/components/schemas/CertificateExpiry'}
               newestLevel: {type: integer, description: 'The highest feature level that the member supports, if known.'}
         isMembershipCommitted: {type: boolean, description: Whether the membership in `membership` is committed.}
         disk:
