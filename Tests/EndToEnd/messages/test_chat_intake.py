@@ -238,6 +238,7 @@ def test_each_topic_is_a_customer(desk):
     group.close_topic(topic)
     session = group.session(topic)
     assert session["chat"]["topic"]["name"] == "Invoices"
+    assert session["customer"]["name"] == "Acme / Invoices"
     assert session["sending"]["obstacle"]["code"] == "topicClosed"
 
 

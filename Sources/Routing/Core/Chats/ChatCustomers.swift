@@ -79,7 +79,9 @@ extension RoutingState {
         }
         guard address != before else { return }
         store(address, of: customer)
-        if let id = openSession(of: customer) { announce([id]) }
+        guard let id = openSession(of: customer) else { return }
+        announce([id])
+        if address.topicName != before.topicName { renameSessions([id]) }
     }
 
     mutating func endProvisionalTime(of customer: Chat) {
@@ -144,5 +146,12 @@ extension RoutingState {
         {
             remove(connectedChat: address.chat)
         }
+    }
+}
+
+extension ChatAddress {
+    /// The name under which a chat, or one of its topics, is listed.
+    public static func customerName(_ title: Text, topic: Text) -> Text {
+        topic.isEmpty ? title : Text("\(title) / \(topic)")
     }
 }

@@ -165,6 +165,7 @@ extension RoutingState {
         if chat.status != before?.status { announceChats(of: chat.project) }
         let open = openSessions(in: chat)
         announce(open)
+        if chat.title != before?.title { renameSessions(open) }
         guard chat.kind == .group, chat.isConnected != before?.isConnected else { return }
         for id in open.suffix(Self.maxMarkedSessions) {
             var session = sessions[id]!
@@ -196,6 +197,18 @@ extension RoutingState {
     func openSession(of customer: Chat) -> SessionID? {
         guard let id = latest[customer], let slot = roomSlots[customer.project] else { return nil }
         return rooms[slot].sessions.contains(id) && !rooms[slot].completed.contains(id) ? id : nil
+    }
+
+    /// Gives open sessions the present name of their group and topic (level 6).
+    mutating func renameSessions(_ ids: [SessionID]) {
+        guard level >= .sixth else { return }
+        for id in ids {
+            guard var session = sessions[id], session.chatKind == .group,
+                let address = address(of: session.chat), let chat = connectedChat(address.chat)
+            else { continue }
+            session.name = ChatAddress.customerName(chat.title, topic: address.topicName)
+            store(session)
+        }
     }
 
     /// Shows sessions to consoles and pollers again, since their views have facts of their chat.

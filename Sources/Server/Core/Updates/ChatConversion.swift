@@ -82,7 +82,7 @@ struct ChatConversion {
     }
 
     private func name(of place: ChatParty, _ topicName: Text) -> Text {
-        topicName.isEmpty ? place.name : Text("\(place.name) / \(topicName)")
+        ChatAddress.customerName(place.name, topic: topicName)
     }
 
     private func author(_ sender: ChatParty, in place: ChatParty, _ signature: Text) -> Author {
