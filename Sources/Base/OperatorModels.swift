@@ -45,6 +45,12 @@ package struct StatusView: Codable {
         package var newestLevel: UInt32?
         /// Whether it is a voter whose data directory does not count yet. Absent before 0.3.0.
         package var isRejoining: Bool?
+        /// Absent if the member is unreachable, and before 0.5.0.
+        package var isReady: Bool?
+        /// Why it is not ready.
+        package var reason: String?
+        /// Present only while a certificate needs to be renewed.
+        package var certificateExpiresAt: String?
 
         package init(
             node: UInt64, peer: String? = nil, isVoter: Bool, isReachable: Bool,

@@ -34,9 +34,6 @@ package protocol BotContext: JobContext {
     func sharedStatus(of peer: NodeID) -> SharedStatus?
     /// Lets the peers' next probes see a change of this node's status.
     func shareStatusNow()
-    /// The completion is called once, in a later iteration of the loop.
-    func transferLeadership(
-        to successor: NodeID, within patience: Duration, completion: @escaping (Answer) -> Void)
 }
 
 /// Takes the updates of polled bots.

@@ -6,8 +6,8 @@ import Transport
 
 /// The parts of one node that call the Bot API. Loop's thread only.
 package final class BotServices {
-    /// How long calls to the Bot API may take before this node leaves, in nanoseconds.
-    private static let callPatience: Int64 = 2_000_000_000
+    /// How long a planned change of leader, or an exit, waits for calls to the Bot API.
+    package static let callPatience: Duration = .seconds(5)
 
     package let delivery: Delivery
     package let fileSender: FileSender
@@ -23,7 +23,7 @@ package final class BotServices {
     package let programCalls: ProgramCalls
     package var webhooks: WebhookRegistrar { WebhookRegistrar(node: node) }
     let webhookCertificates: WebhookCertificates
-    private let reachWatch: ReachWatch
+    package let reach: ReachWatch
     private let commandSync: CommandSync
     private unowned let node: any BotContext
 
@@ -49,21 +49,21 @@ package final class BotServices {
         readMarks = ReadMarks(client: client)
         programCalls = ProgramCalls(node: node, client: client)
         webhookCertificates = WebhookCertificates(node: node, listenerTLS: listenerTLS)
-        reachWatch = ReachWatch(node: node)
+        reach = ReachWatch(node: node)
         commandSync = CommandSync(node: node, client: client)
     }
 
     /// The parts that belong in the node's job list.
     package var jobs: [any Job] {
         [
-            delivery, fileSender, intake, frontDoor, reachWatch, webhookCertificates, programCalls,
-            commandSync,
+            delivery, fileSender, intake, frontDoor, reach, webhookCertificates, programCalls,
+            commandSync, DeliveryFailures(node: node),
         ]
     }
 
     /// Fills in what the peers need for webhook failover and for choosing a leader.
     package func describe(in status: inout SharedStatus) {
-        status.botReach = reachWatch.reach
+        status.botReach = reach.latest
         status.isRefusingUpdates = frontDoor.refusals.isRefusing
         status.certificateDigest = webhookCertificates.ownDigest
     }
@@ -77,17 +77,19 @@ package final class BotServices {
         }
     }
 
-    /// Waits until this node has no message on its way to Telegram, for at most `callPatience`. A
-    /// node that has left cannot record the result of a call.
+    /// Waits until no message is on its way to Telegram that would become `uncertain` if this node
+    /// left or ceased to lead, for at most `callPatience`.
     package func endCalls(then proceed: @escaping () -> Void) {
-        endCalls(until: node.loop.now + Self.callPatience, then: proceed)
+        endCalls(since: node.loop.now, then: proceed)
     }
 
-    private func endCalls(until deadline: Int64, then proceed: @escaping () -> Void) {
+    private func endCalls(since start: Int64, then proceed: @escaping () -> Void) {
         delivery.giveBack()
-        if (delivery.isIdle && fileSender.isIdle) || node.loop.now >= deadline { return proceed() }
+        let isIdle =
+            delivery.isIdle && fileSender.isIdle && (node.officeEpoch == nil || !isAnyFileSending)
+        if isIdle || .nanoseconds(node.loop.now - start) >= Self.callPatience { return proceed() }
         _ = node.loop.schedule(after: .milliseconds(10)) { [weak self] in
-            self?.endCalls(until: deadline, then: proceed)
+            self?.endCalls(since: start, then: proceed)
         }
     }
 }

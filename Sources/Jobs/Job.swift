@@ -27,7 +27,7 @@ extension Job {
 /// What an `Event` is about.
 package enum EventKind: Int, CaseIterable {
     case session, assignment, history, agent, project, link, outbox, hook, botUsage, program
-    case conversion, broadcast, push
+    case conversion, broadcast, push, deliveryFailure
 
     init(_ event: Event) {
         switch event {
@@ -39,6 +39,7 @@ package enum EventKind: Int, CaseIterable {
         case .linkChanged: self = .link
         case .botUsed: self = .botUsage
         case .outboxQueued, .outboxChanged: self = .outbox
+        case .deliveryFailed: self = .deliveryFailure
         case .hookChanged: self = .hook
         case .conversionDue: self = .conversion
         case .pushDue: self = .push

@@ -9,6 +9,25 @@ package enum BotReach: UInt8 {
     case unreachable = 2
 }
 
+/// A fault of one node, for which it is unready and gives up its leadership.
+package enum NodeFault: UInt8 {
+    /// Its disk completes no writes.
+    case disk = 1
+    /// Its certificate has expired, and a peer's has not.
+    case certificate = 2
+    /// It cannot reach the Bot API, and a peer can.
+    case telegram = 3
+
+    /// The body of `/readyz`. The console compares it.
+    package var reason: String {
+        switch self {
+        case .disk: "disk writes do not complete"
+        case .certificate: "certificate expired"
+        case .telegram: "cannot reach Telegram"
+        }
+    }
+}
+
 /// The monitoring data that a node passes to its peers. A later release may append fields.
 package struct SharedStatus {
     /// A leader, and when a node first saw it in its term.
@@ -23,6 +42,8 @@ package struct SharedStatus {
     }
     /// So many elections fit into `PeerStatus.maxBytes` with room to spare.
     package static let maxElections = 20
+    /// The same for the bytes of `reason`.
+    private static let maxReasonBytes = 256
 
     package var version: String
     package var room: Room
@@ -38,6 +59,14 @@ package struct SharedStatus {
     package var isRefusingUpdates = false
     /// See `WebhookCertificates.ownDigest`.
     package var certificateDigest: [UInt8] = []
+    /// Why the node is not ready; empty if it is, or if its release does not say.
+    package var reason = ""
+    package var fault: NodeFault?
+    /// See `HealthWatch.certificateExpiry`.
+    package var certificateExpiry: Int64?
+
+    /// Whether the node has no lasting trouble, so that a peer may leave its work to it.
+    package var canTakeOver: Bool { fault == nil && !isDraining && room != .full }
 
     package init(
         version: String, room: Room, freeBytes: UInt64?, isReady: Bool, elections: [Election]
@@ -67,6 +96,10 @@ extension SharedStatus {
         writer.u8(botReach.rawValue)
         writer.bool(isRefusingUpdates)
         writer.blob(certificateDigest)
+        writer.blob(Array(reason.utf8.prefix(Self.maxReasonBytes)))
+        writer.u8(fault?.rawValue ?? 0)
+        writer.bool(certificateExpiry != nil)
+        if let certificateExpiry { writer.zigzag(certificateExpiry) }
         return writer.bytes
     }
 
@@ -92,6 +125,11 @@ extension SharedStatus {
                 botReach = BotReach(rawValue: try reader.u8()) ?? .unknown
                 isRefusingUpdates = try reader.bool()
                 certificateDigest = try reader.blob()
+            }
+            if !reader.isAtEnd {
+                reason = String(decoding: try reader.blob(), as: UTF8.self)
+                fault = NodeFault(rawValue: try reader.u8())
+                certificateExpiry = try reader.bool() ? try reader.zigzag() : nil
             }
         } catch {
             return nil

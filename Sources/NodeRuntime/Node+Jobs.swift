@@ -13,6 +13,8 @@ extension Node {
             live,
             compaction,
             disk,
+            health,
+            LostMenuEndings(node: self),
             hours,
             Evictor(node: self),
             ParkedDelivery(node: self, delegate: delegate),

@@ -53,6 +53,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     private(set) var compaction: Compaction!
     private(set) var repair: Repair!
     private(set) var disk: DiskWatch!
+    private(set) lazy var health = HealthWatch(node: self)
     private(set) lazy var audiences = Audiences(node: self)
     private(set) lazy var translator = makeTranslator()
     private(set) lazy var backlog = BacklogWatch(node: self)
@@ -79,6 +80,8 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     private var nextDeadline = Int64.max
     private var isCarryingOut = false
     private var hasNewInput = false
+    private var isResigning = false
+    private var isEndingCalls = false
     private var leaderlessSince: Int64?
     private(set) var role = Raft.RoleChange(role: .follower, term: .zero, leader: nil)
     private(set) var isStopping = false { didSet { workers.end.give() } }
@@ -362,6 +365,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         snapshots.wanted(by: effects.snapshotsWanted)
         for notice in effects.notices { say(notice) }
         followOffice()
+        followResignation()
         if effects.runAgain { hasNewInput = true }
         if hasNewInput { loop.later {} }
         schedule(effects.nextDeadline?.nanoseconds ?? .max)
@@ -436,6 +440,20 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         }
         role = change
         if let leader = change.leader { clusterWatch.saw(leader, in: change.term) }
+    }
+
+    /// Pauses sending for a planned change of leader, and tells the replica when it may proceed.
+    private func followResignation() {
+        if core.isResigning != isResigning {
+            isResigning.toggle()
+            bots.delivery.isPaused = isResigning
+        }
+        guard isResigning, core.awaitsCalls, !isEndingCalls else { return }
+        isEndingCalls = true
+        bots.endCalls { [self] in
+            isEndingCalls = false
+            input { $0.callsFinished() }
+        }
     }
 
     /// A leader is in office once its epoch has begun.

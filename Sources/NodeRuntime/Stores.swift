@@ -251,6 +251,8 @@ package struct Workers {
     let snapshots: WorkerPool
     /// Looking at the disk's room and keeping the reserve.
     let disk: WorkerPool
+    /// Test writes, which block for as long as the disk hangs.
+    let writeCheck: WorkerPool
     /// Given when the node ends: what takes minutes is not played to its end.
     package let end = EndSignal()
 
@@ -263,6 +265,7 @@ package struct Workers {
         imports = try WorkerPool(name: "imports", threads: 1, queueLimit: 16)
         snapshots = try WorkerPool(name: "snapshots", threads: 1, queueLimit: 64)
         disk = try WorkerPool(name: "disk-watch", threads: 1, queueLimit: 16)
+        writeCheck = try WorkerPool(name: "write-check", threads: 1, queueLimit: 1)
     }
     func shutDown() {
         end.give()
@@ -274,6 +277,7 @@ package struct Workers {
         imports.shutDown()
         snapshots.shutDown()
         disk.shutDown()
+        writeCheck.shutDown()
     }
 }
 
@@ -294,6 +298,7 @@ extension NodeLimits {
         var limits = Replica.Limits()
         limits.raft.electionTimeout = .milliseconds(electionTimeoutMilliseconds)
         limits.raft.heartbeatInterval = limits.raft.electionTimeout / 5
+        limits.waitsForCalls = true
         limits.clockJump = .seconds(clockJumpHours * 3600)
         return limits
     }

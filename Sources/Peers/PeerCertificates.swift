@@ -99,6 +99,8 @@ package final class PeerCertificates {
         }
     }
 
+    /// When this node's certificate or the authority's expires, in Unix seconds.
+    package var expiry: Int64 { min(context.facts.expiry, context.facts.authorityExpiry) }
     /// Days until this node's certificate ends; negative when it has ended.
     package var daysLeft: Int64 { days(until: context.facts.expiry) }
     /// Days until the authority's certificate ends.

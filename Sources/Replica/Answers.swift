@@ -78,5 +78,7 @@ public enum Answer: Hashable, Sendable {
         /// This node's copy of an evicted session that the command needs is damaged. It is never
         /// sent to a peer.
         case damaged = 22
+        /// The member that should lead is shutting down. It is never sent to a peer.
+        case draining = 23
     }
 }

@@ -32,6 +32,8 @@ extension Replica {
         public var errandRetry: Duration = .milliseconds(100)
         /// One that says nothing is asked again after this time.
         public var errandResend: Duration = .seconds(1)
+        /// Whether a planned change of leader waits for `callsFinished`.
+        public var waitsForCalls = false
         /// The highest feature level that this node applies.
         public var newestLevel = FeatureLevel.newest
         /// A leader with little room on its disk that could not hand over tries again after this.

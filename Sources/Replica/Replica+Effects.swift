@@ -39,6 +39,7 @@ extension Replica {
             endAsRemoved()
         }
         finishErrands()
+        followResignation()
         judge()
         write(&consensus.send, into: &effects)
         swap(&effects.persist, &consensus.persist)

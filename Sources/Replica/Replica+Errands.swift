@@ -137,8 +137,9 @@ extension Replica {
         case refused(Answer.Why?)
     }
 
-    private mutating func begin(_ errand: Errand) -> Begun {
+    mutating func begin(_ errand: Errand) -> Begun {
         guard !isSuspended else { return .refused(.diverged) }
+        if let postponed = postponeForCalls(errand) { return postponed }
         switch errand {
         case .membership(let change):
             do throws(MembershipRefused) {

@@ -70,6 +70,7 @@ public struct Replica: Sendable {
     var askedReads: [UInt64: ReadOrigin] = [:]
     var nextRaftRead: UInt64 = 1
     var errands = PendingErrands()
+    var resignation: Resignation?
     var isLeaving = false
     var isSuspended = false
     var isRemoved = false

@@ -37,7 +37,7 @@ extension Replica {
     /// take over in time is tried again after a pause.
     mutating func yieldForRoom() {
         guard room != .ok, raft.role == .leader, raft.hasCommittedInTerm, !raft.isTransferring,
-            now >= handOverNotBefore ?? now
+            resignation == nil, now >= handOverNotBefore ?? now
         else { return }
         let voters = raft.configuration.voters
         let better = raft.members.filter { member in
@@ -48,8 +48,8 @@ extension Replica {
         }
         guard !better.isEmpty else { return }
         handOverNotBefore = now.advanced(by: limits.roomRetry)
-        for member in better.sorted(by: { ($1.match, $0.id) < ($0.match, $1.id) })
-        where raft.transferRequested(to: member.id) == nil {
+        for member in better.sorted(by: { ($1.match, $0.id) < ($0.match, $1.id) }) {
+            guard case .underWay = begin(.transfer(to: member.id)) else { continue }
             return notices.append(.handsOverForRoom(to: member.id))
         }
     }

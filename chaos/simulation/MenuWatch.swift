@@ -36,6 +36,8 @@ struct MenuWatch {
         var promptedAt: LogTime
         /// When the timeout last began, if the customer has written more than commands.
         var askedAt: LogTime?
+        /// Since when the customer has been silent at a step that they may not have (level 6).
+        var strandedAt: LogTime?
     }
 
     private var state = ReplicatedState()
@@ -94,7 +96,15 @@ struct MenuWatch {
                 continue
             }
             walk.askedAt = place.hasAsked ? max(session.place, walk.promptedAt) : nil
+            walk.strandedAt =
+                place.delivery == .normal ? nil : walk.strandedAt.map { max($0, session.place) }
             walks[id] = walk
+        }
+        for case .deliveryFailed(let message, _) in applied.events
+        where state.routing.level >= .sixth
+            && state.routing.session(message.session)?.menuPlace?.message == message.id
+        {
+            walks[message.session]?.strandedAt = time
         }
         try checkTimeouts(at: entry.index)
     }
@@ -183,6 +193,10 @@ struct MenuWatch {
     private func checkTimeouts(at index: LogIndex) throws(Violation) {
         let deadline = max(state.routing.nextDeadline ?? LogTime(milliseconds: .max), time)
         let late = walks.filter { _, walk in
+            if let since = walk.strandedAt, max(since.adding(milliseconds: 45_001), time) < deadline
+            {
+                return true
+            }
             guard let since = walk.askedAt else { return false }
             let end = since.adding(milliseconds: Int64(walk.menu.timeoutSeconds) * 1000 + 1)
             return max(end, time) < deadline

@@ -60,6 +60,8 @@ final class Workload {
     let keyed: KeyedRequests
     private let agentCount: Int
     private let mode: Mode
+    /// The confirmations that the cluster has not heard of.
+    private var unreported: [(id: OutboxID, epoch: UInt64, result: DeliveryResult)] = []
 
     init(_ cluster: SimulatedCluster) {
         self.cluster = cluster
@@ -507,6 +509,7 @@ final class Workload {
             return
         }
         let epoch = view.state.epoch
+        try confirmLate(in: view.state)
         let ready = nextMessages(in: view.state, at: status.logTime)
         guard !ready.isEmpty else { return }
         _ = try cluster.submit(
@@ -514,6 +517,15 @@ final class Workload {
         ) { [self] answer in
             guard case .applied = answer else { return }
             for message in ready { try? call(with: message, epoch: epoch) }
+        }
+    }
+
+    /// A former leader reports every other confirmation that it could not commit in time.
+    private func confirmLate(in state: RoutingState) throws {
+        let late = unreported.filter { state.outbox($0.id)?.interruptedAt != nil }
+        unreported.removeAll { $0.epoch < state.epoch }
+        for (number, call) in late.enumerated() where number.isMultiple(of: 2) {
+            try submit(.finishSending(call.id, epoch: call.epoch, call.result))
         }
     }
 
@@ -531,6 +543,7 @@ final class Workload {
         let chat = Chat(project: message.project, user: message.chat)
         if reactsFirst { try react(in: chat) }
         if isReported { try submit(.finishSending(message.id, epoch: epoch, result)) }
+        if !isReported, result.isSent { unreported.append((message.id, epoch, result)) }
         if reacts, !reactsFirst { try react(in: chat) }
     }
 

@@ -19,7 +19,7 @@ package enum StoredReason {
         "the sender changed during the call":
             "the leader changed while the message was being sent",
         "the node that was to send it stops":
-            "the sending node is shutting down",
+            "the sending node is handing over its leadership",
         "the node that held the file is gone: send the file again":
             "the node that held the file restarted or is unavailable; upload the file again",
         fileInDoubt: "the node that held the file restarted or became unavailable while sending it",

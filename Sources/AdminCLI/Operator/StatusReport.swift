@@ -14,7 +14,7 @@ public enum StatusReport {
         var problem: String?
     }
 
-    /// Asks every address; 0 when all answered and agree on a leader, 69 otherwise.
+    /// Asks every address; 0 when all are ready and agree on a leader, 69 otherwise.
     public static func run(addresses: [String], asJSON: Bool) throws -> Int32 {
         let rows = try addresses.map { try OperationsClient(address: $0, patience: patience) }
             .map(ask)
@@ -40,7 +40,7 @@ public enum StatusReport {
             printTable(rows, views)
         }
         let leaders = Set(views.map { $0?.leader })
-        return views.contains { $0 == nil } || leaders.count != 1 || leaders.contains(nil)
+        return views.contains { $0?.ready != true } || leaders.count != 1 || leaders.contains(nil)
             ? EX_UNAVAILABLE : 0
     }
 
@@ -62,6 +62,33 @@ public enum StatusReport {
     /// is older than levels.
     static func level(of view: StatusView) -> String {
         "\(view.level ?? 1) of \(view.newestLevel ?? 1)"
+    }
+
+    /// What the nodes that responded know about the trouble of any member.
+    private static func memberNotes(_ views: [StatusView]) -> [String] {
+        let reports = views.flatMap { view in view.membership.map { (by: view.node, member: $0) } }
+        let now = ISO8601DateFormatter().string(from: Date())
+        return Set(reports.map(\.member.node)).sorted().flatMap { id in
+            let about = reports.filter { $0.member.node == id }
+            var notes: [String] = []
+            let cutOff = about.filter { !$0.member.isReachable }.map { "node \($0.by)" }
+            if !cutOff.isEmpty {
+                notes.append("is unreachable from \(cutOff.joined(separator: " and "))")
+            }
+            // The table has the nodes that responded.
+            if !views.contains(where: { $0.node == id }),
+                let unready = about.first(where: { $0.member.isReady == false })?.member
+            {
+                notes.append("is not ready" + (unready.reason.map { ": \($0)" } ?? ""))
+            }
+            let best = about.first { $0.by == id } ?? about.first { $0.member.isReachable }
+            if let expiry = best?.member.certificateExpiresAt {
+                notes.append(
+                    "its certificate \(expiry < now ? "expired" : "expires") on "
+                        + "\(expiry.prefix(10)); see `roundhouse certificate renew`")
+            }
+            return notes.map { "node \(id): \($0)" }
+        }
     }
 
     private static func printTable(_ rows: [Row], _ views: [StatusView?]) {
@@ -95,6 +122,7 @@ public enum StatusReport {
             }
             print(cells.joined(separator: "  "))
         }
+        for note in memberNotes(views.compactMap(\.self)) { print(note) }
         // Every node reports every clock.
         let clockNotes = Set(views.flatMap { $0?.clockNotes ?? [] })
         for note in clockNotes.sorted() { print(note) }

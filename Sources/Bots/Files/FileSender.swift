@@ -40,6 +40,10 @@ package final class FileSender: Job {
     /// Why a message fails whose file is not kept any more.
     static let notKept: Text = "its node keeps the file no more: send the file again"
 
+    /// Why a message fails whose file would otherwise hold up its chat.
+    static let cutOff: Text =
+        "the node that holds the file cannot reach Telegram; upload the file through another node"
+
     private struct Held {
         var bytes: ArraySlice<UInt8>
         /// The files of an album have one share.
@@ -271,6 +275,9 @@ package final class FileSender: Job {
         let messages = [message] + node.state.carried(by: message)
         guard !messages.contains(where: node.delivery.wallets.blocks) else {
             return finish(turn, message, .failed(reason: WalletRule.failure, unreachable: nil))
+        }
+        guard !node.bots.reach.isCutOff else {
+            return finish(turn, message, .failed(reason: Self.cutOff, unreachable: nil))
         }
         let files = messages.compactMap(\.file)
         let contents = files.compactMap { held[$0.key]?.bytes }

@@ -1,34 +1,21 @@
 import APIModels
 import Base
-import HTTP
 import Jobs
 import Routing
 import Telegram
 import Wire
 
 /// Keeps a broadcast from using up its recipients while its messages cannot be delivered. It waits
-/// out a 429 or an outage, and pauses the broadcast if only a person can help. Loop's thread only.
+/// out a 429, and pauses the broadcast if only a person can help. Loop's thread only.
 final class BroadcastLane {
     private unowned let node: any BotContext
-    private let client: BotClient
-    private let wake: (ProjectID) -> Void
     private var bots: [ProjectID: BroadcastPace] = [:]
 
-    /// `wake` is called when a probe has ended.
-    init(node: any BotContext, client: BotClient, wake: @escaping (ProjectID) -> Void) {
-        (self.node, self.client, self.wake) = (node, client, wake)
-    }
+    init(node: any BotContext) { self.node = node }
 
-    /// Whether a bot's next broadcast message may go. Begins a probe if one is due.
+    /// Whether a bot's next broadcast message may go.
     func admits(_ project: ProjectID, uploads: Bool, now: Int64) -> SendingPace.Answer {
-        switch bots[project, default: BroadcastPace()].admits(uploads: uploads, now: now) {
-        case .go: return .go
-        case .wait(let pause): return .wait(pause)
-        case .waitForOthers: return .waitForOthers
-        case .probe:
-            probe(project)
-            return .waitForOthers
-        }
+        bots[project, default: BroadcastPace()].admits(uploads: uploads, now: now)
     }
 
     /// Counts the call of a chosen message until `ended`.
@@ -42,10 +29,10 @@ final class BroadcastLane {
 
     /// Learns from the response to any of a bot's messages. Returns true if it shows that no
     /// message of this one's broadcast can be sent; the message must then stay queued.
-    func review(_ answer: BotAnswer?, to message: OutboxMessage) -> Bool {
+    func review(_ answer: BotAnswer, to message: OutboxMessage) -> Bool {
         let (project, now) = (message.project, node.loop.now)
         switch answer {
-        case nil, .unavailable: bots[project, default: BroadcastPace()].lostContact(now: now)
+        case .unavailable: break
         case .retryAfter(let seconds, _):
             let end = now + Int64(seconds) * 1_000_000_000
             bots[project, default: BroadcastPace()].hold(until: end)
@@ -76,7 +63,7 @@ final class BroadcastLane {
     /// Pauses a message's broadcast. If the command is lost, the next message repeats it.
     func halt(_ message: OutboxMessage, _ problem: Broadcast.Problem, reason: Text = "") {
         guard let id = message.broadcast else { return }
-        bots[message.project]?.hold(until: node.loop.now + BroadcastPace.Limits.firstPause)
+        bots[message.project]?.hold(until: node.loop.now + BroadcastPace.Limits.haltPause)
         node.log.warning(
             "a broadcast cannot be sent and is paused",
             [
@@ -84,31 +71,5 @@ final class BroadcastLane {
                 "reason": .text(StoredReason.text(reason)),
             ])
         node.submit(.broadcast(.halt(id, problem))) { _ in }
-    }
-
-    /// Any response of the Bot API itself ends an outage. The next message finds a bad token.
-    private func probe(_ project: ProjectID) {
-        let end = { [weak self] (isUp: Bool) in
-            guard let self else { return }
-            bots[project]?.probed(isUp: isUp, now: node.loop.now)
-            wake(project)
-        }
-        guard let token = node.secrets.botToken(of: node.state.project(project)) else {
-            return end(true)
-        }
-        client.call(.getMe, token: token) { answer in
-            switch BotAnswer(answer) {
-            case .ok, .failed: end(true)
-            case nil, .unavailable, .retryAfter: end(false)
-            }
-        }
-    }
-}
-
-extension BotAnswer {
-    /// Nil without a response.
-    init?(_ answer: Result<HTTPResponse, BotClient.Failure>) {
-        guard case .success(let response) = answer else { return nil }
-        self = response.botAnswer
     }
 }

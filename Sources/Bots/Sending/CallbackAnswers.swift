@@ -39,6 +39,15 @@ package final class CallbackAnswers {
         call(.answerCallbackQuery(id: id, text: notice), token: token, completion: completion)
     }
 
+    /// The same answer as a webhook's response, for which the node needs no connection of its own.
+    /// Telegram does not report whether it took that.
+    package static func response(to id: Text, notice: Text?) -> HTTPResponse {
+        let arguments = BotMethod.answerCallbackQuery(id: id, text: notice).body().dropFirst()
+        return HTTPResponse(
+            status: 200, headers: ["Content-Type": "application/json"],
+            body: Array(#"{"method":"answerCallbackQuery","#.utf8) + arguments)
+    }
+
     /// Sends a text to the private chat of a person who has just opened a start link.
     package func answer(_ user: TelegramID, with text: Text, token: Text) {
         call(

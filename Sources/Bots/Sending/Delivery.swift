@@ -12,9 +12,8 @@ import Wire
 /// The sender of the leader: takes messages from the replicated outbox in order per chat and within
 /// Telegram's rates, commits `startSending` before each call and the result after it.
 ///
-/// Only the node in office sends. When it loses office the calls under way go on, but their results
-/// are ignored by the state: the next office's epoch has made these messages `uncertain`.
-/// Loop's thread only.
+/// Only the leader sends. After an unplanned change of leader, its calls go on, but their messages
+/// are `uncertain` and only a confirmation still counts. Loop's thread only.
 package final class Delivery: Job {
     /// Our patience; the rates are in `SendingPace`.
     enum Limits {
@@ -24,6 +23,8 @@ package final class Delivery: Job {
         static let minPause: Int64 = 1_000
         /// Longest such pause, in milliseconds.
         static let maxPause: Int64 = 60_000
+        /// The pause for an agent's file, which does not grow.
+        static let filePause: Int64 = 2_000
         /// How often a change or a deletion is tried of which nobody knows whether it was done.
         static let attemptsInDoubt: UInt32 = 5
         /// Pause after turns that were not committed, in nanoseconds.
@@ -32,6 +33,8 @@ package final class Delivery: Job {
         static let recordAgain: Duration = .milliseconds(500)
         /// Messages in `topicless` or `unformatted`. One that is forgotten only costs another call.
         static let remembered = 4096
+        /// How often a former leader submits a confirmation, which takes at least five minutes.
+        static let lateAttempts = 600
     }
 
     private unowned let node: any BotContext
@@ -69,10 +72,16 @@ package final class Delivery: Job {
         }
     }
 
-    package var subscriptions: Set<EventKind> { [.outbox] }
+    package var subscriptions: Set<EventKind> { [.outbox, .deliveryFailure] }
 
     package func applied(_ event: Event) {
         if let id = event.outboxID { scheduler.changed(id) }
+        // Another node may have made the call.
+        if case .deliveryFailed(let message, _) = event, message.file != nil,
+            node.officeEpoch != nil, case .uncertain = message.state
+        {
+            scheduler.outages.failed(message.address, mayHaveArrived: true)
+        }
     }
 
     package func leadershipChanged() { poke() }
@@ -163,6 +172,10 @@ package final class Delivery: Job {
         guard !wallets.blocks(message) else {
             scheduler.endedCall(message, wasMade: false)
             return block(message, epoch)
+        }
+        guard !scheduler.outages.stops(message.address) else {
+            scheduler.endedCall(message, wasMade: false)
+            return finish(message, epoch, retry(after: 0, "Telegram is not responding"))
         }
         let addressed: AddressedMessage
         switch address(message) {
@@ -260,12 +273,13 @@ package final class Delivery: Job {
         to addressed: AddressedMessage, sent: [OutboxID] = []
     ) -> DeliveryResult {
         switch answer {
-        case .failure(let failure):
-            _ = scheduler.broadcasts.review(nil, to: message)
-            return switch failure {
-            case .notSent(let reason): retry(message, BotToken.redacted(Text(reason)))
-            case .lost(let reason): inDoubt(message, BotToken.redacted(Text(reason)))
-            }
+        case .failure(.notSent(let reason)):
+            scheduler.outages.failed(message.address, mayHaveArrived: false)
+            let reason = BotToken.redacted(Text(reason))
+            // The leader's probes say nothing about the node that holds a file.
+            return message.file == nil
+                ? retry(message, reason) : retry(after: Limits.filePause, reason)
+        case .failure(.lost(let reason)): return inDoubt(message, BotToken.redacted(Text(reason)))
         case .success(let response):
             let answer = read(response, of: message)
             if let chat = message.connectedChat, case .retryAfter(let seconds, let reason) = answer
@@ -304,7 +318,7 @@ package final class Delivery: Job {
     private func read(_ response: HTTPResponse, of message: OutboxMessage) -> BotAnswer {
         let answer = response.botAnswer
         switch answer {
-        case .ok, .retryAfter, .failed: scheduler.pace.answered(message.address)
+        case .ok, .retryAfter, .failed: scheduler.outages.answered(message.address)
         case .unavailable: break
         }
         return answer
@@ -364,7 +378,7 @@ package final class Delivery: Job {
     /// message is left to a person; a change or a deletion is tried again some times, because twice
     /// makes no difference.
     private func inDoubt(_ message: OutboxMessage, _ reason: Text) -> DeliveryResult {
-        scheduler.pace.doubted(message.address, now: node.loop.now)
+        scheduler.outages.failed(message.address, mayHaveArrived: true)
         guard Delivery.isTriedAgain(message.act, attempts: message.attempts) else {
             return .uncertain(reason: reason)
         }
@@ -392,22 +406,16 @@ package final class Delivery: Job {
         record(message, epoch, result)
     }
 
-    /// Counts a result, and logs one that is not as it should be.
+    /// Counts a success or a retry. `DeliveryFailures` counts the other results.
     func say(_ message: OutboxMessage, _ result: DeliveryResult) {
         let isBroadcast = message.broadcast != nil
         switch result {
         case .sent, .sentFile, .sentAlbum:
             node.metrics.count(isBroadcast ? .broadcastMessagesSent : .messagesSent)
-        // Many recipients have blocked the bot, which must neither raise an alert nor fill the log.
-        case .failed(_, unreachable: .some) where isBroadcast:
-            node.metrics.count(.broadcastMessagesFailed)
-        case .failed, .uncertain:
-            node.metrics.count(isBroadcast ? .broadcastMessagesFailed : .messagesFailed)
-            node.log.warning(
-                "message delivery failed or is uncertain",
-                [
-                    "outbox": .count(message.id.rawValue), "result": .text("\(result)"),
-                ])
+        // Many recipients have blocked the bot, which must not fill the log.
+        case .failed(_, unreachable: nil) where isBroadcast:
+            DeliveryFailures.log(message.id, "\(result)", to: node.log)
+        case .failed, .uncertain: break
         case .retry(_, let reason):
             node.metrics.count(.messagesRetried)
             node.log.warning(
@@ -416,21 +424,19 @@ package final class Delivery: Job {
         }
     }
 
-    /// Commits a result, again and again while this node stays in office. Out of office once is
-    /// enough: the next epoch has made the message `uncertain`, which it may well stay.
-    private func record(_ message: OutboxMessage, _ epoch: UInt64, _ result: DeliveryResult) {
+    /// Commits a result, repeatedly while this node leads. After that only a confirmation matters,
+    /// and it is repeated because a former leader is often cut off for a while.
+    private func record(
+        _ message: OutboxMessage, _ epoch: UInt64, _ result: DeliveryResult, attempt: Int = 1
+    ) {
         node.submit(.finishSending(message.id, epoch: epoch, result)) { [weak self] answer in
             guard let self else { return }
-            if case .applied = answer {
-            } else if node.officeEpoch == epoch {
-                // One that leaves keeps it under way: the next office makes it `uncertain`.
-                guard !node.isStopping else { return }
-                _ = node.loop.schedule(after: Limits.recordAgain) { [weak self] in
-                    self?.record(message, epoch, result)
-                }
-                return
+            if case .applied = answer { return scheduler.finished(message) }
+            guard node.officeEpoch == epoch || (result.isSent && attempt < Limits.lateAttempts)
+            else { return scheduler.finished(message) }
+            node.after(Limits.recordAgain) { [weak self] in
+                self?.record(message, epoch, result, attempt: attempt + 1)
             }
-            scheduler.finished(message)
         }
     }
 }

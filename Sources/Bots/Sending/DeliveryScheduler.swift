@@ -55,7 +55,8 @@ final class DeliveryScheduler {
     /// Messages that were chosen and whose result is not committed yet. A file leaves the set when
     /// its node takes over.
     private(set) var underWay: Set<OutboxID> = []
-    private(set) lazy var broadcasts = BroadcastLane(node: node, client: client) { [weak self] in
+    private(set) lazy var broadcasts = BroadcastLane(node: node)
+    private(set) lazy var outages = Outages(node: node, client: client) { [weak self] in
         self?.wake($0)
     }
     private unowned let node: any BotContext
@@ -143,6 +144,7 @@ final class DeliveryScheduler {
     /// Nothing more is to be done for a chosen message.
     func finished(_ message: OutboxMessage) {
         underWay.remove(message.id)
+        outages.ended(message.address)
         changed(message.id)
         wake(message.project)
     }
@@ -179,6 +181,7 @@ final class DeliveryScheduler {
         if office != epoch {
             office = epoch
             pace.beganOffice(now: now)
+            outages.beganOffice()
             due.formUnion(pass.state.outboxProjects)
         }
         for id in changes {
@@ -191,6 +194,7 @@ final class DeliveryScheduler {
         changes = []
         for chat in turns.look() {
             pace.ended(chat, now: now)
+            outages.ended(chat)
             due.insert(chat.project)
         }
         var plan = Plan()
@@ -211,10 +215,13 @@ final class DeliveryScheduler {
         resume(project, epoch: pass.epoch, now: now, into: &plan)
         if pace.uploads(of: project) > 0 { wake(project, after: FileTurns.Limits.look) }
         guard pass.state.hasQueuedMessages(project) else { return }
-        while isOpen(project, pace.admits(project, now: now)), hasBudget(project, for: .agent) {
+        while isOpen(project, pace.admits(project, now: now)),
+            isOpen(project, outages.admits(project, now: now)), hasBudget(project, for: .agent)
+        {
             guard let message = next(of: project, pass),
                 choose(message, now: now)
             else { return }
+            outages.chose(message, now: now)
             plan.start.append(message)
         }
     }

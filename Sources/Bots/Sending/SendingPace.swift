@@ -18,9 +18,6 @@ import Routing
 /// Telegram does not say whether a 429 is for the chat or for the bot. It holds the chat, in the
 /// replicated outbox, so also under the next leader; and when another chat of the bot gets one
 /// while the first is held, it was not about the chats, and the bot is held.
-///
-/// Where nobody knows what became of a call, the next ones would fare no better: the bot is held,
-/// and then one call alone shows whether Telegram answers again.
 struct SendingPace {
     /// Telegram's rates, with room for what calls meet on their way.
     enum Limits {
@@ -47,12 +44,6 @@ struct SendingPace {
         static let officePause: Int64 = 1_000_000_000
         /// Chats that are remembered; beyond, those whose pause is over are forgotten.
         static let chats = 10_000
-        /// Pause after a call in doubt, in nanoseconds, doubled by each that follows.
-        static let doubtPause: Int64 = 1_000_000_000
-        /// Longest such pause, in nanoseconds.
-        static let longestDoubt: Int64 = 60_000_000_000
-        /// A call that is tried alone holds the others for so long at most, in nanoseconds.
-        static let trial: Int64 = 45_000_000_000
     }
     /// What a message may do.
     enum Answer: Hashable {
@@ -89,12 +80,6 @@ struct SendingPace {
         var heldUntil = Int64.min
         /// The chat that is held longest by a 429, and until when.
         var refused: (chat: Chat, until: Int64)?
-        /// How often in a row it was tried in vain whether Telegram answers; 0: it does.
-        var doubts: Int64 = 0
-        /// Whether a call is tried alone.
-        var isTrying = false
-        /// Nothing goes before this moment, for these doubts.
-        var doubtedUntil = Int64.min
     }
     private var bots: [ProjectID: Bot] = [:]
     private var freeAt: [Chat: Int64] = [:]
@@ -112,7 +97,7 @@ struct SendingPace {
         let bot = bots[project] ?? Bot()
         let burst = yields ? Limits.yieldingBurst : Limits.burst
         let spread = bot.evenAt - (burst - 1) * bot.interval
-        let free = max(opensAt, bot.heldUntil, bot.doubtedUntil, spread)
+        let free = max(opensAt, bot.heldUntil, spread)
         if free > now { return .wait(free - now) }
         let places = Limits.calls - bot.chosen - bot.uploads.count - (yields ? 1 : 0)
         guard bot.chosen < Limits.chosen, places > 0 else { return .waitForOthers }
@@ -152,11 +137,6 @@ struct SendingPace {
         let bot = bots[chat.project] ?? Bot()
         bots[chat.project, default: Bot()].evenAt = max(bot.evenAt, now) + bot.interval
         if isUpload { beganUpload(chat) } else { bots[chat.project]!.chosen += 1 }
-        if bot.doubts > 0 {
-            bots[chat.project]!.isTrying = true
-            // An upload may take minutes, and texts must not wait for it.
-            bots[chat.project]!.doubtedUntil = now + (isUpload ? Limits.doubtPause : Limits.trial)
-        }
         return .go
     }
 
@@ -205,45 +185,15 @@ struct SendingPace {
         if let place = bots[chat.project]!.uploads.firstIndex(of: chat) {
             bots[chat.project]!.uploads.remove(at: place)
         }
-        endTrial(chat)
     }
 
     /// A chosen message is not called for.
-    mutating func gaveUp(_ chat: Chat) {
-        leavePlace(chat)
-        endTrial(chat)
-    }
+    mutating func gaveUp(_ chat: Chat) { leavePlace(chat) }
 
     private mutating func leavePlace(_ chat: Chat) {
         let chosen = bots[chat.project]?.chosen ?? 0
         precondition(chosen > 0, "nothing was chosen")
         bots[chat.project]!.chosen = chosen - 1
-    }
-
-    /// What was tried alone showed nothing: another call may.
-    private mutating func endTrial(_ chat: Chat) {
-        guard bots[chat.project]?.isTrying == true else { return }
-        bots[chat.project]!.isTrying = false
-        bots[chat.project]!.doubtedUntil = .min
-    }
-
-    /// Telegram answered a call of a chat, whatever it said.
-    mutating func answered(_ chat: Chat) {
-        guard bots[chat.project]?.doubts ?? 0 > 0 else { return }
-        bots[chat.project]!.doubts = 0
-        bots[chat.project]!.isTrying = false
-        bots[chat.project]!.doubtedUntil = .min
-    }
-
-    /// Nobody knows what became of a chat's call. Calls that were under way together tell it once.
-    mutating func doubted(_ chat: Chat, now: Int64) {
-        var bot = bots[chat.project] ?? Bot()
-        guard bot.doubts == 0 || bot.isTrying else { return }
-        let pause = min(Limits.doubtPause << min(bot.doubts, 6), Limits.longestDoubt)
-        bot.doubts += 1
-        bot.isTrying = false
-        bot.doubtedUntil = now + pause
-        bots[chat.project] = bot
     }
 
     /// Telegram answered a chat's call by 429 and asks for a pause of so many nanoseconds.

@@ -13,7 +13,7 @@ final class RefusalWatch {
     private(set) var since: [NodeID: Int64] = [:]
     private var counts: (accepted: Int, refused: Int)?
     /// Whether this node's latest updates failed. That reveals what readiness does not, such as a
-    /// disk that hangs.
+    /// disk that is too slow.
     private var areUpdatesFailing = false
     private var isTesting = false
 

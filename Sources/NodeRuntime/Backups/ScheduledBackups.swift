@@ -83,7 +83,7 @@ final class ScheduledBackups {
         let now = WallClock.now() / 1000
         // A node that is not ready may hold old state, which must not displace good backups.
         guard schedule.isDue(at: now, after: newest), let node = currentNode(),
-            node.whyNotReady == nil
+            node.whyNotCurrent == nil
         else {
             guard let newest, newest > lastSuccess ?? 0 else { return look(after: Self.tick) }
             return retry(newest)

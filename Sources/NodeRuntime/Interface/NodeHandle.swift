@@ -74,6 +74,14 @@ package struct NodeHandle {
 
     /// Requests an operation. The completion is called once, in a later iteration of the loop.
     package func perform(_ operation: Operation, completion: @escaping (Answer) -> Void) {
+        var operation = operation
+        if case .transferLeadership(let wanted) = operation {
+            let target = wanted ?? node.preferredLeader
+            guard target.map(node.drains) != true else {
+                return node.loop.later { completion(.refused(.draining)) }
+            }
+            operation = .transferLeadership(to: target)
+        }
         let request = { (replica: inout Replica, request: RequestID, deadline: Instant) in
             switch operation {
             case .changeMembers(let change):
@@ -122,6 +130,10 @@ package struct NodeHandle {
     package var clockReport: ClockReport { node.replica.clockReport }
     /// Why the node is not ready; nil if it is.
     package var whyNotReady: String? { node.whyNotReady }
+    /// Whether this node's latest probe of the Bot API has failed.
+    package var missesTelegram: Bool { node.bots.reach.latest == .unreachable }
+    /// Whether this node cannot reach the Bot API although another one can.
+    package var isCutOffFromTelegram: Bool { node.bots.reach.isCutOff }
     /// Trouble with the disk or the rows that does not keep the node from serving.
     package var storageNotes: [String] { node.storageNotes }
     /// The body of `/status`.

@@ -24,6 +24,18 @@ extension Node {
         return able.filter { !unready.contains($0) } + unready
     }
 
+    /// The target of a transfer that names none. Nil if all connected voters are equally fit, so
+    /// that the leader chooses the one with the most complete log.
+    var preferredLeader: NodeID? {
+        let own = configuration.node
+        let others = replica.status.configuration.voters.filter {
+            $0 != role.leader && ($0 == own || peers.isUp($0))
+        }
+        let fit = others.filter { !drains($0) && clusterWatch.status(of: $0)?.fault == nil }
+        guard fit != others else { return nil }
+        return fit.first ?? others.first { !drains($0) } ?? others.first
+    }
+
     /// Lets the peers' next probes see a change of readiness.
     func shareStatusNow() { share(status: clusterWatch.ownStatus.encoded) }
 }

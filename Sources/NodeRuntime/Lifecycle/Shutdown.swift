@@ -18,10 +18,8 @@ final class Shutdown {
         static let unrecordedWebhooks: Duration = .seconds(2)
         /// For a moment at which no node is sending a file to Telegram.
         static let fileCalls: Duration = .seconds(5)
-        /// For the leader's calls to Telegram, during which no new message is sent.
-        static let calls: Duration = .seconds(2)
-        /// For another node to become the leader.
-        static let transfer: Duration = .seconds(3)
+        /// For the leader's calls to Telegram, and then for another node to become the leader.
+        static let transfer: Duration = BotServices.callPatience + .seconds(3)
         /// For consoles to leave after they were asked to, or after the latest upload.
         static let consoles: Duration = .seconds(3)
         /// A console leaves only after its last file, and may begin one this long after the drain
@@ -47,7 +45,6 @@ final class Shutdown {
         // Before the transfer, because a new leader would take over unfinished moves.
         case webhooks = "moving Telegram webhooks"
         case fileCalls = "waiting for file transfers"
-        case calls = "waiting for calls to Telegram"
         case transfer = "transferring leadership"
         // Consoles move halfway through the drain time, when load balancers avoid this node.
         case balancers = "waiting for load balancers"
@@ -130,10 +127,8 @@ final class Shutdown {
         stepBegan = host.loop.now
         switch step {
         case .webhooks: node.bots.frontDoor.evacuate()
-        case .fileCalls, .drainTime, .signInChecks: break
-        case .calls: node.bots.delivery.isPaused = canTransfer(node)
+        case .fileCalls, .balancers, .drainTime, .signInChecks: break
         case .transfer: transferLeadership(node)
-        case .balancers: node.bots.delivery.isPaused = false
         case .consoles: if !node.successors.isEmpty { node.live.evacuate() }
         case .requests:
             host.publicFront.close()
@@ -150,10 +145,6 @@ final class Shutdown {
             let isLate = time(since: stepBegan) >= Limits.unrecordedWebhooks
             return !node.bots.frontDoor.isEvacuating(onlyRecorded: isLate)
         case .fileCalls: return !canTransfer(node) || !node.bots.isAnyFileSending
-        case .calls:
-            guard node.bots.delivery.isPaused else { return true }
-            node.bots.delivery.giveBack()
-            return node.bots.delivery.isIdle
         case .transfer: return !isTransferring || node.successors.isEmpty
         case .balancers: return time(since: began) >= drainTime / 2
         case .consoles: return node.live.count == 0 || node.successors.isEmpty
@@ -170,7 +161,6 @@ final class Shutdown {
         switch step {
         case .webhooks: time(since: stepBegan) >= Limits.webhooks
         case .fileCalls: time(since: stepBegan) >= Limits.fileCalls
-        case .calls: time(since: stepBegan) >= Limits.calls
         case .transfer: time(since: stepBegan) >= Limits.transfer
         case .balancers, .drainTime: false
         case .consoles:

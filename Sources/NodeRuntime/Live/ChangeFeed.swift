@@ -174,7 +174,8 @@ final class ChangeFeed {
                 guard changedProjects.contains(id) else { continue }
                 append(.project(id), to: stream(.project(id)), at: index)
             case .linkChanged, .outboxQueued, .hookChanged, .signedOut, .sessionAssigned,
-                .handedOver, .botUsed, .programChanged, .conversionDue, .broadcastChanged, .pushDue:
+                .handedOver, .botUsed, .programChanged, .conversionDue, .broadcastChanged, .pushDue,
+                .deliveryFailed:
                 break
             }
         }

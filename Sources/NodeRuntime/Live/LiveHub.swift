@@ -78,6 +78,11 @@ package final class LiveHub {
     /// consoles instead would fail them behind a proxy that does not retry.
     func evacuate() {
         isEvacuating = true
+        askToMove()
+    }
+
+    /// Asks the consoles that are connected now to move to another node.
+    func askToMove() {
         for console in consoles.values { pusher.send(LiveMessage.draining, to: console) }
     }
 

@@ -14,6 +14,9 @@ package struct ClusterOverview: Encodable {
         @Null var version: String?
         @Null var newestLevel: UInt32?
         @Null var clockSkewMilliseconds: Int64?
+        var reason: String?
+        var fault: String?
+        var certificateExpiresAt: String?
     }
     struct Election: Encodable {
         var term: UInt64

@@ -51,13 +51,21 @@ final class ClusterWatch: Job {
     }
 
     var ownStatus: SharedStatus {
+        let reason = node.whyNotReady
         var status = SharedStatus(
             version: Roundhouse.version, room: node.disk.room, freeBytes: node.disk.free,
-            isReady: node.whyNotReady == nil, elections: elections)
+            isReady: reason == nil, elections: elections)
+        (status.reason, status.fault) = (reason ?? "", node.health.fault)
+        status.certificateExpiry = node.health.certificateExpiry
         status.keys = ([node.secrets.active] + node.secrets.listed).map(\.fingerprint)
         status.isDraining = node.isDraining
         node.bots.describe(in: &status)
         return status
+    }
+
+    /// This node's status, or the one that a peer shared last.
+    func status(of id: NodeID) -> SharedStatus? {
+        id == node.configuration.node ? ownStatus : node.sharedStatus(of: id)
     }
 
     /// The fingerprints of a reachable member's keys, the active one first.
@@ -82,7 +90,7 @@ final class ClusterWatch: Job {
     private func describe(_ id: NodeID, _ cluster: Replica.Status) -> ClusterOverview.Member {
         let isOwn = id == node.configuration.node
         let isUp = node.peers.isUp(id)
-        let shared = isOwn ? ownStatus : node.sharedStatus(of: id)
+        let shared = status(of: id)
         let isFirstRelease = isUp && !node.peers.levels(of: id).answersProbes
         let votes = cluster.configuration.voters.contains(id) && !node.rejoiningVoters.contains(id)
         let voterRole = id == cluster.leader ? "leader" : "follower"
@@ -96,7 +104,9 @@ final class ClusterWatch: Job {
             lag: lag(of: id, cluster), disk: room.map { "\($0)" }, diskFreeBytes: shared?.freeBytes,
             version: isFirstRelease ? Self.versionWithoutProbes : shared?.version,
             newestLevel: cluster.newestLevels.first { $0.id == id }?.newest.rawValue,
-            clockSkewMilliseconds: clock?.skewMilliseconds)
+            clockSkewMilliseconds: clock?.skewMilliseconds, reason: shared?.knownReason,
+            fault: shared?.fault.map { "\($0)" }, certificateExpiresAt: shared?.certificateExpiresAt
+        )
     }
 
     /// The number of log entries by which a member trails the leader; nil if unknown.
@@ -118,4 +128,9 @@ final class ClusterWatch: Job {
         else { return nil }
         return max(cluster.last, match).rawValue - match.rawValue
     }
+}
+
+extension SharedStatus {
+    var knownReason: String? { reason.isEmpty ? nil : reason }
+    var certificateExpiresAt: String? { certificateExpiry.map { LogTime(telegram: $0).text } }
 }

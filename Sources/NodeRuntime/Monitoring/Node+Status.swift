@@ -1,6 +1,7 @@
 import APIModels
 import Base
 import HTTPService
+import Jobs
 import Peers
 import Raft
 import Replica
@@ -14,12 +15,17 @@ extension Node {
     static let caughtUpWithin: UInt64 = 1000
 
     /// Why requests should go elsewhere; nil when they need not.
-    var whyNotReady: String? {
+    var whyNotReady: String? { whyNotCurrent ?? health.fault?.reason }
+
+    /// Why this node cannot commit or has an outdated state; nil if neither is the case.
+    var whyNotCurrent: String? {
         let status = replica.status
         if isStopping { return "shutting down" }
         if isDraining { return "draining" }
         if disk.room == .full { return disk.text }
         if status.lacksRoom { return "a majority of the nodes have a full disk" }
+        if health.fault == .disk { return NodeFault.disk.reason }
+        if health.lacksWriters { return "a majority of the nodes cannot write to disk" }
         guard status.configuration.contains(configuration.node) else {
             return "not a member yet; add this node with `roundhouse members add`"
         }
@@ -100,12 +106,16 @@ extension Node {
         let rejoining = rejoiningVoters
         return status.configuration.members.map { member in
             let address = status.configuration.address(of: member)
-            return StatusView.Membership(
+            var view = StatusView.Membership(
                 node: member.rawValue, peer: address.map { String(decoding: $0, as: UTF8.self) },
                 isVoter: status.configuration.voters.contains(member),
                 isReachable: member == configuration.node || peers.isUp(member),
                 newestLevel: status.newestLevels.first { $0.id == member }?.newest.rawValue,
                 isRejoining: rejoining.contains(member))
+            let shared = clusterWatch.status(of: member)
+            (view.isReady, view.reason) = (shared?.isReady, shared?.knownReason)
+            view.certificateExpiresAt = shared?.certificateExpiresAt
+            return view
         }
     }
 

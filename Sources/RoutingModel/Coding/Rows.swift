@@ -198,7 +198,7 @@ extension OutboxMessage {
         .init(4, \.picture), .init(5, \.feature), .init(6, \.origin),
         .init(7, \.isDocument, default: false), .init(8, \.isPaused, default: false),
         .init(9, \.original), .init(10, \.connectedChat), .init(11, \.isPostponed, default: false),
-        .init(12, \.noticeSender),
+        .init(12, \.noticeSender), .init(13, \.interruptedAt),
     ])
 
     package func encoded() -> [UInt8] {

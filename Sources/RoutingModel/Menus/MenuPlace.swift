@@ -10,6 +10,11 @@ public struct MenuPlace: Hashable, Sendable {
         case uncertain = 1
         /// It cannot be delivered.
         case failed = 2
+        /// It may not have arrived, but a former leader can still confirm it (level 6).
+        case interrupted = 3
+
+        /// Whether nobody knows if it has arrived.
+        package var isInDoubt: Bool { self == .uncertain || self == .interrupted }
     }
 
     /// The published version in which the conversation began.

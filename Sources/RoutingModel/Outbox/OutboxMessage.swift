@@ -60,6 +60,9 @@ public struct OutboxMessage: Hashable, Sendable {
     package var isPostponed = false
     /// The account that sent it, if it is a notice. `agent` is then `.automatic` (level 6).
     public package(set) var noticeSender: AgentID?
+    /// When a change of leader interrupted its call, if it is kept only for the former leader's
+    /// confirmation. Nobody can resend such a message (level 6).
+    public package(set) var interruptedAt: LogTime?
 
     package init(
         id: OutboxID, session: SessionID, ordinal: Int64, project: ProjectID, chat: TelegramID,

@@ -123,6 +123,8 @@ public enum Event: Hashable, Sendable {
     case outboxQueued(OutboxID)
     /// A message's delivery state changed.
     case outboxChanged(OutboxID)
+    /// A message became `failed` or `uncertain` under the leader of this epoch.
+    indirect case deliveryFailed(OutboxMessage, epoch: UInt64)
     /// A hook changed, or something waits for it.
     case hookChanged(HookID)
     /// A lane of a conversion destination has something to send, now or after its backoff.

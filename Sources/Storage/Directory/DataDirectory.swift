@@ -71,6 +71,14 @@ public final class DataDirectory: Sendable {
         return flock(descriptor, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK
     }
 
+    /// Writes the lock file's content again and syncs it, which needs no free space.
+    func rewriteLock() throws(StorageError) {
+        let number = Array("\(getpid())\n".utf8)
+        guard pwrite(descriptor, number, number.count, 0) >= 0, fdatasync(descriptor) == 0 else {
+            throw systemError(path + "/lock", "writing")
+        }
+    }
+
     private init(path: String, descriptor: Int32) {
         self.path = path
         self.descriptor = descriptor

@@ -95,6 +95,26 @@ import Wire
         #expect(m.due == [1, 2] && m.apply(.finish(m.id)) == .refused(.wrongState))
     }
 
+    @Test(arguments: [false, true])
+    func `A former leader's confirmation corrects the report once`(isEvicted: Bool) throws {
+        var m = Mailing()
+        if isEvicted { m.evict() }
+        m.begin()
+        m.apply(m.batch(1, 2))
+        let calls = [m.call(1), m.call(2)]
+        m.world.done(.beginEpoch(2))
+        m.world.done(.broadcast(.finish(m.id)))
+        try m.checkRestart()
+        if !isEvicted {
+            m.world.done(.erasure(.eraseCustomer(TelegramID(2), of: m.project, by: m.boss)))
+            #expect(m.world.state.outbox(calls[1]) == nil)
+        }
+        for _ in 0..<2 { m.world.done(.finishSending(calls[0], epoch: 1, .sent(messageID: 9))) }
+        #expect(m.report == BroadcastReport(sent: 1, uncertain: 1))
+        #expect(m.world.state.listings(of: m.chat(1)).map(\.lists) == [[.sent]])
+        try m.checkRestart()
+    }
+
     @Test func `Each result has its counter, and nothing can be sent again`() throws {
         var m = Mailing()
         let open = m.world.write(m.project, user: 1)

@@ -18,14 +18,14 @@ extension Mailing {
     }
 
     /// The command for the next batch, as the leader makes it.
-    fileprivate func batch(_ numbers: Int64...) -> BroadcastCommand {
+    func batch(_ numbers: Int64...) -> BroadcastCommand {
         let users = numbers.map { TelegramID($0) }
         let ids = world.state.evictedRecipients(users, of: project)
         let rows = Dictionary(uniqueKeysWithValues: ids.map { ($0, world.evicted($0)) })
         return world.state.borrowing(rows).queueCommand(for: broadcast, to: users)
     }
 
-    fileprivate mutating func evict() { world.done(.eviction(.evict(world.evictable))) }
+    mutating func evict() { world.done(.eviction(.evict(world.evictable))) }
 
     fileprivate mutating func restore(_ user: Int64) {
         guard world.state.isEvicted(latest(user)) else { return }

@@ -158,7 +158,7 @@ import Wire
         #expect(shop.step == "number")
         try shop.world.checkRestart()
         shop.world.done(isConfirmed ? .finishSending(question, epoch: 1, sent) : .beginEpoch(2))
-        shop.world.pass(milliseconds: 1)
+        shop.world.pass(milliseconds: MenuPlace.holdMilliseconds)
         #expect(shop.visits.last?.text == (isConfirmed ? "18" : "Zoë"))
         #expect(shop.causes == [isConfirmed ? .menu : .undelivered])
         try shop.world.checkRestart()

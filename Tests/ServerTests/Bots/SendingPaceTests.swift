@@ -165,13 +165,6 @@ import Testing
         #expect(run.calls.count > 80)
     }
 
-    @Test func `An upload that is tried alone holds texts only briefly`() {
-        var pace = SendingPace()
-        pace.doubted(Self.chat(1), now: 0)
-        #expect(pace.choose(Self.chat(2), isUpload: true, now: Limits.doubtPause) == .go)
-        #expect(pace.choose(Self.chat(3), now: 2 * Limits.doubtPause) == .go)
-    }
-
     @Test func `A new office waits a second: it does not know the last one's calls`() {
         var pace = SendingPace()
         pace.beganOffice(now: 5000)
@@ -211,46 +204,6 @@ import Testing
         #expect(pace.choose(chat, now: soon) == .wait(Limits.chatPause - Self.millisecond))
         #expect(pace.choose(Self.chat(2), now: soon) == .go)
         #expect(pace.choose(chat, now: 6 * Limits.chatPause) == .go)
-    }
-
-    @Test func `After calls in doubt a bot waits, and then one call alone is tried`() {
-        var pace = SendingPace()
-        let second = 1000 * Self.millisecond
-        for user in 1...Limits.burst {
-            #expect(pace.choose(Self.chat(user), now: 0) == .go)
-            pace.called(Self.chat(user), now: 0)
-        }
-        // What was under way together tells it once.
-        for user in 1...Limits.burst { pace.doubted(Self.chat(user), now: 0) }
-        var now: Int64 = 0
-        for seconds in [1, 2, 4, 8, 16, 32, 60, 60] as [Int64] {
-            #expect(pace.choose(Self.chat(10), now: now) == .wait(seconds * second))
-            now += seconds * second
-            #expect(pace.choose(Self.chat(10), now: now) == .go)
-            pace.called(Self.chat(10), now: now)
-            #expect(pace.choose(Self.chat(11), now: now) == .wait(Limits.trial))
-            pace.doubted(Self.chat(10), now: now)
-        }
-        #expect(pace.choose(Self.chat(10, of: 2), now: now) == .go, "another bot")
-        now += 60 * second
-        #expect(pace.choose(Self.chat(10), now: now) == .go)
-        pace.called(Self.chat(10), now: now)
-        pace.answered(Self.chat(10))
-        for user in 12...14 as ClosedRange<Int64> {
-            #expect(pace.choose(Self.chat(user), now: now) == .go)
-        }
-        // It begins anew with the shortest pause.
-        pace.doubted(Self.chat(12), now: now)
-        #expect(pace.choose(Self.chat(15), now: now) == .wait(second))
-    }
-
-    @Test func `A call that was to be tried alone and is not made lets another be tried`() {
-        var pace = SendingPace()
-        pace.doubted(Self.chat(1), now: 0)
-        #expect(pace.choose(Self.chat(2), now: Limits.doubtPause) == .go)
-        pace.gaveUp(Self.chat(2))
-        #expect(pace.choose(Self.chat(3), now: Limits.doubtPause) == .go)
-        #expect(pace.choose(Self.chat(2), now: Limits.doubtPause) == .wait(Limits.trial))
     }
 
     @Test func `Five calls in doubt end a change, and one a message`() {

@@ -177,12 +177,14 @@ export async function probe() {
     return url === nodeURL('/readyz') ? answer : probe();
 }
 
+/** With these reasons, a node is not ready for load balancers but still accepts changes. */
+const STILL_WRITABLE = new Set(['draining\n', 'certificate expired\n', 'cannot reach Telegram\n']);
+
 async function probeAt(url) {
     try {
         const options = { cache: 'no-store', signal: AbortSignal.timeout(6_000) };
         const response = await fetch(url, options);
-        // A draining node is not ready for load balancers, but still accepts changes.
-        const isReadOnly = response.status === 503 && await response.text() !== 'draining\n';
+        const isReadOnly = response.status === 503 && !STILL_WRITABLE.has(await response.text());
         return isReadOnly ? 'readOnly' : 'ready';
     } catch {
         return 'unreachable';

@@ -47,6 +47,7 @@ extension RoutingState {
         guard epoch > self.epoch else { return .refused(.wrongState) }
         self.epoch = epoch
         draft.scalars.note(.epoch)
+        forgetInterrupted()
         for id in outgoing.sending.ascending() {
             var message = outgoing[id]!
             if message.act.target != nil {
@@ -54,15 +55,32 @@ extension RoutingState {
                 keep(message)
                 continue
             }
+            if level >= .sixth, isFinal(message) {
+                message.interruptedAt = now.time
+                outgoing.put(message)
+            }
             settle(id, .uncertain(reason: "the sender changed during the call"))
         }
         return .done(id: 0)
+    }
+
+    /// Removes the interrupted messages whose confirmation is overdue. They are few and hold up
+    /// nothing, so they need no timer.
+    private mutating func forgetInterrupted() {
+        guard !outgoing.interrupted.isEmpty else { return }
+        for id in outgoing.interrupted.ascending() {
+            let age = now.time.milliseconds - outgoing[id]!.interruptedAt!.milliseconds
+            guard abs(age) > Outbox.confirmationMilliseconds else { continue }
+            outgoing.remove(id)
+            draft.messages.note(id)
+        }
     }
 
     /// Calls are about to be made: for each chat its next message alone. The outcome counts them;
     /// messages that may not go now keep their state.
     mutating func startSending(_ ids: [OutboxID], epoch: UInt64) -> Outcome {
         guard epoch == self.epoch else { return .refused(.wrongState) }
+        forgetInterrupted()
         var started: Int64 = 0
         for id in ids where outgoing.isNext(id) {
             var message = outgoing[id]!
@@ -117,10 +135,7 @@ extension RoutingState {
     /// leader changed hears of it later. At the first level nobody listened.
     private func endsDoubt(_ result: DeliveryResult, of message: OutboxMessage) -> Bool {
         guard level >= .second, case .uncertain = message.state else { return false }
-        return switch result {
-        case .sent, .sentFile, .sentAlbum: true
-        case .failed, .retry, .uncertain: false
-        }
+        return result.isSent
     }
 
     /// A person repeats a message that failed or may not have arrived.
@@ -171,6 +186,11 @@ extension RoutingState {
         return level >= .second && (state == .completed || state == .bot)
     }
 
+    /// Whether nobody may resend a message that fails. Only the history then shows it.
+    private func isFinal(_ message: OutboxMessage) -> Bool {
+        message.origin != nil || (isOver(message.session) && !needsDecision(message))
+    }
+
     /// A message reached a state that the history shows, as did the others in its call.
     mutating func settle(_ id: OutboxID, _ state: DeliveryState, _ sent: SentFile? = nil) {
         let carried = carried(by: outgoing[id]!)
@@ -197,11 +217,10 @@ extension RoutingState {
                     .revision, message.session.rawValue, target.ordinal, as: mark.encoded())
             }
         case .withdrawn: outgoing.remove(id)
-        // Nobody repeats it any more: the history alone tells of it.
         case .failed, .uncertain:
-            let isFinal =
-                message.origin != nil || (isOver(message.session) && !needsDecision(message))
-            if isFinal { outgoing.remove(id) } else { outgoing.put(message) }
+            let isKept = message.interruptedAt != nil || !isFinal(message)
+            if isKept { outgoing.put(message) } else { outgoing.remove(id) }
+            draft.applied.events.append(.deliveryFailed(message, epoch: epoch))
         case .queued, .sending: outgoing.put(message)
         }
         draft.messages.note(id)
@@ -234,5 +253,15 @@ extension RoutingState {
             forgotten += 1
         }
         return .done(id: forgotten)
+    }
+}
+
+extension DeliveryResult {
+    /// Whether Telegram has confirmed the message.
+    public var isSent: Bool {
+        switch self {
+        case .sent, .sentFile, .sentAlbum: true
+        case .failed, .retry, .uncertain: false
+        }
     }
 }

@@ -39,12 +39,16 @@ struct Outbox: Equatable, Sendable {
     static let chatLimit = 256
     /// The same for the pending messages of a group, over all its topics. They take five minutes.
     static let groupLimit = 100
+    /// An interrupted message is kept for at least this long, which exceeds the longest call.
+    static let confirmationMilliseconds: Int64 = 300_000
 
     private var messages = ShardedDictionary<OutboxID, OutboxMessage>(shards: 256)
     private var lines = ShardedDictionary<Chat, Line>(shards: 256)
     private var ready = OrderedSet<Ready>()
     /// Messages with a call under way.
     private(set) var sending = OrderedSet<OutboxID>()
+    /// Messages with an `interruptedAt`, which are not in `stuck`.
+    private(set) var interrupted = OrderedSet<OutboxID>()
     private var stuck = OrderedSet<Stuck>()
     /// Messages with files that wait or are being sent, by the node that has the bytes.
     private var held: [UInt64: OrderedSet<OutboxID>] = [:]
@@ -175,7 +179,13 @@ struct Outbox: Equatable, Sendable {
             sending.remove(message.id)
         }
         let mark = Stuck(project: message.project, id: message.id)
-        if message.state.isStuck { stuck.insert(mark) } else { stuck.remove(mark) }
+        if message.interruptedAt != nil {
+            interrupted.insert(message.id)
+        } else if message.state.isStuck {
+            stuck.insert(mark)
+        } else {
+            stuck.remove(mark)
+        }
         setPending(message, !message.state.isStuck)
         if let file = message.file { hold(message.id, file.holder, message.isHeld) }
         refresh(&line, message.address)
@@ -191,6 +201,7 @@ struct Outbox: Equatable, Sendable {
             sending.remove(id)
         }
         stuck.remove(Stuck(project: message.project, id: id))
+        if message.interruptedAt != nil { interrupted.remove(id) }
         setPending(message, false)
         if let file = message.file { hold(id, file.holder, false) }
         refresh(&line, message.address)

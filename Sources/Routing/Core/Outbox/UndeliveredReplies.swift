@@ -11,8 +11,8 @@ extension RoutingState {
 
     /// Why an agent may not resend or dismiss a message; nil if they may.
     func refusalToDecide(on id: OutboxID, by agent: AgentID) -> Refusal? {
-        guard let message = outgoing[id], let session = sessions[message.session],
-            canSee(agent, session)
+        guard let message = outgoing[id], message.interruptedAt == nil,
+            let session = sessions[message.session], canSee(agent, session)
         else { return .notFound }
         let hadIt =
             level >= .fifth && session.decidingAgent == agent && canReply(agent, session.project)
@@ -67,7 +67,8 @@ extension RoutingState {
             session.undelivered = nil
         }
         // A failure can itself end the session, before `followUndelivered` has marked it.
-        let pending = draft.replyChanges.map(\.message).filter { needsDecision($0) }.map(\.id)
+        var pending = draft.replyChanges.map(\.message).filter { needsDecision($0) }.map(\.id)
+        if !outgoing.interrupted.isEmpty { pending += outgoing.interrupted.ascending() }
         forgetUndelivered(in: session, except: (session.undelivered?.messages ?? []) + pending)
         session.undelivered?.index = now.index
         notifyOfUndelivered(in: session)

@@ -1,7 +1,7 @@
 import Wire
 
 // A broadcast's messages in the outbox. Each is one automatic message in its customer's latest
-// session, and leaves the outbox with its first result, so that nobody can repeat it.
+// session, and nobody can repeat it.
 extension RoutingState {
     /// How many of a broadcast's messages are queued or being sent.
     public func pendingCount(of id: BroadcastID) -> Int { outgoing.count(of: id) }
@@ -171,9 +171,15 @@ extension RoutingState {
         }
     }
 
-    /// A broadcast's message has left the outbox. `finishSending` counts failures, by their cause.
+    /// A broadcast's message has a result. `finishSending` counts failures, by their cause.
     mutating func broadcastSettled(_ message: OutboxMessage, of id: BroadcastID) {
         switch message.state {
+        case .sent where message.interruptedAt != nil:
+            changeProgress(of: id) {
+                $0.report.uncertain -= 1
+                $0.report.sent += 1
+            }
+            return listAsConfirmed(message.chat, in: id)
         case .sent:
             changeProgress(of: id) { $0.report.sent += 1 }
             list(message.chat, as: .sent, in: id)
@@ -198,7 +204,7 @@ extension RoutingState {
 
     /// Counts a broadcast's message that an erasure takes out of the outbox without a result.
     mutating func countDiscarded(_ message: OutboxMessage) {
-        guard let id = message.broadcast else { return }
+        guard let id = message.broadcast, message.interruptedAt == nil else { return }
         changeProgress(of: id) {
             if message.state == .queued { $0.report.skipped += 1 } else { $0.report.uncertain += 1 }
         }

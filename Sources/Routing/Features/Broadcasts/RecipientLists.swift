@@ -121,6 +121,13 @@ extension RoutingState {
         setListBits(listBits(of: user, in: id) | result.bit, of: user, in: id)
     }
 
+    /// Moves a customer from the list `uncertain` to `sent`.
+    mutating func listAsConfirmed(_ user: TelegramID, in id: BroadcastID) {
+        let (bits, uncertain) = (listBits(of: user, in: id), RecipientList.uncertain.bit)
+        guard bits & uncertain != 0 else { return }
+        setListBits(bits & ~uncertain | RecipientList.sent.bit, of: user, in: id)
+    }
+
     /// Counts a recipient's first press of a button. A trial does not make anybody a recipient.
     mutating func countPress(of button: Int, by chat: Chat, in id: BroadcastID) {
         guard features.broadcasts.all[id]?.progress.hasLists == true else { return }

@@ -19,7 +19,7 @@ extension RoutingState {
         if let question = receipt.messageID {
             guard reply.messageID <= question else { return judge(reply, &run, &session) }
             if !run.mayBeSecondTap(reply) { run.place.hasUnreadMessage = true }
-        } else if run.place.delivery == .normal {
+        } else if run.waitsForConfirmation(reply) {
             run.place.receipt?.held = receipt.held.suffix(QuestionReceipt.mostHeld - 1) + [reply]
         } else {
             return judge(reply, &run, &session)
@@ -99,8 +99,7 @@ extension RoutingState {
             run.place.hadInvalidAnswer = true
             return ask(&run, &session)
         }
-        let isInDoubt =
-            run.place.delivery == .uncertain && run.place.repeats < MenuPlace.mostRepeats
+        let isInDoubt = run.place.delivery.isInDoubt && run.place.repeats < MenuPlace.mostRepeats
         let question = run.step.action.question
         if let question, reply.isValid {
             // The contact button shows that its question arrived. Before level 5, so did a number
@@ -139,6 +138,14 @@ extension RoutingState {
 }
 
 extension MenuRun {
+    /// Whether a message is held until Telegram has confirmed the current question. After an
+    /// interruption that may never happen, so only an answer that needs the confirmation waits.
+    fileprivate func waitsForConfirmation(_ reply: MenuReply) -> Bool {
+        guard place.delivery == .interrupted else { return place.delivery == .normal }
+        return place.holdsMessages
+            || (reply.isValid && reply.label == nil && step.action.question?.answer != .phone)
+    }
+
     /// Whether a message is the label of Back or Skip, and such a message led to the current step.
     fileprivate func mayBeSecondTap(_ reply: MenuReply) -> Bool {
         reply.label != nil && place.press?.prompt == MenuPress.typed

@@ -63,7 +63,8 @@ extension RoutingState {
                 budget -= decisionCost(in: slot)
                 var session = sessions[first.session]!
                 if rooms[slot].project.lifecycle == .active {
-                    let hasFailed = session.menuPlace?.delivery == .failed
+                    let delivery = session.menuPlace?.delivery
+                    let hasFailed = level >= .sixth ? delivery != .normal : delivery == .failed
                     handOverFromMenu(&session, hasFailed ? .undelivered : .timeout)
                 } else {
                     complete(&session, by: nil, in: slot)

@@ -23,6 +23,12 @@ struct MenuRun {
     /// The current step.
     var step: Menu.Step { menu.steps[Int(place.path.last!)] }
 
+    /// Sets the menu's timeout, which applies once the customer has asked something.
+    mutating func restartTimeout(at time: LogTime) {
+        let timeout = Int64(menu.timeoutSeconds) * 1000
+        place.due = place.hasAsked ? time.adding(milliseconds: timeout) : nil
+    }
+
     /// The step to which Back leads.
     private var previous: Menu.Step? {
         place.path.dropLast().map { menu.steps[Int($0)] }.last { $0.action.kind.awaitsCustomer }
@@ -206,8 +212,8 @@ extension RoutingState {
 
     /// Stays at the current step, and restarts the timeout.
     mutating func awaitCustomer(_ run: inout MenuRun, _ session: inout Session) {
-        let timeout = Int64(run.menu.timeoutSeconds) * 1000
-        run.place.due = run.place.hasAsked ? now.time.adding(milliseconds: timeout) : nil
+        run.restartTimeout(at: now.time)
+        if level >= .sixth { run.place.limitWait(at: now.time) }
         setMenuPlace(run.place, of: &session)
     }
 
@@ -225,30 +231,6 @@ extension RoutingState {
         return Prompt(
             text: own.text, entities: own.entities,
             keyboard: run.keyboard(in: language, at: level), picture: step.picture)
-    }
-
-    /// The delivery of a message that a customer is to answer has ended.
-    mutating func menuPromptSettled(_ message: OutboxMessage) {
-        guard var session = sessions[message.session], session.menuPlace?.message == message.id
-        else { return }
-        switch message.state {
-        case .uncertain: noteMenuDelivery(.uncertain, in: &session)
-        case .failed, .withdrawn: noteMenuDelivery(.failed, in: &session)
-        case .sent(let id) where session.menuPlace?.receipt != nil:
-            noteQuestionSent(id, in: &session)
-        case .queued, .sending, .sent: return
-        }
-        store(session)
-    }
-
-    /// A failed message hands the conversation over in a later entry, because the same failure may
-    /// show that the customer has blocked the bot, which ends the conversation.
-    mutating func noteMenuDelivery(_ delivery: MenuPlace.Delivery, in session: inout Session) {
-        guard var place = session.menuPlace, place.delivery != .failed else { return }
-        // Only a person can tell whether a held message answers a question that may be lost.
-        place.delivery = place.holdsMessages ? .failed : delivery
-        if place.delivery == .failed { place.due = now.time.adding(milliseconds: 1) }
-        setMenuPlace(place, of: &session)
     }
 }
 

@@ -143,7 +143,9 @@ extension RoutingState {
         for id in sessions.sortedKeys {
             guard let session = sessions[id], let place = session.menuPlace else { continue }
             precondition(session.state == .bot && Set(place.path).count == place.path.count)
-            precondition((place.due != nil) == (place.hasAsked || place.delivery == .failed))
+            precondition(
+                (place.due != nil) == (place.hasAsked || place.delivery == .failed)
+                    || (level >= .sixth && place.delivery.isInDoubt && place.due != nil))
             if let menu = features.menus.all[session.project]!.versions[place.version] {
                 let kind = menu.steps[Int(place.path.last!)].action.kind
                 precondition(kind == .buttons || kind == .question)

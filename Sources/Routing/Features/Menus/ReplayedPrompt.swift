@@ -20,7 +20,7 @@ extension RoutingState {
             if let id = delivery.messageID {
                 // A prompt from before the stretch is still in the outbox, and has had its effect.
                 guard session.menuPlace?.prompt != now.index else { continue }
-                noteQuestionSent(id, in: &session)
+                noteStepSent(id, in: &session)
             } else {
                 noteMenuDelivery(delivery.state, in: &session)
             }

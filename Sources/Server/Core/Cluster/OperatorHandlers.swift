@@ -307,6 +307,11 @@ extension Problem {
         case .wouldLoseQuorum: self = .wouldLoseQuorum
         case .notVoter: self = .notVoter
         case .unreachable: self = .unreachable
+        case .draining:
+            self.init(
+                409, "draining", "Transfer target draining",
+                detail: "The node that would take over leadership is draining before a shutdown.",
+                hint: "Choose another node, or wait until this one has restarted.")
         case .unknownLevel:
             self.init(
                 409, "unknown_level", "Unknown feature level",

@@ -32,6 +32,7 @@ struct UploadHandlers: Handlers {
         try checkSender(of: id, call)
         guard byteCount > 0 else { throw .emptyUpload }
         guard byteCount <= FileOffer.Kind.document.maxBytes else { throw .uploadTooLarge }
+        guard !node.isCutOffFromTelegram else { throw .telegramUnreachable }
         guard let share = fileSender.room.share(of: byteCount, for: call.caller.agent) else {
             throw .noRoomForFiles
         }
@@ -107,4 +108,8 @@ extension Problem {
         detail: "This node has reached its limit of unsent files, in total or for this account. "
             + "Nothing was sent.",
         hint: "Try again in a moment, or use another node.")
+    static let telegramUnreachable = Problem(
+        503, "telegram_unreachable", "Node cannot reach Telegram",
+        detail: "This node cannot reach Telegram, so it accepts no files. Nothing was sent.",
+        hint: "Upload the file through another node, and tell an operator.")
 }

@@ -233,15 +233,15 @@ final class UpdateHandler {
             case .applied(_, .done(let result)):
                 node.metrics.count(.updatesAccepted)
                 if isTruncated { reportTruncated(id, of: project) }
-                finish(source, Self.accepted)
-                if let sequel { follow(sequel, of: project, PressResult(rawValue: result)) }
+                guard let sequel else { return finish(source, Self.accepted) }
+                accept(from: source, with: sequel, of: project, PressResult(rawValue: result))
             case .applied(_, .duplicate):
                 node.metrics.count(.updatesDuplicate)
-                finish(source, Self.accepted)
-                // The node that committed the press may have died before it answered.
-                if case .answerPress? = sequel, let sequel {
-                    follow(sequel, of: project, .repeated)
+                guard let sequel, case .answerPress = sequel else {
+                    return finish(source, Self.accepted)
                 }
+                // The node that committed the press may have died before it answered.
+                accept(from: source, with: sequel, of: project, .repeated)
             case .applied(_, .refused) where isBeingArchived(project):
                 // Telegram keeps the update, and delivers it if the project is restored in time.
                 finish(source, Self.unavailable("the project is being archived"))
@@ -390,10 +390,15 @@ final class UpdateHandler {
             ["project": .count(project.rawValue), "update": .number(update)])
     }
 
-    private func follow(_ sequel: Sequel, of project: ProjectID, _ result: PressResult?) {
+    private func accept(
+        from source: UpdateSource, with sequel: Sequel, of project: ProjectID,
+        _ result: PressResult?
+    ) {
         switch sequel {
-        case .countUnsupported(let kind): node.metrics.unsupported.count(kind)
-        case .answerCallback(let query): answerCallback(query, notice: nil, of: project)
+        case .countUnsupported(let kind):
+            node.metrics.unsupported.count(kind)
+            finish(source, Self.accepted)
+        case .answerCallback(let query): acceptPress(query, notice: nil, of: project, from: source)
         case .answerPress(let query):
             let session = state.latestSession(project: project, user: TelegramID(query.from.id))
             let language = session.flatMap(state.session)?.spokenLanguage ?? query.from.languageCode
@@ -402,11 +407,18 @@ final class UpdateHandler {
             let isAnswer = ButtonPress(data: query.data)?.feature == .broadcast
             let notice =
                 isOutdated ? Localized.outdatedButton.text(for: language) : isAnswer ? "✓" : nil
-            answerCallback(query.id, notice: notice, of: project)
+            acceptPress(query.id, notice: notice, of: project, from: source)
         }
     }
 
-    private func answerCallback(_ query: Text, notice: Text?, of project: ProjectID) {
+    private func acceptPress(
+        _ query: Text, notice: Text?, of project: ProjectID, from source: UpdateSource
+    ) {
+        if case .webhook = source, node.missesTelegram {
+            node.metrics.count(.callbacksAnswered)
+            return finish(source, CallbackAnswers.response(to: query, notice: notice))
+        }
+        finish(source, Self.accepted)
         guard let token = node.secrets.botToken(of: state.project(project)) else {
             return node.metrics.count(.callbacksUnanswered)
         }

@@ -1,0 +1,99 @@
+import HTTP
+import Jobs
+import Routing
+import Telegram
+import Transport
+
+/// Holds back the messages of each bot that is in an `Outage`, and makes its probes. Loop's thread
+/// only.
+final class Outages {
+    private unowned let node: any BotContext
+    private let client: BotClient
+    private let wake: (ProjectID) -> Void
+    private var bots: [ProjectID: Outage] = [:]
+    /// The chat of the message that each of these bots last sent alone.
+    private var trials: [ProjectID: Routing.Chat] = [:]
+
+    /// `wake` is called when a probe has ended.
+    init(node: any BotContext, client: BotClient, wake: @escaping (ProjectID) -> Void) {
+        (self.node, self.client, self.wake) = (node, client, wake)
+    }
+
+    /// Whether a bot's next message may go. Begins a probe if one is due.
+    func admits(_ project: ProjectID, now: Int64) -> SendingPace.Answer {
+        switch bots[project]?.next(now: now) {
+        case nil, .send: return .go
+        case .wait(let pause): return .wait(pause)
+        case .probe:
+            probe(project, now: now)
+            return .wait(Outage.Limits.probeInterval)
+        }
+    }
+
+    func chose(_ message: OutboxMessage, now: Int64) {
+        guard bots[message.project] != nil else { return }
+        trials[message.project] = message.address
+        bots[message.project]?.beganTrial(isUpload: message.file != nil, now: now)
+    }
+
+    /// Whether an outage has begun since a chat's message was chosen.
+    func stops(_ chat: Routing.Chat) -> Bool {
+        bots[chat.project] != nil && trials[chat.project] != chat
+    }
+
+    /// A chosen message has ended. If it showed anything, that was reported before.
+    func ended(_ chat: Routing.Chat) {
+        if takeTrial(chat) { bots[chat.project]?.endedTrial() }
+    }
+
+    /// The Bot API responded to a message. One from before the outage proves nothing.
+    func answered(_ chat: Routing.Chat) {
+        if takeTrial(chat) { bots[chat.project] = nil }
+    }
+
+    /// A call went unanswered. Calls that were in progress together count once.
+    func failed(_ chat: Routing.Chat, mayHaveArrived: Bool) {
+        let now = node.loop.now
+        if takeTrial(chat) {
+            bots[chat.project]?.failedTrial(mayHaveArrived: mayHaveArrived, now: now)
+        } else if bots[chat.project] == nil {
+            bots[chat.project] = Outage(now: now)
+        }
+    }
+
+    /// A new leader continues the outage that its own probes of the Bot API have shown.
+    func beganOffice() {
+        (bots, trials) = ([:], [:])
+        guard node.bots.reach.latest == .unreachable else { return }
+        for project in node.state.projects { bots[project.id] = Outage(now: node.loop.now) }
+    }
+
+    private func takeTrial(_ chat: Routing.Chat) -> Bool {
+        trials[chat.project] == chat && trials.removeValue(forKey: chat.project) != nil
+    }
+
+    /// Any response of the Bot API itself counts. The next message finds a bad token.
+    private func probe(_ project: ProjectID, now: Int64) {
+        let end = { [weak self] (isUp: Bool) in
+            self?.bots[project]?.probed(isUp: isUp, began: now)
+            self?.wake(project)
+        }
+        guard let token = node.secrets.botToken(of: node.state.project(project)) else {
+            return end(true)
+        }
+        client.call(.getMe, token: token) { answer in
+            switch BotAnswer(answer) {
+            case .ok, .failed: end(true)
+            case nil, .unavailable, .retryAfter: end(false)
+            }
+        }
+    }
+}
+
+extension BotAnswer {
+    /// Nil without a response.
+    init?(_ answer: Result<HTTPResponse, BotClient.Failure>) {
+        guard case .success(let response) = answer else { return nil }
+        self = response.botAnswer
+    }
+}
