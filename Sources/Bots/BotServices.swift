@@ -43,7 +43,7 @@ package final class BotServices {
             loop: node.loop, client: client, local: access.localFiles,
             stall: .seconds(node.configuration.limits.transferStallSeconds))
         inquiries = BotInquiries(loop: node.loop, client: client)
-        callbackAnswers = CallbackAnswers(client: client)
+        callbackAnswers = CallbackAnswers(loop: node.loop, client: client)
         connections = ConnectionLookups(loop: node.loop, client: client)
         typing = TypingIndicator(client: client)
         readMarks = ReadMarks(client: client)

@@ -80,5 +80,7 @@ public enum Answer: Hashable, Sendable {
         case damaged = 22
         /// The member that should lead is shutting down. It is never sent to a peer.
         case draining = 23
+        /// That member has a fault for which it would step down. It is never sent to a peer.
+        case unfit = 24
     }
 }

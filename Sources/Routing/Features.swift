@@ -357,6 +357,9 @@ extension RoutingState {
         return true
     }
 
+    /// Whether an undelivered message must stay in the outbox, although nobody can resend it.
+    func featureKeeps(_ message: OutboxMessage) -> Bool { isLastWordOfMenu(message) }
+
     /// A message became `sent`, `failed`, `uncertain` or `withdrawn`. An uncertain one can still
     /// become `sent`.
     mutating func didSettle(_ message: OutboxMessage) {

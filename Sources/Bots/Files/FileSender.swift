@@ -43,6 +43,8 @@ package final class FileSender: Job {
     /// Why a message fails whose file would otherwise hold up its chat.
     static let cutOff: Text =
         "the node that holds the file cannot reach Telegram; upload the file through another node"
+    static let cutOffDuringCall: Text =
+        "the node that holds the file lost its connection to Telegram while sending it"
 
     private struct Held {
         var bytes: ArraySlice<UInt8>
@@ -121,6 +123,17 @@ package final class FileSender: Job {
     /// The node gives way to another one, for which all this is gone.
     package func retire() {
         (held, keys, begun, waiting) = ([:], [:], [:], [])
+    }
+
+    /// This node is cut off from Telegram, so its calls would hold up their chats until they time
+    /// out. A confirmation that still arrives counts.
+    package func giveUpCalls() {
+        for turn in begun.values where isWanted(turn) {
+            let isUnsent = waiting.contains { $0.turn == turn }
+            let failure = DeliveryResult.failed(reason: Self.cutOff, unreachable: nil)
+            record(turn, isUnsent ? failure : .uncertain(reason: Self.cutOffDuringCall))
+        }
+        waiting = []
     }
 
     private func drop(_ id: OutboxID) {

@@ -21,7 +21,7 @@ package final class ReachWatch: Job {
 
     private unowned let node: any BotContext
     /// The result of the latest probe, while there is a reason to probe.
-    package private(set) var latest = BotReach.unknown
+    private(set) var latest = BotReach.unknown
     private var judge = ReachJudge()
     /// The client of the probe in progress.
     private var prober: ServiceClient?

@@ -1,6 +1,7 @@
 import HTTP
 import Routing
 import Telegram
+import Transport
 import Wire
 
 /// Tells Telegram that a pressed button was noticed, so that the customer's app waits no longer,
@@ -19,13 +20,20 @@ package final class CallbackAnswers {
         static let answerBytes = 64 << 10
         /// The longest id of a press, in bytes.
         static let idBytes = 128
+        /// How long a response shows that this node reaches Telegram, in nanoseconds.
+        static let proof: Int64 = 1_000_000_000
+        /// How long a webhook waits for the call that answers its press.
+        static let webhookWait: Duration = .seconds(1)
     }
 
     private let client: BotClient
     /// By token.
     private var underWay: [Text: Int] = [:]
+    private let loop: EventLoop
+    private var provenUntil = Int64.min
 
-    init(client: BotClient) {
+    init(loop: EventLoop, client: BotClient) {
+        self.loop = loop
         self.client = client.sibling(
             maxConnections: Limits.connections, answerBytes: Limits.answerBytes)
     }
@@ -39,13 +47,35 @@ package final class CallbackAnswers {
         call(.answerCallbackQuery(id: id, text: notice), token: token, completion: completion)
     }
 
-    /// The same answer as a webhook's response, for which the node needs no connection of its own.
-    /// Telegram does not report whether it took that.
-    package static func response(to id: Text, notice: Text?) -> HTTPResponse {
-        let arguments = BotMethod.answerCallbackQuery(id: id, text: notice).body().dropFirst()
-        return HTTPResponse(
-            status: 200, headers: ["Content-Type": "application/json"],
-            body: Array(#"{"method":"answerCallbackQuery","#.utf8) + arguments)
+    /// Answers a press that came by webhook, and responds to that.
+    ///
+    /// Unless Telegram has just responded to this node, the webhook waits for the call. If that
+    /// gets no response, the webhook's response carries the answer, which needs no connection. It
+    /// is only the second choice, because Telegram does not report its result.
+    package func answer(
+        _ id: Text, notice: Text?, token: Text, respond: @escaping (HTTPResponse) -> Void,
+        completion: @escaping (Bool) -> Void
+    ) {
+        guard loop.now >= provenUntil, id.utf8.count <= Limits.idBytes else {
+            respond(HTTPResponse(status: 200))
+            return answer(id, notice: notice, token: token, completion: completion)
+        }
+        let method = BotMethod.answerCallbackQuery(id: id, text: notice)
+        var hasResponded = false
+        let finish = { (needsAnswer: Bool) in
+            guard !hasResponded else { return }
+            hasResponded = true
+            guard needsAnswer else { return respond(HTTPResponse(status: 200)) }
+            let body = Array(#"{"method":"\#(method.name)","#.utf8) + method.body().dropFirst()
+            respond(
+                HTTPResponse(status: 200, headers: ["Content-Type": "application/json"], body: body)
+            )
+        }
+        _ = loop.schedule(after: Limits.webhookWait) { finish(true) }
+        call(method, token: token) { [self] isTaken in
+            finish(loop.now >= provenUntil)
+            completion(isTaken)
+        }
     }
 
     /// Sends a text to the private chat of a person who has just opened a start link.
@@ -62,6 +92,7 @@ package final class CallbackAnswers {
             [weak self] result in
             if let self, let count = underWay[token] {
                 underWay[token] = count > 1 ? count - 1 : nil
+                provenUntil = BotActivity.isFromBotAPI(result) ? loop.now + Limits.proof : .min
             }
             if case .success(let response) = result {
                 completion(response.status == 200)

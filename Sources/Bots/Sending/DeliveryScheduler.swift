@@ -97,6 +97,7 @@ final class DeliveryScheduler {
     /// A chosen text is about to be written to its connection.
     func called(_ message: OutboxMessage) {
         pace.called(message.address, now: node.loop.now)
+        outages.called(message.project)
         if let chat = message.connectedChat {
             chats.called(message.id, in: chat, now: node.loop.now)
         }

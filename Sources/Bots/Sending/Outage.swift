@@ -17,6 +17,8 @@ struct Outage {
         /// How long a message that goes alone holds up the others. An upload may take minutes.
         static let trial: Int64 = 45_000_000_000
         static let uploadTrial: Int64 = 3_000_000_000
+        /// A call without any response for this long raises the suspicion of an outage.
+        static let silence: Int64 = 2_000_000_000
     }
     enum Step: Equatable {
         /// One message may go; the caller then calls `beganTrial`.
@@ -34,8 +36,15 @@ struct Outage {
     private var trialEnd: Int64?
     private var probedAt: Int64
     private var openProbes = 0
+    /// Whether nothing has failed yet. Any response then ends the outage.
+    private(set) var isOnlySuspected = false
 
     init(now: Int64) { (failedAt, probedAt, notBefore) = (now, now, now + Limits.firstPause) }
+
+    init(silentSince start: Int64) {
+        self.init(now: start)
+        isOnlySuspected = true
+    }
 
     /// What the bot may do for its queued messages.
     mutating func next(now: Int64) -> Step {
@@ -55,7 +64,7 @@ struct Outage {
         guard began >= failedAt else { return }
         isAnswering = isUp
         // The probes show this outage, so they will also show its end.
-        if !isUp { (failedAt, notBefore, lostTrials) = (began, began, 0) }
+        if !isUp { (failedAt, notBefore, lostTrials, isOnlySuspected) = (began, began, 0, false) }
     }
 
     mutating func beganTrial(isUpload: Bool, now: Int64) {

@@ -13,6 +13,8 @@ final class Outages {
     private var bots: [ProjectID: Outage] = [:]
     /// The chat of the message that each of these bots last sent alone.
     private var trials: [ProjectID: Routing.Chat] = [:]
+    /// When each bot made its first call since Telegram's last response.
+    private var silentSince: [ProjectID: Int64] = [:]
 
     /// `wake` is called when a probe has ended.
     init(node: any BotContext, client: BotClient, wake: @escaping (ProjectID) -> Void) {
@@ -21,6 +23,9 @@ final class Outages {
 
     /// Whether a bot's next message may go. Begins a probe if one is due.
     func admits(_ project: ProjectID, now: Int64) -> SendingPace.Answer {
+        if let since = silentSince[project], now - since >= Outage.Limits.silence {
+            bots[project] = bots[project] ?? Outage(silentSince: since)
+        }
         switch bots[project]?.next(now: now) {
         case nil, .send: return .go
         case .wait(let pause): return .wait(pause)
@@ -36,6 +41,11 @@ final class Outages {
         bots[message.project]?.beganTrial(isUpload: message.file != nil, now: now)
     }
 
+    /// A message is being written to its connection.
+    func called(_ project: ProjectID) {
+        if silentSince[project] == nil { silentSince[project] = node.loop.now }
+    }
+
     /// Whether an outage has begun since a chat's message was chosen.
     func stops(_ chat: Routing.Chat) -> Bool {
         bots[chat.project] != nil && trials[chat.project] != chat
@@ -48,6 +58,7 @@ final class Outages {
 
     /// The Bot API responded to a message. One from before the outage proves nothing.
     func answered(_ chat: Routing.Chat) {
+        heard(by: chat.project)
         if takeTrial(chat) { bots[chat.project] = nil }
     }
 
@@ -56,16 +67,21 @@ final class Outages {
         let now = node.loop.now
         if takeTrial(chat) {
             bots[chat.project]?.failedTrial(mayHaveArrived: mayHaveArrived, now: now)
-        } else if bots[chat.project] == nil {
+        } else if bots[chat.project]?.isOnlySuspected != false {
             bots[chat.project] = Outage(now: now)
         }
     }
 
     /// A new leader continues the outage that its own probes of the Bot API have shown.
     func beganOffice() {
-        (bots, trials) = ([:], [:])
+        (bots, trials, silentSince) = ([:], [:], [:])
         guard node.bots.reach.latest == .unreachable else { return }
         for project in node.state.projects { bots[project.id] = Outage(now: node.loop.now) }
+    }
+
+    private func heard(by project: ProjectID) {
+        silentSince[project] = nil
+        if bots[project]?.isOnlySuspected == true { bots[project] = nil }
     }
 
     private func takeTrial(_ chat: Routing.Chat) -> Bool {
@@ -75,6 +91,7 @@ final class Outages {
     /// Any response of the Bot API itself counts. The next message finds a bad token.
     private func probe(_ project: ProjectID, now: Int64) {
         let end = { [weak self] (isUp: Bool) in
+            if isUp { self?.heard(by: project) }
             self?.bots[project]?.probed(isUp: isUp, began: now)
             self?.wake(project)
         }

@@ -77,8 +77,8 @@ package struct NodeHandle {
         var operation = operation
         if case .transferLeadership(let wanted) = operation {
             let target = wanted ?? node.preferredLeader
-            guard target.map(node.drains) != true else {
-                return node.loop.later { completion(.refused(.draining)) }
+            if let why = target.flatMap(node.objection) {
+                return node.loop.later { completion(.refused(why)) }
             }
             operation = .transferLeadership(to: target)
         }
@@ -130,8 +130,6 @@ package struct NodeHandle {
     package var clockReport: ClockReport { node.replica.clockReport }
     /// Why the node is not ready; nil if it is.
     package var whyNotReady: String? { node.whyNotReady }
-    /// Whether this node's latest probe of the Bot API has failed.
-    package var missesTelegram: Bool { node.bots.reach.latest == .unreachable }
     /// Whether this node cannot reach the Bot API although another one can.
     package var isCutOffFromTelegram: Bool { node.bots.reach.isCutOff }
     /// Trouble with the disk or the rows that does not keep the node from serving.

@@ -31,9 +31,14 @@ extension Node {
         let others = replica.status.configuration.voters.filter {
             $0 != role.leader && ($0 == own || peers.isUp($0))
         }
-        let fit = others.filter { !drains($0) && clusterWatch.status(of: $0)?.fault == nil }
-        guard fit != others else { return nil }
-        return fit.first ?? others.first { !drains($0) } ?? others.first
+        let fit = others.filter { objection(toLeader: $0) == nil }
+        return fit == others ? nil : fit.first ?? others.first
+    }
+
+    /// Why a member should not be made the leader; nil if nothing speaks against it.
+    func objection(toLeader member: NodeID) -> Answer.Why? {
+        if drains(member) { return .draining }
+        return clusterWatch.status(of: member)?.fault == nil ? nil : .unfit
     }
 
     /// Lets the peers' next probes see a change of readiness.

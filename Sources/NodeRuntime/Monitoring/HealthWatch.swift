@@ -122,6 +122,7 @@ final class HealthWatch: Job, @unchecked Sendable {  // other threads only carry
         node.shareStatusNow()
         guard let found else { return node.log.info("the node has recovered", [:]) }
         node.log.warning("the node is not ready", ["reason": .text(found.reason)])
+        if found == .telegram { node.bots.fileSender.giveUpCalls() }
         if !node.successors.isEmpty { node.live.askToMove() }
     }
 

@@ -60,8 +60,8 @@ public struct OutboxMessage: Hashable, Sendable {
     package var isPostponed = false
     /// The account that sent it, if it is a notice. `agent` is then `.automatic` (level 6).
     public package(set) var noticeSender: AgentID?
-    /// When a change of leader interrupted its call, if it is kept only for the former leader's
-    /// confirmation. Nobody can resend such a message (level 6).
+    /// When its delivery broke off, if nobody can resend it and it is kept only for a former
+    /// leader's confirmation or for a handover (level 6).
     public package(set) var interruptedAt: LogTime?
 
     package init(

@@ -132,8 +132,8 @@ def test_a_429_and_an_outage_lose_only_the_call_in_doubt(desk):
     assert mailing.copies() == {1: 4, 0: 2}
     refused, lost, resumed = (call["milliseconds"] for call in mailing.calls()[:3])
     assert lost - refused >= 1000
-    # One second until the probe that fails, and two until the next.
-    assert resumed - lost >= 3000
+    # One second until the probe that fails, and another until the next.
+    assert resumed - lost >= 2000
     mailing.draft()
     assert desk.admin.get(f"{mailing.path}/estimate") == {
         "recipients": 5, "excluded": 1, "seconds": 1}

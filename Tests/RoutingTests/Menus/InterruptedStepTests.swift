@@ -71,6 +71,22 @@ import Wire
         try shop.world.checkRestart()
     }
 
+    @Test func `A lost ending is remembered until its customer is handed over`() throws {
+        var shop = MenuShop()
+        shop.write()
+        shop.tap("Hours")
+        shop.deliver(.uncertain(reason: "502"))
+        shop.world.pass(milliseconds: 44_000)
+        #expect(shop.world.state.customersWithoutEnding(at: shop.world.time).isEmpty)
+        shop.world.pass(milliseconds: 600_000)
+        shop.world.done(.beginEpoch(2))
+        try shop.world.checkRestart()
+        #expect(shop.world.state.customersWithoutEnding(at: shop.world.time) == [shop.chat])
+        shop.world.done(.bot(.handOver(shop.chat, HandoverRequest(.undelivered))))
+        #expect(shop.causes == [.undelivered])
+        #expect(shop.world.state.customersWithoutEnding(at: shop.world.time).isEmpty)
+    }
+
     @Test func `Level 5 keeps its rules`() {
         var world = World()
         world.done(.raiseLevel(to: .fifth))

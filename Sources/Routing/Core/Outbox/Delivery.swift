@@ -69,8 +69,11 @@ extension RoutingState {
     private mutating func forgetInterrupted() {
         guard !outgoing.interrupted.isEmpty else { return }
         for id in outgoing.interrupted.ascending() {
-            let age = now.time.milliseconds - outgoing[id]!.interruptedAt!.milliseconds
-            guard abs(age) > Outbox.confirmationMilliseconds else { continue }
+            let message = outgoing[id]!
+            let age = now.time.milliseconds - message.interruptedAt!.milliseconds
+            guard abs(age) > Outbox.confirmationMilliseconds, !featureKeeps(message) else {
+                continue
+            }
             outgoing.remove(id)
             draft.messages.note(id)
         }
@@ -218,6 +221,7 @@ extension RoutingState {
             }
         case .withdrawn: outgoing.remove(id)
         case .failed, .uncertain:
+            if level >= .sixth, featureKeeps(message) { message.interruptedAt = now.time }
             let isKept = message.interruptedAt != nil || !isFinal(message)
             if isKept { outgoing.put(message) } else { outgoing.remove(id) }
             draft.applied.events.append(.deliveryFailed(message, epoch: epoch))

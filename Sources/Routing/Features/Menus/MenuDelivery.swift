@@ -39,20 +39,32 @@ extension RoutingState {
         setMenuPlace(place, of: &session)
     }
 
-    /// Whether a message belongs to the step that ended its customer's menu, and nothing has
-    /// happened since.
-    public func isLastWordOfMenu(_ message: OutboxMessage) -> Bool {
+    /// The customers who may have missed the end of their menu, and have stayed silent since.
+    public func customersWithoutEnding(at time: LogTime) -> [Chat] {
+        outgoing.interrupted.ascending().compactMap { id in
+            let message = outgoing[id]!
+            // The age is negative after a reset of log time.
+            let age = abs(time.milliseconds - message.interruptedAt!.milliseconds)
+            let isDue = age >= MenuPlace.silenceMilliseconds && isLastWordOfMenu(message)
+            return isDue ? message.address : nil
+        }
+    }
+
+    /// Whether a message belongs to the step that ended its customer's menu, nothing has
+    /// happened since, and a person could take over.
+    func isLastWordOfMenu(_ message: OutboxMessage) -> Bool {
         guard message.isProjectText, message.feature == nil, hasMenu(message.project),
             latest[message.address] == message.session, let session = sessions[message.session]
         else { return false }
         return session.hadOnlyBotConversation && session.completedAt == message.at
-            && !session.isOutOfReach
+            && !session.isOutOfReach && !isBarred(session.user, of: session.project)
+            && lifecycle(of: .project(session.project)) == .active
     }
 }
 
 extension MenuPlace {
     /// How long a customer may stay silent after a message that may not have arrived.
-    public static let silenceMilliseconds: Int64 = 45_000
+    static let silenceMilliseconds: Int64 = 45_000
     /// How long their answer waits for the confirmation of an interrupted question.
     static let holdMilliseconds: Int64 = 10_000
 

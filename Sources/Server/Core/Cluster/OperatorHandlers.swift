@@ -307,6 +307,12 @@ extension Problem {
         case .wouldLoseQuorum: self = .wouldLoseQuorum
         case .notVoter: self = .notVoter
         case .unreachable: self = .unreachable
+        case .unfit:
+            self.init(
+                409, "target_not_ready", "Transfer target not ready",
+                detail: "The node that would take over leadership has a hung disk or an expired "
+                    + "certificate, or cannot reach Telegram.",
+                hint: "Run `roundhouse status` to see which, and choose another node.")
         case .draining:
             self.init(
                 409, "draining", "Transfer target draining",

@@ -414,18 +414,18 @@ final class UpdateHandler {
     private func acceptPress(
         _ query: Text, notice: Text?, of project: ProjectID, from source: UpdateSource
     ) {
-        if case .webhook = source, node.missesTelegram {
-            node.metrics.count(.callbacksAnswered)
-            return finish(source, CallbackAnswers.response(to: query, notice: notice))
-        }
-        finish(source, Self.accepted)
-        guard let token = node.secrets.botToken(of: state.project(project)) else {
-            return node.metrics.count(.callbacksUnanswered)
-        }
-        callbackAnswers.answer(query, notice: notice, token: token) {
-            [weak self] isTaken in
+        let count: (Bool) -> Void = { [weak self] isTaken in
             self?.node.metrics.count(isTaken ? .callbacksAnswered : .callbacksUnanswered)
         }
+        let token = node.secrets.botToken(of: state.project(project))
+        if case .webhook = source, let token {
+            return callbackAnswers.answer(
+                query, notice: notice, token: token, respond: { self.finish(source, $0) },
+                completion: count)
+        }
+        finish(source, Self.accepted)
+        guard let token else { return count(false) }
+        callbackAnswers.answer(query, notice: notice, token: token, completion: count)
     }
 
     /// Counts an update as refused, and asks its source to deliver it again.
