@@ -16,7 +16,7 @@ from tabs import WAIT_SECONDS
 from text_record import TextRecord
 
 KINDS = [
-    *["reply"] * 3, *["team note"] * 3, *["private note"] * 2, "search", "profile", "dialog"]
+    "search", "profile", "dialog", *["reply"] * 3, *["team note", "private note"] * 2]
 # New customers replace the old ones after this many texts.
 ROUND = 50
 COMPOSER = ".composer > form:not([hidden]) .box > :is(rich-text, textarea)"
@@ -83,19 +83,25 @@ class Shift:
         for done in range(0, texts, ROUND):
             count = min(ROUND, texts - done)
             self.meet_customers()
-            # Even a short round has every kind of text and of interruption.
-            rare = [self.fail_over, self.reload, self.reload]
-            common = [
-                self.customer_writes, self.transfer_away, self.transfer_away_and_back, self.go_on,
-                self.view_photo, self.click_message, self.click_tag, self.visit_other,
-                self.slow_down, self.escape]
-            steps = [(KINDS * count)[:count], (rare + common * count)[:count]]
-            for kind, interrupt in zip(*(self.dice.sample(each, count) for each in steps),
-                                       strict=True):
+            for kind, interrupt in self.plan_round(count):
                 self.write(kind, interrupt)
             self.finish_round()
         print(dict(self.counts))
         assert self.counts["in a field"] >= texts, "too few keys reached a field to prove anything"
+
+    def plan_round(self, count):
+        """Every round interrupts notes in the riskiest ways. The other pairs are random."""
+        risky = [self.view_photo, self.click_message, self.escape, self.save]
+        steps = [
+            (self.dice.choice(["team note", "private note"]), each)
+            for each in [self.fail_over, self.reload, *risky]]
+        common = [
+            self.customer_writes, self.transfer_away, self.transfer_away_and_back, self.click_tag,
+            self.visit_other, self.slow_down, self.go_on, *risky]
+        rest = max(0, count - len(steps))
+        others = [*common, self.reload, self.fail_over, *common * rest][:rest]
+        steps += zip((KINDS * rest)[:rest], self.dice.sample(others, rest), strict=True)
+        return self.dice.sample(steps, count)
 
     def meet_customers(self):
         self.sessions = {}
@@ -114,7 +120,7 @@ class Shift:
 
     def wait_for_text(self, selector, text):
         self.tab.wait(
-            "(of, text) => document.querySelector(of).textContent.includes(text)", selector, text)
+            "(of, text) => document.querySelector(of)?.textContent.includes(text)", selector, text)
 
     def value(self, selector):
         return self.tab.evaluate("(field) => document.querySelector(field)?.value ?? ''", selector)
@@ -122,7 +128,11 @@ class Shift:
     def click(self, selector, text=""):
         """Clicks once nothing is loading, because a control that moves would be missed."""
         self.wait_idle()
-        self.tab.click(selector, text)
+        try:
+            self.tab.click(selector, text)
+        except TimeoutError:
+            print(self.tab.evaluate("() => document.body.innerText"))
+            raise
 
     def wait_idle(self):
         self.tab.wait("""async () => {
@@ -165,6 +175,8 @@ class Shift:
                 self.tab.press("Escape")
         if kind not in FIELDS:
             self.record.required.update(markers)
+            self.wait_for_text(
+                ".composer [role=tab][aria-selected=true]", "Reply" if kind == "reply" else "Note")
             self.send_rest()
         elif page == self.pages:
             self.finish_field(kind, markers)
@@ -318,9 +330,16 @@ class Shift:
             self.click(".tagset .tag")
 
     def escape(self, kind):
-        """Goes to the list by accident, and types prose there."""
+        """Leaves the field by accident, and presses keys that would also work in the list."""
         if kind not in FIELDS:
-            self.tab.press("Escape", self.dice.choice("jk"), "Enter")
+            for key in ("End", "Home"):
+                self.tab.press("Escape", key, "Enter")
+                self.tab.expect(".head h1", [f"C{self.user}"])
+
+    def save(self, kind):
+        """Sends the first half with the button, so the second half is another text."""
+        if kind not in FIELDS:
+            self.send_rest()
 
     def visit_other(self, kind):
         if kind not in FIELDS:

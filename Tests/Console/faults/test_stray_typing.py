@@ -335,3 +335,18 @@ def test_a_note_that_begins_in_a_dialog_or_without_a_session_is_no_reply(office)
     page.keyboard.press("Alt+u")
     begin_note(page, "just check\nsecret")
     expect(page.locator(".composer")).to_have_count(0)
+
+
+@pytest.mark.parametrize("shortcut", ["Alt+r", "Alt+s", "Alt+t"])
+def test_escape_leads_to_no_other_field_or_session(office, shortcut):
+    page = TwoSessions(office).page
+    page.keyboard.press("Alt+r")
+    page.keyboard.press(shortcut)
+    if shortcut == "Alt+t":
+        page.locator("dialog textarea").fill("she is ")
+    for key in ("End", "Home"):
+        page.keyboard.press("Escape")
+        page.keyboard.press(key)
+        page.keyboard.type("very\nangry")
+        expect_open(page, "First One")
+        expect(page.locator(".composer rich-text")).to_have_js_property("value", "")

@@ -70,17 +70,11 @@ function altCommand(key, desk, isRepeat) {
     }[key] ?? tabCommand(key, desk);
 }
 
+/** Escape only leaves a field. In the list, the rest of a text could open another session. */
 function fieldCommand({ key, target }, { list }) {
+    if (key === 'Escape') return !target.matches('select') && leaveField;
     const isEmptySearch = target.matches('.finding input') && !target.value;
-    const isLeaving = key === 'Escape' || (key === 'ArrowDown' && isEmptySearch);
-    return isLeaving && !target.matches('select') && (() => {
-        leaveField();
-        // In the list, the rest of a text could open another customer's session.
-        if (target.matches('.composer textarea')) return;
-        list.moveFocus(0);
-        const row = document.activeElement;
-        if (target.closest('.composer') && row.dataset.id !== state.route.id) row.blur();
-    });
+    return key === 'ArrowDown' && isEmptySearch && (() => list.moveFocus(0));
 }
 
 /** Single keys work only while no session is open, so stray text cannot run them. */

@@ -46,7 +46,7 @@ export function showShortcuts(alt) {
             ...hasOutcomes ? [[alt('m'), t('talk.recordOutcome')]] : [],
         ]),
         group(t('keys.list'), [
-            ['Esc', t('keys.toList')], ['↓', t('keys.down')], ['↑', t('keys.up')],
+            ['↓', t('keys.toList')], ['↓', t('keys.down')], ['↑', t('keys.up')],
             [['Home', 'End'], t('keys.ends')], ['Enter', t('keys.open')],
             ['Space', t('keys.select')],
         ])),

@@ -16,6 +16,7 @@ let serial = 0;
 function closeAtOnce(node) {
     let isClosed = false;
     let isAnnounced = false;
+    let hasInput = false;
     node.close = () => {
         if (isClosed) return;
         isClosed = true;
@@ -26,8 +27,12 @@ function closeAtOnce(node) {
     };
     // Escape and a phone's Back gesture. A capturing listener can prevent this.
     node.addEventListener('cancel', (event) => {
-        if (event.target === node && !event.defaultPrevented) node.close();
+        if (event.target !== node || event.defaultPrevented) return;
+        node.close();
+        // The rest of an abandoned text must not go to the field behind the dialog.
+        if (hasInput) leaveField();
     });
+    node.addEventListener('input', () => { hasInput = true; });
     node.addEventListener('close', (event) => {
         // Older browsers skip `cancel` if the user has not interacted with the dialog.
         node.close();
