@@ -370,6 +370,8 @@ class Shift:
         cluster, origin = self.office.cluster, self.tab.evaluate("() => origin")
         [node] = [each for each in cluster.nodes if each.url == origin]
         self.tab.wait(HAS_TICKET)
+        # A module whose download breaks off needs a reload, which the page would ask for.
+        self.tab.wait("(field) => Boolean(document.querySelector(field))", FIELDS["profile"])
         if cluster.wait_leader() is node:
             self.admin.post("/api/v1/cluster/transfer", {"to": node.number % 3 + 1})
         if self.dice.random() < 0.5:
