@@ -27,6 +27,21 @@ def test_a_suggestion_is_only_sent_by_the_agent(office):
     assert desk.wait_received(1) == ["Hi\n<b>Tomorrow</b>."]
 
 
+def test_inserting_a_suggestion_is_one_undo_step(office):
+    desk = TwoSessions(office)
+    page, field = desk.page, desk.page.locator(".composer rich-text")
+    field.press_sequentially("Hi")
+    office.admin.post(f"/api/v1/sessions/{desk.session()['id']}/suggestions", {"text": "Tomorrow"})
+    expect(page.locator(".suggestion")).to_be_visible()
+    for key, text in (("Alt+g", "Hi\nTomorrow"), ("Control+z", "Hi"), ("Control+z", ""),
+                      ("Control+y", "Hi"), ("Control+y", "Hi\nTomorrow"), ("Control+z", "Hi")):
+        page.keyboard.press(key)
+        expect(field).to_have_js_property("value", text)
+        expect(page.locator(".suggestion")).to_have_count(0)
+    page.keyboard.type("!\n")
+    assert desk.wait_received(1) == ["Hi!"]
+
+
 def test_a_used_suggestion_does_not_return_after_a_reload(office):
     desk = TwoSessions(office)
     page, bar = desk.page, desk.page.locator(".suggestion")

@@ -22,7 +22,7 @@ export function openComposer(work, onSent) {
     const tabList = h('div.modes', { role: 'tablist', 'aria-label': t('composer.tabs') }, tabs);
     const bar = h('div.closed', { role: 'note' });
     const kept = h('p.kept', { dir: 'auto', tabindex: '0' });
-    const [chat, suggestion] = [replyNotes(), suggestionBar(work)];
+    const [chat, suggestion] = [replyNotes(), suggestionBar(work, boxes.reply.accept)];
     const node = h('div.composer', chat.node, boxes.note.unsaved, kept, suggestion.node,
         h('div.above', tabList, bar), boxes.reply.node, boxes.note.node);
     /**

@@ -9,7 +9,7 @@ import { openEditor } from '../../lib/richtext/editor.js';
 import { trimmed } from '../../lib/richtext/entities.js';
 import { isMine, isWritable, session, translates } from '../../state/store.js';
 import { trackUpload } from '../../state/unsent.js';
-import { typeReply } from '../../state/composer/changes.js';
+import { acceptSuggestion, settleSuggestion, typeReply } from '../../state/composer/changes.js';
 import { CAPTION, openAttachments } from '../conversation/attach.js';
 import { openCanned } from '../conversation/canned.js';
 import { editLastReply } from '../conversation/lastreply.js';
@@ -105,6 +105,16 @@ export function openReplyBox(work, onSent) {
         post(`/sessions/${id}/typing`).catch(() => {});
     }
 
+    /**
+     * Updates the editor before `draw` does, which would start a new undo history.
+     * @param {API.Suggestion} suggestion
+     */
+    function accept(suggestion) {
+        editor.replace(acceptSuggestion(work.state, suggestion).reply);
+        work.apply(settleSuggestion, suggestion.id);
+        canned.close();
+    }
+
     function hintText() {
         const length = Array.from(trimmed(work.state.reply).text).length;
         const parts = Math.ceil(length / MESSAGE);
@@ -144,5 +154,5 @@ export function openReplyBox(work, onSent) {
         drawLabels();
     }
 
-    return { node, field, draw, attach: attachments.add, close: attachments.close };
+    return { node, field, draw, accept, attach: attachments.add, close: attachments.close };
 }

@@ -4,17 +4,20 @@ import { h, reconcile } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { compose, offerComposer } from '../../state/focus.js';
 import { session } from '../../state/store.js';
-import { acceptSuggestion, settleSuggestion } from '../../state/composer/changes.js';
+import { settleSuggestion } from '../../state/composer/changes.js';
 import { shortcutLabel } from '../keys.js';
 
-/** @param {import('./access.js').WorkHolder} work */
-export function suggestionBar(work) {
+/**
+ * @param {import('./access.js').WorkHolder} work
+ * @param {(offered: API.Suggestion) => void} accept
+ */
+export function suggestionBar(work, accept) {
     const node = h('div', { 'aria-live': 'polite' });
 
     /** @param {API.Suggestion} offered */
     function row(offered) {
         const use = () => {
-            work.apply(acceptSuggestion, offered);
+            accept(offered);
             compose();
         };
         const dismiss = () => {

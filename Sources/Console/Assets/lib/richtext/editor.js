@@ -58,7 +58,7 @@ function isSimple({ collapsed, startContainer, endContainer, startOffset, endOff
 
 /**
  * Makes a <rich-text> an editor, and calls `onChanged` after each change by the user. Returns
- * { toolbar, value, insert, type, load }; the caller places the toolbar.
+ * { toolbar, value, insert, type, replace, load }; the caller places the toolbar.
  */
 export function openEditor(field, onChanged) {
     let revisions = openRevisions(EMPTY);
@@ -304,6 +304,8 @@ export function openEditor(field, onChanged) {
             field.focus();
             put(range, editable({ text: words }));
         },
+        /** Replaces the content, as an edit that can be undone. */
+        replace: (next) => commit(next, caretAt(next.text.length)),
         /** Replaces the content and starts a new undo history. */
         load(next) {
             revisions = openRevisions(editable(next));
