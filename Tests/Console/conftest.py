@@ -59,9 +59,9 @@ def standin(tmp_path_factory):
 def new_cluster(tmp_path_factory, standin):
     """Makes clusters that are not started yet. `changes` is merged into their configuration."""
     with cluster_maker(tmp_path_factory) as make:
-        yield lambda nodes=1, quick_elections=False, **changes: make(
+        yield lambda nodes=1, quick_elections=False, tls=False, **changes: make(
             nodes, start=False, quick_elections=quick_elections, changes=changes,
-            telegram=standin.url)
+            telegram=standin.url, tls=tls)
 
 
 @pytest.fixture(scope="session")

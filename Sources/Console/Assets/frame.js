@@ -1,5 +1,5 @@
-// The frame around every page: the navigation, the top bar and the banner for outages and
-// rehearsals.
+// The frame around every page: the navigation, the top bar and the banners for outages,
+// rehearsals and certificates.
 
 import { PAGES, isListed } from './admin/pages.js';
 import { openStatus } from './inbox/presence.js';
@@ -29,10 +29,13 @@ export function openFrame(page, { signOut, blocked }) {
             type: 'button', popovertarget: 'navigation', 'aria-label': t('nav.open'),
         }, icon('list')),
         projects.node, h('span.gap'), warning.node, status.node, account.node);
-    page.replaceChildren(h('div.shell', bar, side.node, outage.node, main));
+    const certificates = certificateWarning();
+    page.replaceChildren(h('div.shell', bar, side.node,
+        h('div.banners', outage.node, certificates.node), main));
+    const parts = [side, status, outage, certificates, projects, warning, account];
     const draw = () => {
         if (!state.me) return;
-        for (const part of [side, status, outage, projects, warning, account]) part.draw();
+        for (const part of parts) part.draw();
     };
     const unwatch = watch(draw);
     addEventListener('keydown', findOnShortcut);
@@ -41,6 +44,7 @@ export function openFrame(page, { signOut, blocked }) {
         unwatch();
         removeEventListener('keydown', findOnShortcut);
         status.close();
+        certificates.close();
         showTitle(t('signin.pageTitle'), 0);
     };
 }
@@ -206,6 +210,23 @@ function banner() {
             links.length ? h('p.nodes', t('outage.otherNodes'), links) : '');
     });
     return { node, draw };
+}
+
+/** Stands in for the banner of admin/certificates.js, which only administrators load. */
+function certificateWarning() {
+    const node = h('div', { 'aria-live': 'polite' });
+    let isRequested = false;
+    let loaded = null;
+    const draw = () => {
+        loaded?.draw();
+        if (isRequested || !state.me.agent.isAdmin || state.link !== 'live') return;
+        isRequested = true;
+        // A lost connection has its own banner, and the next page load tries again.
+        queued(() => import('./admin/certificates.js')).then((module) => {
+            if (node.isConnected && state.me) loaded = module.openCertificateBanner(node);
+        }, () => {});
+    };
+    return { node, draw, close: () => loaded?.close() };
 }
 
 /** A link that takes the sign-in and the drafts along, if its node responds. */

@@ -18,12 +18,12 @@ def test_a_rehearsal_has_a_banner_in_both_languages(office, tmp_path):
                    check=True, capture_output=True)
     office.cluster.start()
     page = office.desk_of_admin()
-    expect(page.locator(".shell > .banner")).to_contain_text("Rehearsal. This is a copy")
+    expect(page.locator(".banners > .banner")).to_contain_text("Rehearsal. This is a copy")
     assert accessibility.violations(page) == []
     phone = office.page(width=390, height=800, at="#/admin/projects", locale="zh-CN")
     office.sign_in(phone, office.login, office.password)
-    expect(phone.locator(".shell > .banner")).to_contain_text("恢复演练")
-    expect(phone.locator(".shell > .banner")).to_be_in_viewport(ratio=1)
+    expect(phone.locator(".banners > .banner")).to_contain_text("恢复演练")
+    expect(phone.locator(".banners > .banner")).to_be_in_viewport(ratio=1)
 
 
 def test_removing_a_field_says_how_many_values_would_go(office):

@@ -7,7 +7,8 @@ from playwright.sync_api import expect
 def test_pages_are_loaded_when_opened_and_say_when_they_are_not(office):
     page = office.desk_of_admin()
     loaded = page.evaluate("performance.getEntriesByType('resource').map((each) => each.name)")
-    assert [name.split("/assets/")[1] for name in loaded if "/admin/" in name] == ["admin/pages.js"]
+    modules = {name.split("/assets/")[1] for name in loaded if "/admin/" in name}
+    assert modules - {"admin/certificates.js"} == {"admin/pages.js"}
     page.route("**/assets/admin/projects/projects.js", lambda route: route.abort(), times=1)
     page.get_by_role("navigation", name="Main").get_by_role("link", name="Projects").click()
     expect(page.locator(".trouble")).to_contain_text("This page did not load")
@@ -21,7 +22,8 @@ def test_pages_are_loaded_when_opened_and_say_when_they_are_not(office):
 def test_a_pages_texts_are_loaded_with_it_in_the_current_language(office):
     page = office.desk_of_admin()
     loaded = page.evaluate("performance.getEntriesByType('resource').map((each) => each.name)")
-    assert [name.split("/locales/")[1] for name in loaded if "/locales/" in name] == ["en.json"]
+    catalogues = {name.split("/locales/")[1] for name in loaded if "/locales/" in name}
+    assert catalogues - {"en/certificates.json"} == {"en.json"}
     # A load balancer's response while the node is down.
     page.route("**/locales/en/tokens.json", lambda route: route.fulfill(status=502, json={}),
                times=1)

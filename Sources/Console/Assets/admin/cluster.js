@@ -3,10 +3,11 @@
 import { get, post } from '../lib/api.js';
 import { formDialog } from '../lib/dialog.js';
 import { h, icon, loadStyles, set } from '../lib/dom.js';
-import { duration, full, number } from '../lib/format.js';
-import { loadTexts, t } from '../lib/i18n.js';
+import { calendarDate, duration, full, number } from '../lib/format.js';
+import { has, loadTexts, parts, t } from '../lib/i18n.js';
 import { tell } from '../lib/notice.js';
 import { drawEach } from '../lib/placeholder.js';
+import { earliestExpiry, expiryWarning, hasExpired } from './certificates.js';
 import { pageHead, pill, table, tiles } from './page.js';
 import { refreshing, updateChildren, updateRows } from './refresh.js';
 
@@ -22,12 +23,13 @@ const nodeName = (node) => t('cluster.node', { node: String(node) });
 /** Shows the cluster and keeps it current; returns the function that stops it. */
 export function openCluster(page) {
     const summary = h('p.clusterhealth', { role: 'status' });
+    const certificates = h('div.clustercertificates', { role: 'status' });
     const figures = tiles([]);
     const leader = h('ul.clusterleader');
     const vacant = h('p.clusternode.clustervacant', t('cluster.noLeader'));
     const followers = h('ul.clusterfollowers');
     const elections = h('div');
-    const content = h('div.clusterview', summary, figures,
+    const content = h('div.clusterview', summary, certificates, figures,
         h('section.card', h('h2', t('cluster.nodes')),
             h('div.clusterdiagram', h('div.clusterroot', leader, vacant), followers)),
         h('div.clusterelections', h('h2', t('cluster.elections')),
@@ -38,6 +40,7 @@ export function openCluster(page) {
         const [tone, text] = health(cluster);
         set(summary, { 'data-tone': tone });
         updateChildren(summary, icon(tone === 'good' ? 'check' : 'warn'), text);
+        showExpiry(certificates, earliestExpiry(cluster));
         updateChildren(figures, ...tiles(keyFigures(cluster)).children);
         for (const [list, leads] of [[leader, true], [followers, false]]) {
             const nodes = cluster.nodes.filter(({ role }) => (role === 'leader') === leads);
@@ -60,15 +63,24 @@ export function openCluster(page) {
     return live.stop;
 }
 
+function showExpiry(node, expiry) {
+    node.hidden = !expiry;
+    if (!expiry) return;
+    set(node, { 'data-tone': hasExpired(expiry) ? 'bad' : 'warn' });
+    updateChildren(node, icon('warn'),
+        h('div', h('p', expiryWarning(expiry)), h('p', t('cluster.certificateHint'))));
+}
+
 /** How many more voters can fail before the quorum is lost; negative if it is lost. */
 function spareVoters({ nodes }) {
     const voters = nodes.filter(({ role }) => role !== 'learner');
-    return voters.filter((each) => each.isReachable).length - Math.floor(voters.length / 2) - 1;
+    const working = voters.filter((each) => each.isReachable && each.fault !== 'disk');
+    return working.length - Math.floor(voters.length / 2) - 1;
 }
 
 const isSkewed = (member) => Math.abs(member.clockSkewMilliseconds) > HIGH_SKEW;
 const needsAttention = (member) => member.isReady === false || member.lag > HIGH_LAG
-    || ['low', 'full'].includes(member.disk) || isSkewed(member);
+    || ['low', 'full'].includes(member.disk) || isSkewed(member) || member.certificateExpiresAt;
 
 function health(cluster) {
     const down = cluster.nodes.filter((each) => !each.isReachable).length;
@@ -107,9 +119,11 @@ function nodeCard(reload) {
         updateChildren(details,
             h('div.clustertitle', icon('cluster'), h('h3', nodeName(id)), statusPill(member),
                 id === cluster.node && h('span.hint', t('cluster.thisNode'))),
+            unreadyReason(member),
             h('dl', facts(member, cluster)
                 .map(([name, value]) => h('div', h('dt', name), h('dd', value)))));
-        button.hidden = member.role !== 'follower' || !member.isReachable || !cluster.leader;
+        button.hidden = member.role !== 'follower' || !member.isReachable || !cluster.leader
+            || Boolean(member.fault);
         set(button, { 'aria-label': t('cluster.makeLeaderNamed', { name: nodeName(id) }) });
     }
 
@@ -122,6 +136,13 @@ function statusPill({ role, isReachable, isReady }) {
         isReady === false && pill(t('cluster.notReady'), 'warn')];
 }
 
+function unreadyReason({ isReachable, fault, reason }) {
+    if (!isReachable || !reason) return null;
+    const key = `cluster.fault.${fault}`;
+    return h('p.clusterreason', has(key) ? t(key)
+        : parts('cluster.reason', { reason: h('span', { lang: 'en' }, reason) }));
+}
+
 function facts(member, { nodes }) {
     const { version, peer, newestLevel, clockSkewMilliseconds: skew } = member;
     const isOlder = newestLevel && nodes.some((each) => each.newestLevel > newestLevel);
@@ -132,9 +153,16 @@ function facts(member, { nodes }) {
         [t('cluster.version'), [version ?? t('cluster.unknown'), ' ',
             Boolean(isOlder) && pill(t('cluster.older'), 'warn')]],
         peer && [t('cluster.address'), peer],
+        member.certificateExpiresAt && [t('cluster.certificate'), certificateText(member)],
         isSkewed(member) && [t('cluster.clock'),
             pill(t(skew > 0 ? 'cluster.clockAhead' : 'cluster.clockBehind', offset), 'warn')],
     ].filter(Boolean);
+}
+
+function certificateText({ certificateExpiresAt: expiry }) {
+    const date = calendarDate(expiry);
+    return hasExpired(expiry) ? pill(t('cluster.certificateExpired', { date }), 'bad')
+        : pill(t('cluster.certificateExpires', { date }), 'warn');
 }
 
 function lagText({ lag, isReachable }) {
