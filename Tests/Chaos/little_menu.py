@@ -1,8 +1,9 @@
 """Conversations with the menu's bot, for the checker's tests: sound ones, and ones that lose a
 request."""
 
+from storm.checks import Evidence
 from storm.history import Operation
-from storm.menu_bot import EMAIL, NAME, ORDER, PERSON
+from storm.menu_bot import EMAIL, ENDINGS, NAME, ORDER, PERSON
 
 USER, SESSION = 8, "800"
 STATES = {"handover": "unassigned", "botEnded": "completed", "completed": "completed",
@@ -184,8 +185,56 @@ def waiting_session_is_in_no_list(evidence):
     evidence.listed = []
 
 
-SOUND = [served, answers_in_order, comments, asks_at_night, taps_twice_while_the_agent_completes]
+def question_is_lost(evidence: Evidence, delivery: str = "uncertain") -> Conversation:
+    chat = Conversation(evidence)
+    chat.writes("/order")
+    chat.event("message", text=ORDER, delivery=delivery)
+    return chat
+
+
+def question_stays_queued(evidence: Evidence) -> None:
+    question_is_lost(evidence, "queued")
+
+
+def menu_expires_after_a_lost_question(evidence: Evidence) -> None:
+    question_is_lost(evidence).event("botEnded")
+
+
+def second_question_is_lost(evidence: Evidence) -> None:
+    chat = question_is_lost(evidence, "sent")
+    chat.receives(ORDER)
+    chat.writes("4512")
+    chat.event("message", text=NAME, delivery="failed")
+
+
+def ending_is_lost(evidence: Evidence) -> None:
+    chat = Conversation(evidence)
+    chat.writes("/start")
+    chat.event("message", text=ENDINGS["faq"], delivery="uncertain")
+    chat.event("botEnded")
+
+
+def uncertain_question_arrives(evidence: Evidence) -> None:
+    question_is_lost(evidence).receives(ORDER)
+
+
+def person_follows_a_lost_question(evidence: Evidence) -> None:
+    question_is_lost(evidence).event("handover")
+
+
+def old_button_ends_the_menu_after_a_lost_question(evidence: Evidence) -> None:
+    chat = question_is_lost(evidence)
+    chat.event("message", text=ENDINGS["faq"], delivery="sent")
+    chat.event("botEnded")
+
+
+SOUND = [served, answers_in_order, comments, asks_at_night, taps_twice_while_the_agent_completes,
+         uncertain_question_arrives, person_follows_a_lost_question,
+         old_button_ends_the_menu_after_a_lost_question]
 FALSIFIED = {
+    "question_or_person": [
+        question_is_lost, question_stays_queued, menu_expires_after_a_lost_question,
+        second_question_is_lost, ending_is_lost],
     "messages_reach": [
         second_message_answers_an_unsent_question, photo_ends_with_the_menu,
         message_stays_in_the_menu, message_is_stored_twice, agent_completes_over_a_message,

@@ -5,6 +5,7 @@ from dataclasses import replace
 
 import pytest
 from little_cluster import a_day
+from little_faults import ready_node_refuses, transfer_interrupts_a_call
 from little_menu import FALSIFIED as FALSIFIED_MENUS
 from little_menu import SOUND
 from little_timer import notice_counts_as_an_answer
@@ -273,6 +274,8 @@ FALSIFIED = {
     "processes_stay": [node_ended],
     "answers_expected": [strange_answer],
     **FALSIFIED_MENUS,
+    "planned_changes_deliver": [transfer_interrupts_a_call],
+    "ready_nodes_serve": [ready_node_refuses],
     "timers_wait": [notice_counts_as_an_answer],
 }
 

@@ -1,5 +1,6 @@
 """The shim in a process of its own: what it is told, that process meets."""
 
+import concurrent.futures
 import contextlib
 import os
 import subprocess
@@ -8,6 +9,7 @@ import time
 
 import pytest
 from clusters import shim_library
+from driver.waiting import wait_until
 from storm.shim import Shim
 
 
@@ -55,6 +57,19 @@ def test_so_many_syncs_fail_as_were_asked_for(shim, tmp_path):
 def test_slow_syncs_take_longer(shim, tmp_path):
     shim.slow_syncs(0.15)
     assert all(float(took) >= 0.15 for took in run(shim, SYNC, tmp_path)[1::2])
+
+
+def test_a_hung_sync_returns_only_when_it_is_healed(shim, tmp_path):
+    shim.hang_syncs(True)
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        said = pool.submit(run, shim, SYNC, tmp_path)
+        try:
+            wait_until("the first sync", lambda: shim.syncs)
+            concurrent.futures.wait([said], timeout=0.15)
+            assert (shim.syncs, shim.ended_syncs) == (1, 0)
+        finally:
+            shim.hang_syncs(False)
+        assert said.result()[::2] == ["done", "done"]
 
 
 CLOCKS = """

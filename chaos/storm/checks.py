@@ -6,8 +6,9 @@ import dataclasses
 import json
 import math
 import pathlib
+from collections.abc import Iterator
 
-from . import auto_completion, claims, lost_requests, speakers, turn, wgl
+from . import auto_completion, claims, lost_requests, readiness, speakers, turn, undelivered, wgl
 from .timeline import COMPLETED, Impossible, replay
 
 # Ways in which nobody named the agent.
@@ -46,6 +47,8 @@ class Evidence:
     """The sessions in the lists of that project's agent at the end."""
     timer_project: str | None = None
     """The project with a short auto-complete time. Only `auto_completion` follows its messages."""
+    faults: list = dataclasses.field(default_factory=list)
+    """Each fault's `kind`, and its `begin` and `end` on the history's clock."""
 
     def __post_init__(self):
         self.sessions = [
@@ -349,11 +352,26 @@ def timers_wait(evidence):
     yield from evidence.timers.problems
 
 
+def planned_changes_deliver(evidence: Evidence) -> Iterator[str]:
+    """A planned change of leader makes no message uncertain."""
+    yield from undelivered.after_planned_changes(evidence.operations)
+
+
+def question_or_person(evidence: Evidence) -> Iterator[str]:
+    """A customer in the menu has its question, or gets a person."""
+    yield from lost_requests.stranded(evidence.chats)
+
+
+def ready_nodes_serve(evidence: Evidence) -> Iterator[str]:
+    """A node that refuses all its webhooks stops reporting ready."""
+    yield from readiness.ready_but_refusing(evidence.of("readyz"), evidence.faults)
+
+
 CHECKS = [
     nodes_agree, processes_stay, answers_expected, updates_once, one_open_session, one_owner,
     exact_turn, nobody_absent, claims_linearizable, cursor_linearizable, replies_once,
     clicks_once, reads_agree, one_speaker, program_updates, messages_reach, requests_listed,
-    timers_wait]
+    timers_wait, planned_changes_deliver, question_or_person, ready_nodes_serve]
 
 
 def judge(evidence):

@@ -53,7 +53,8 @@ class Customers:
         self.click_rate = click_rate
         self.random = random.Random(f"{seed} customers")
         self.acknowledgements = []  # moments, by time.monotonic()
-        self.refusals = collections.Counter()
+        # Webhook requests by the node's URL.
+        self.accepted, self.refused = collections.Counter(), collections.Counter()
         self.surprises = []
         self.unacknowledged = 0
         self.stopping = False
@@ -123,12 +124,13 @@ class Customers:
         headers = [(SECRET_HEADER, self.secret), ("Content-Type", "application/json")]
         try:
             answer = await client.request("POST", f"/telegram/{bot.project}", headers, body)
-        except (NotSent, NoAnswer) as error:
-            self.refusals[type(error).__name__] += 1
+        except (NotSent, NoAnswer):
+            self.refused[client.url] += 1
             return False
         if answer.status == 200:
+            self.accepted[client.url] += 1
             return True
-        self.refusals[answer.status] += 1
+        self.refused[client.url] += 1
         if answer.status != 503:
             self.surprises.append(f"{client.url} answered a webhook with {answer.status}")
         return False

@@ -6,13 +6,19 @@ it is asked again. Which fault comes when is planned from the seed alone;
 whom it hits may depend on who leads then.
 """
 
+import contextlib
 import dataclasses
 import random
 import signal
 import time
+from typing import Any
+
+from .planned import planned_change
 
 # Seconds that a fault lasts, from and to.
 SHORT, MIDDLE, LONG = (0.4, 2.0), (1.5, 4.0), (3.0, 6.0)
+# Longer than a node may take to notice a fault and become unready.
+UNTIL_UNREADY = (13.0, 14.0)
 # Seconds of calm between a fault's end and the next one's begin.
 CALM = (1.0, 3.0)
 # How many of the faults come while the one before still lasts.
@@ -109,11 +115,48 @@ def restart(storm, chance):
     # Before it has begun to listen to signals a process ends by the signal itself.
     if not node or storm.supervisor.age(node) < STARTING_SECONDS:
         return None
+    return _restart(storm, node)
+
+
+def _restart(storm: Any, node: int) -> Begun:
     code = storm.supervisor.stop(node)
     if code:
         storm.problem(f"node {node} was asked to end and ended with {code}")
     return Begun(
         f"orderly restart of node {node}", lambda: storm.supervisor.want(node), (node,))
+
+
+def restart_leader(storm: Any, chance: random.Random) -> Begun | None:
+    """SIGTERM of the leader, with nothing else wrong."""
+    leader = storm.calm_leader()
+    if leader is None:
+        return None
+    with planned_change(storm, leader, f"stopping node {leader}"):
+        return _restart(storm, leader)
+
+
+def transfer(storm: Any, chance: random.Random) -> Begun | None:
+    """`roundhouse transfer`, with nothing else wrong."""
+    leader = storm.calm_leader()
+    if leader is None:
+        return None
+    successor = chance.choice([node for node in storm.numbers if node != leader])
+    text = f"the transfer from node {leader} to node {successor}"
+    with planned_change(storm, leader, text):
+        error = storm.members.transfer(leader, successor)
+    return Begun(f"{text} failed: {error}" if error else text, lambda: None)
+
+
+def telegram_outage(storm: Any, chance: random.Random) -> Begun:
+    """The Bot API responds to every call with 502."""
+    return Begun("every node gets 502 from Telegram", storm.bot_api.fail())
+
+
+def telegram_one_node(storm: Any, chance: random.Random) -> Begun | None:
+    """Only one node's calls get 502, as behind a broken proxy."""
+    node = storm.pick(chance)
+    return node and Begun(
+        f"node {node} gets 502 from Telegram", storm.bot_api.fail(storm.network.host(node)))
 
 
 def _cut(storm, pairs, share=1.0):
@@ -231,6 +274,26 @@ def stalled_disk(storm, chance):
     return node and _slow_syncs(storm, node, chance.uniform(1, 3))
 
 
+def _hang_syncs(storm: Any, nodes: list[int]) -> Begun:
+    def hang(is_hanging: bool) -> None:
+        for node in nodes:
+            storm.shim(node).hang_syncs(is_hanging)
+    hang(True)
+    return Begun(f"syncs of nodes {nodes} hang", lambda: hang(False), tuple(nodes))
+
+
+def hung_disk(storm: Any, chance: random.Random) -> Begun | None:
+    """No sync of one node returns until the fault is healed."""
+    node = storm.pick(chance)
+    return node and _hang_syncs(storm, [node])
+
+
+def hung_majority(storm: Any, chance: random.Random) -> Begun | None:
+    """The disks of a majority hang, so that even a healthy node can commit nothing."""
+    free, majority = storm.free(), len(storm.numbers) // 2 + 1
+    return _hang_syncs(storm, chance.sample(free, majority)) if len(free) >= majority else None
+
+
 def clock_jump(storm, chance):
     """A node's wall clock jumps, and jumps back when it heals."""
     node = storm.pick(chance)
@@ -251,11 +314,14 @@ def fall_behind(storm, chance):
 
 def replace(storm, chance):
     """A node is removed for good, and a new one joins in its place."""
-    if storm.calm_leader() is None:
+    leader = storm.calm_leader()
+    if leader is None:
         return None
     node = storm.pick(chance)
     try:
-        fresh = storm.members.replace(node)
+        with (planned_change(storm, leader, f"removing node {node}") if node == leader
+              else contextlib.nullcontext()):
+            fresh = storm.members.replace(node)
     except TimeoutError as error:
         storm.problem(f"replacing node {node}: {error}")
         storm.supervisor.want(node)
@@ -345,6 +411,10 @@ KINDS = {
     "pause-leader": Kind(pause_leader, SHORT),
     "pause": Kind(pause_any, MIDDLE),
     "restart": Kind(restart, SHORT),
+    "restart-leader": Kind(restart_leader, SHORT),
+    "transfer": Kind(transfer, SHORT),
+    "telegram-outage": Kind(telegram_outage, (2.0, 14.0)),
+    "telegram-one-node": Kind(telegram_one_node, UNTIL_UNREADY, needs="addresses"),
     "isolate-leader": Kind(isolate_leader, MIDDLE),
     "isolate-minority": Kind(isolate_minority, LONG),
     "shatter": Kind(shatter, SHORT),
@@ -356,6 +426,8 @@ KINDS = {
     "fsync-error": Kind(fsync_error, SHORT, needs="shim"),
     "slow-disk": Kind(slow_disk, LONG, needs="shim"),
     "stalled-disk": Kind(stalled_disk, LONG, needs="shim"),
+    "hung-disk": Kind(hung_disk, UNTIL_UNREADY, needs="shim"),
+    "hung-majority": Kind(hung_majority, UNTIL_UNREADY, needs="shim"),
     "clock-jump": Kind(clock_jump, LONG, needs="shim"),
     "fall-behind": Kind(fall_behind, (8.0, 12.0)),
     "replace": Kind(replace, MIDDLE, needs="members"),

@@ -48,6 +48,12 @@ class History:
         if not self._file.closed:
             self._file.write(json.dumps(line, separators=(",", ":"), ensure_ascii=False) + "\n")
 
+    def read(self) -> list["Operation"]:
+        """The calls so far."""
+        with self._lock:
+            self._file.flush()
+            return read_history(self._file.name)
+
     def close(self):
         """Writes what is left; no call ends after it."""
         with self._lock:

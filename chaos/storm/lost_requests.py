@@ -160,3 +160,24 @@ def unlisted(chats: dict[int, Chat], listed: list[str]) -> Iterator[str]:
         for session in chat.sessions:
             if session["state"] in ("unassigned", "assigned") and session["id"] not in listed:
                 yield f"chat {user}: session {session['id']} is in no list"
+
+
+def stranded(chats: dict[int, Chat]) -> Iterator[str]:
+    """Customers who never got the menu's last question or its ending, and got no person either."""
+    for user, chat in chats.items():
+        shown = [step for call in chat.of("received") if (step := _step(call.what["text"]))]
+        awaited = None
+        for event in (event for session in chat.sessions for event in session["events"]):
+            if holder_after(event) == PERSON:
+                awaited = None
+            elif event.get("delivery") and _step(event["text"]):
+                awaited = event
+        if awaited and awaited["delivery"] != "sent" and shown[-1:] != [_step(awaited["text"])]:
+            yield (f"chat {user}: {awaited['text']!r} of index {awaited['index']} is"
+                   f" {awaited['delivery']} and never arrived, and no person got the conversation")
+
+
+def _step(text: str) -> str | None:
+    """The text of the menu step that a message shows, without the hint of a repeated question."""
+    steps = (menu_bot.GREETING, *menu_bot.QUESTIONS, *menu_bot.ENDINGS.values())
+    return next((step for step in steps if step in text), None)

@@ -51,6 +51,10 @@ class Members:
             node.configuration["peer"]["listen"])
         return fresh
 
+    def transfer(self, leader: int, successor: int) -> str:
+        """Runs `roundhouse transfer`. Returns its error message, which is empty on success."""
+        return self._ask(self.cluster[leader], "transfer", "--to", successor)
+
     def empty(self, number: int) -> None:
         """Kills a node and empties its data directory; the node stays down."""
         self.supervisor.kill(number)
@@ -97,7 +101,7 @@ class Members:
         deadline, said = time.monotonic() + CHANGE_SECONDS, ""
         while time.monotonic() < deadline:
             for node in nodes:
-                said = self._ask(node, *words) or said
+                said = self._ask(node, "members", *words) or said
                 names = {each["node"] for each in self._membership(node)}
                 if names and is_done(names):
                     return
@@ -106,7 +110,7 @@ class Members:
     def _ask(self, node, *words):
         try:
             done = subprocess.run(
-                [binary("roundhouse"), "members", *map(str, words), "--config", str(node.path)],
+                [binary("roundhouse"), *map(str, words), "--config", str(node.path)],
                 capture_output=True, text=True, timeout=TRY_SECONDS)
         except subprocess.TimeoutExpired:
             return "no answer in time"

@@ -24,22 +24,25 @@ PERSON = "Talk to a person"
 QUESTIONS = {
     "Order number?": "4512", "Your name?": "Ada", "Your email address?": "ada@example.com"}
 ORDER, NAME, EMAIL = QUESTIONS
+GREETING = "Hello"
+ENDINGS = {
+    "faq": "Nine to five", "noted": "Your order is on its way", "later": "We will write to you"}
 MENU = {
     "start": "main", "timeoutSeconds": 3,
     "commands": [{"command": "order", "description": "Order", "step": "order"}],
     "steps": [
-        buttons("main", "Hello", ("Opening hours", "faq"), ("Order", "order"), (PERSON, "person")),
-        end("faq", "Nine to five"),
+        buttons("main", GREETING,
+                ("Opening hours", "faq"), ("Order", "order"), (PERSON, "person")),
         question("order", ORDER, "number", "order", "name"),
         question("name", NAME, "text", "given", "noted"),
-        end("noted", "Your order is on its way"),
         handover("person", "One moment", whenClosed="email"),
         question("email", EMAIL, "email", "email", "later"),
-        end("later", "We will write to you")]}
+        *(end(step, text) for step, text in ENDINGS.items())]}
 FIELDS = [{"key": key, "label": key, "type": "text"} for key in ("order", "given", "email")]
 DAY, NIGHT = {"zone": "", "week": []}, {"zone": "UTC", "week": [], "outside": "route"}
 
-CUSTOMERS_AT_ONCE = 4
+CUSTOMERS_AT_ONCE, QUIET_CUSTOMERS_AT_ONCE = 4, 2
+SECONDS_BETWEEN_QUIET_ACTIONS = (0.5, 1.5)
 ACTIONS_PER_CUSTOMER = (4, 24)
 SECONDS_BETWEEN_ACTIONS = 0.5
 SECONDS_BETWEEN_LOOKS = 0.1
@@ -156,6 +159,21 @@ class MenuCustomer:
     def _message(self, number: int) -> Json:
         return {"message_id": number, "from": self._sender(), "date": int(time.time()),
                 "chat": {"id": self.user, "first_name": "Customer", "type": "private"}}
+
+
+class QuietCustomer(MenuCustomer):
+    """Opens the menu, presses a button if it has arrived, and then waits for ever. Having written
+    nothing, they are not handed over by the menu's timeout."""
+
+    async def run(self) -> None:
+        while not self.customers.stopping:
+            self.user = self.bot.new_user()
+            self.telegram.watch(self.user)
+            await self._write("/start")
+            await asyncio.sleep(self.random.uniform(*SECONDS_BETWEEN_QUIET_ACTIONS))
+            if keyboard := next(filter(buttons_of, self.telegram.chats[self.user]), None):
+                await self._press(keyboard)
+            await asyncio.sleep(self.random.uniform(*SECONDS_BETWEEN_QUIET_ACTIONS))
 
 
 class HastyAgent:

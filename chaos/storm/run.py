@@ -21,7 +21,7 @@ from driver.processes import Cluster, binary
 from driver.seeding import administrator, wait_receiving
 from driver.waiting import free_ports, pause, wait_until
 
-from . import checks, lost_requests, namespaces, program
+from . import checks, lost_requests, namespaces, program, undelivered
 from .disks import Disks, can_mount
 from .faults import CATCHING_UP_SECONDS, KINDS, plan
 from .history import History, read_history
@@ -37,8 +37,8 @@ from .workload import Workload
 WARM_UP_SECONDS, COOL_DOWN_SECONDS = 2.0, 2.0
 # After the last fault: until every update is acknowledged, and until all nodes are level.
 FINISH_SECONDS, LEVEL_SECONDS = 90.0, 60.0
-# Until the menu's timeouts must have handed over every request.
-MENU_SECONDS = 30.0
+# Until the menu's timeouts must have handed over every request. A lost question takes 45 s.
+MENU_SECONDS = 75.0
 SHOWN_PROBLEMS = 20
 # So little is kept of the log that a node that was away for some seconds needs a snapshot.
 LIMITS = {"trailingEntries": 300, "diskReserveMiB": 16}
@@ -48,6 +48,7 @@ REQUIREMENTS = {
     "delay": "needs root to install a C compiler",
     "shim": "needs root to install a C compiler",
     "members": "needs root to create network namespaces",
+    "addresses": "needs root to create network namespaces",
     "disks": "needs root and loop devices to mount small file systems",
 }
 
@@ -84,7 +85,7 @@ class Run:
             members = Members(self.cluster, self.network, self.supervisor, self._place)
             self.storm = Storm(
                 self.cluster, self.network, self.supervisor, self.disks, self.shims, members,
-                self.say)
+                self.history, self.say)
             evidence = None
             try:
                 self._serve_and_storm()
@@ -101,7 +102,7 @@ class Run:
         if evidence:
             evidence.save(self.directory / "evidence.json")
             problems = checks.judge(evidence)
-        return self._sum_up(problems, exits, evidence.timers.counts if evidence else None)
+        return self._sum_up(problems, exits, evidence)
 
     def _network(self):
         if self.arguments.network == "proxies":
@@ -136,6 +137,7 @@ class Run:
                 {"node": other, "peer": network.peer_address(number, other)}
                 for other in self.numbers]
             configuration["limits"] = LIMITS
+            configuration["hooks"] = {"allowPrivate": True}
             self._place(configuration, number)
             path.write_text(json.dumps(configuration, indent=2) + "\n")
 
@@ -173,6 +175,7 @@ class Run:
         browsers = self.workload.prepare(
             administrator(urls[0], self.cluster.admin_password), urls, self.network.hub,
             self.bot_port)
+        self.storm.bot_api = self.workload.bot_api
         planned = plan(arguments.seed, arguments.faults, arguments.minutes)
         self.say(f"seed {arguments.seed}: {len(planned)} faults planned, {self.network.name}")
         with Pages(browsers, urls, arguments.seed):
@@ -203,33 +206,35 @@ class Run:
             node.wait_ready()
         wait_until("the spools are empty", lambda: all(
             node.status()["spooledClicks"] == 0 for node in nodes), LEVEL_SECONDS)
-        self.history.close()
-        operations = read_history(self.directory / "history.jsonl")
-        self._wait_for_menu_timeouts(operations)
+        self._wait_for_menu_timeouts()
         level = self.cluster.wait_level(LEVEL_SECONDS)
         exports = wait_until(
             "equal exports", lambda: self._exports(nodes, admin), LEVEL_SECONDS, every=1.0)
         links = admin.at(nodes[0].url).get("/api/v1/links")["items"]
         workload = self.workload
         return checks.Evidence(
-            operations, exports, links,
+            self.history.read(), exports, links,
             [workload.seeded[0].project], workload.lists,
             [(int(each["applied"]), each["digest"]) for each in level],
             [each for each in workload.bot_api.sent if each[1] != program.ANSWER],
             self.supervisor.unexcused(), sorted(set(workload.customers.surprises)),
             self.storm.members.lost_clicks, workload.program_project, workload.menu_project,
-            workload.listed(nodes[0].url), workload.timer_project)
+            workload.listed(nodes[0].url), workload.timer_project,
+            [{"kind": each.kind, "begin": self.history.moment(each.started),
+              "end": self.history.moment(each.healed)} for each in self.storm.done])
 
-    def _wait_for_menu_timeouts(self, operations):
+    def _wait_for_menu_timeouts(self):
         """Gives the menu time to hand over its last requests. The checks report any that stay."""
         workload, deadline = self.workload, time.monotonic() + MENU_SECONDS
-        finishes = [each for each in operations if each.op == "finished"]
         while time.monotonic() < deadline:
             pause(MENU["timeoutSeconds"])
             sessions = workload.admin.at(self.cluster.nodes[0].url).export_sessions()
+            operations = self.history.read()
+            finishes = [each for each in operations if each.op == "finished"]
             chats = lost_requests.chats_of(
                 [each for each in sessions if each["project"] == workload.menu_project], operations)
-            if not [*lost_requests.unread(chats, finishes), *lost_requests.unserved(chats)]:
+            if not [*lost_requests.unread(chats, finishes), *lost_requests.unserved(chats),
+                    *lost_requests.stranded(chats)]:
                 return
 
     def _exports(self, nodes, admin):
@@ -249,7 +254,7 @@ class Run:
             path.read_text(errors="replace").count('"message":"snapshot installed"')
             for path in self.directory.glob("node*.log"))
 
-    def _sum_up(self, problems, exits, timers):
+    def _sum_up(self, problems, exits, evidence):
         acknowledgements = self.workload.customers.acknowledgements if self.workload else []
         ended = self.ended or time.monotonic()
         problems["service_resumes"] = self.problems + list(slow_recoveries(
@@ -269,7 +274,12 @@ class Run:
             "exits": _count(
                 f"{excuse or 'unexcused'}: {code}" for _, _, code, excuse in exits),
             "snapshots": self._snapshots(),
-            "timers": timers,
+            "timers": evidence and evidence.timers.counts,
+            "planned_changes": {
+                "made": sum(each.op == "planned-change" for each in operations),
+                "checked": len(undelivered.undisturbed_changes(operations))},
+            "undelivered": evidence and undelivered.count(
+                evidence.exports[0], operations, evidence.faults),
             "violations": sum(len(each) for each in problems.values()),
             "longest_unavailability_ms": round(
                 longest_gap(acknowledgements, self.began or ended, ended)),
@@ -329,7 +339,7 @@ def abilities(network):
     if compiler() and network == "namespaces":
         able.add("delay")
     if network == "namespaces":
-        able.add("members")
+        able |= {"members", "addresses"}
         if can_mount():
             able.add("disks")
     return able

@@ -22,24 +22,28 @@ class Done:
     began: float
     healed: float = float("inf")
     killed_leader_at: float | None = None
+    started: float = 0.0
+    """When the injection started. `began` is when it was complete."""
 
 
 class Storm:
     """The faults of one run, over a cluster that is served by a workload."""
 
-    def __init__(self, cluster, network, supervisor, disks, shims, members, say):
+    def __init__(self, cluster, network, supervisor, disks, shims, members, history, say):
         self.cluster = cluster
         self.network = network
         self.supervisor = supervisor
         self.disks = disks
         self.shims = shims
         self.members = members
+        self.history = history
+        self.bot_api = None
         self.say = say
         self.done = []
         self.problems = []
         self.skipped = collections.Counter()
         self._active = []  # (heal at, Begun, Done)
-        self._begun = 0.0
+        self._begun = self._started = 0.0
         self._stopping = threading.Event()
 
     # What faults ask.
@@ -69,11 +73,16 @@ class Storm:
             self._heal_due(time.monotonic())
             try:
                 if not self._active and all(node.is_ready() for node in self.cluster.nodes):
+                    self.mark_start()
                     return self.leader()
             except (OSError, RuntimeError):
                 pass  # A node is down or just starting: not calm.
             self._stopping.wait(0.05)
         return None
+
+    def mark_start(self) -> None:
+        """Notes that the next fault starts now, after any wait for a calm cluster."""
+        self._started = time.monotonic()
 
     @property
     def active(self):
@@ -117,12 +126,14 @@ class Storm:
         self._stopping.set()
 
     def _begin(self, each):
+        self.mark_start()
         begun = KINDS[each.kind].begin(self, random.Random(each.seed))
         if not begun:
             self.skipped[each.kind] += 1
             return
         now = time.monotonic()
-        done = Done(each.kind, begun.text, now, killed_leader_at=begun.killed_leader_at)
+        done = Done(each.kind, begun.text, now, killed_leader_at=begun.killed_leader_at,
+                    started=self._started)
         self.done.append(done)
         self._active.append((now + each.seconds, begun, done))
         self.say(f"{now - self._begun:7.1f} s  {each.kind}: {begun.text}, {each.seconds:.1f} s")

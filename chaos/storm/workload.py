@@ -5,7 +5,7 @@ import threading
 
 from driver.seeding import SECRET, seed, sign_in_all
 
-from . import menu_bot, program, timer_bot
+from . import menu_bot, program, readiness, timer_bot, undelivered
 from .client import Browser, NodeClient
 from .customers import Bot, Customers
 from .desk import Agent, Manager
@@ -80,7 +80,12 @@ class Workload:
             self.seed)
         self.lists = {each.project: everybody for each in self.seeded}
         self.bot_api = BotAPI(hub, bot_port, self.history)
-        return [*browsers, self._prepare_menu(clients, limits), *self._prepare_timer(clients)]
+        browsers += [self._prepare_menu(clients, limits), *self._prepare_timer(clients)]
+        for project in (*self.lists, self.program_project, self.menu_project, self.timer_project):
+            admin.post(f"/api/v1/projects/{project}/hooks", {
+                "url": f"http://{hub}:{bot_port}{undelivered.HOOK_PATH}",
+                "events": ["message.failed"]})
+        return browsers
 
     def _prepare_menu(self, clients, limits):
         """Makes the project with the menu; gives its agent's signed-in browser."""
@@ -95,6 +100,9 @@ class Workload:
         self.menu_customers = [
             menu_bot.MenuCustomer(self.customers, bot, self.bot_api, f"{self.seed} {number}")
             for number in range(menu_bot.CUSTOMERS_AT_ONCE)]
+        self.menu_customers += [
+            menu_bot.QuietCustomer(self.customers, bot, self.bot_api, f"{self.seed} quiet {number}")
+            for number in range(menu_bot.QUIET_CUSTOMERS_AT_ONCE)]
         self.hasty = menu_bot.HastyAgent(
             self.history, Browser(clients, self.menu_browser.cookie), str(self.seed))
         return self.menu_browser
@@ -156,6 +164,7 @@ class Workload:
             self.hasty.run(),
             menu_bot.turn_day_and_night(self.customers, self.manager.browser, self.menu_project),
             timer_bot.alternate_modes(self.customers, self.manager.browser, self.timer_project),
+            *(readiness.probe(self.customers, each.url) for each in self.customers.clients),
             *(each.run() for each in (*self.agents, *self.menu_customers, *self.conversations)))
         self._done.set()
         # The Bot API stays for what the outbox still holds; the process ends it.
