@@ -55,7 +55,8 @@ SHARED, ALONE = (each if IS_LONG else f"{each} and not long" for each in ("not a
 # Short seeded runs. Long runs belong to `make sim` and `make chaos`.
 SIMULATED_SEEDS, SIMULATED_SECONDS = 100 if IS_LONG else 30, 30
 QUICK_SEEDS, QUICK_SECONDS = 6, 2
-CHAOS_SEED, CHAOS_MINUTES = 1, 1
+# This seed's minute has a killed leader, a transfer and an outage of Telegram.
+CHAOS_SEED, CHAOS_MINUTES = 36, 1
 # What is fair on a busy machine; safety knows no such bound.
 CHAOS_RESUME_SECONDS = 45
 

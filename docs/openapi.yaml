@@ -1239,8 +1239,8 @@ paths:
           permissions change, when it cannot replay the changes since `after`, when the client reads too slowly, or when
           more than 20,000 changes are waiting for this connection.
         - `signedOut`: The sign-in has ended. The node then closes the connection.
-        - `draining`: The node is about to stop. Connect again, through the load balancer or to another node. The agent
-          stays online meanwhile.
+        - `draining`: The node is about to stop, or has a fault. Connect again, through the load balancer or to another
+          node. If the node stops, the agent stays online meanwhile.
         - `watching` (`all`): The latest `watch` is in force, and the earlier changes that it asks for have been sent.
         - `pong`: The response to a `ping`.
 
@@ -6688,8 +6688,8 @@ paths:
       summary: Transfer leadership
       description: >-
         Makes a reachable voter the leader, like `roundhouse transfer`. The current leader first finishes its calls to
-        Telegram, which can add up to 5 seconds. A draining target is refused with 409 `wrong_state`. The responding
-        node logs the request with the caller's account. Requires an administrator.
+        Telegram, which can add up to 5 seconds. A target that is draining or has a `fault` is refused with 409
+        `wrong_state`. The responding node logs the request with the caller's account. Requires an administrator.
       requestBody:
         required: true
         content:

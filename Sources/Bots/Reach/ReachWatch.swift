@@ -14,7 +14,10 @@ package final class ReachWatch: Job {
     enum Limits {
         static let look: Duration = .milliseconds(250)
         /// For each step of a probe: connecting, and the response.
-        static let probe: Duration = .seconds(3)
+        static let probe: Duration = .seconds(10)
+        /// A probe counts as failed from this many nanoseconds until it gets a response. One probe
+        /// never makes a node cut off, so neither does a route that is only slow.
+        static let overdue: Int64 = 3_000_000_000
         /// From the start of one probe to the start of the next, in nanoseconds.
         static let probeInterval: Int64 = 2_000_000_000
     }
@@ -25,7 +28,8 @@ package final class ReachWatch: Job {
     private var judge = ReachJudge()
     /// The client of the probe in progress.
     private var prober: ServiceClient?
-    private var nextProbe = Int64.min
+    private var probedAt = Int64.min
+    private var hasLoggedFailure = false
 
     init(node: any BotContext) { self.node = node }
 
@@ -36,6 +40,10 @@ package final class ReachWatch: Job {
     package func start() { node.every(Limits.look) { [self] in look() } }
 
     private func look() {
+        if prober != nil, node.loop.now - probedAt >= Limits.overdue {
+            judge.probeFailed(began: probedAt)
+            set(.unreachable)
+        }
         let peers = node.peers.reachable.compactMap { id in
             node.sharedStatus(of: id).map { (id: id, status: $0) }
         }
@@ -64,8 +72,8 @@ package final class ReachWatch: Job {
     /// Uses a new connection, because an old one can outlive a failure of DNS or TLS.
     private func probe() {
         let began = node.loop.now
-        guard prober == nil, began >= nextProbe else { return }
-        nextProbe = began + Limits.probeInterval
+        guard prober == nil, began >= probedAt + Limits.probeInterval else { return }
+        probedAt = began
         node.delivery.client.activity.clearSuspicion()
         prober = node.delivery.client.probe(within: Limits.probe) { [weak self] failure in
             guard let self else { return }
@@ -76,12 +84,13 @@ package final class ReachWatch: Job {
 
     private func probed(_ failure: String?, began: Int64) {
         let subject = node.officeEpoch == nil ? "this node" : "the leader"
-        if let failure, latest != .unreachable {
+        if let failure, !hasLoggedFailure {
             node.log.warning("\(subject) cannot reach the Bot API", ["reason": .text(failure)])
-        } else if failure == nil, latest == .unreachable {
+        } else if failure == nil, hasLoggedFailure {
             node.log.info("\(subject) reaches the Bot API again", [:])
         }
-        if failure != nil { judge.probeFailed(began: began) }
+        hasLoggedFailure = failure != nil
+        if failure == nil { judge = ReachJudge() } else { judge.probeFailed(began: began) }
         set(failure == nil ? .reachable : .unreachable)
     }
 }

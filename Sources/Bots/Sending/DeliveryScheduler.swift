@@ -118,6 +118,7 @@ final class DeliveryScheduler {
     /// The node that holds a chosen file makes the call.
     func handedOver(_ message: OutboxMessage, epoch: UInt64) {
         underWay.remove(message.id)
+        outages.called(message.project)
         turns.began(message, epoch: epoch)
         wake(message.project)
     }
@@ -195,7 +196,7 @@ final class DeliveryScheduler {
         changes = []
         for chat in turns.look() {
             pace.ended(chat, now: now)
-            outages.ended(chat)
+            outages.endedUpload(chat)
             due.insert(chat.project)
         }
         var plan = Plan()

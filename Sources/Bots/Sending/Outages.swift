@@ -41,7 +41,7 @@ final class Outages {
         bots[message.project]?.beganTrial(isUpload: message.file != nil, now: now)
     }
 
-    /// A message is being written to its connection.
+    /// A message is being written to its connection, or a file's turn has come.
     func called(_ project: ProjectID) {
         if silentSince[project] == nil { silentSince[project] = node.loop.now }
     }
@@ -54,6 +54,12 @@ final class Outages {
     /// A chosen message has ended. If it showed anything, that was reported before.
     func ended(_ chat: Routing.Chat) {
         if takeTrial(chat) { bots[chat.project]?.endedTrial() }
+    }
+
+    /// The same for a file, whose response may have gone to another node.
+    func endedUpload(_ chat: Routing.Chat) {
+        silentSince[chat.project] = nil
+        ended(chat)
     }
 
     /// The Bot API responded to a message. One from before the outage proves nothing.
@@ -100,8 +106,8 @@ final class Outages {
         }
         client.call(.getMe, token: token) { answer in
             switch BotAnswer(answer) {
-            case .ok, .failed: end(true)
-            case nil, .unavailable, .retryAfter: end(false)
+            case .ok, .failed, .retryAfter: end(true)
+            case nil, .unavailable: end(false)
             }
         }
     }

@@ -92,7 +92,7 @@ final class HealthWatch: Job, @unchecked Sendable {  // other threads only carry
     private func findFault(beside peers: [SharedStatus]) -> NodeFault? {
         if progress.isStuck { return .disk }
         if let expiry = certificateExpiry, expiry <= seconds,
-            peers.contains(where: hasValidCertificate)
+            peers.contains(where: { hasValidCertificate($0) && $0.botReach != .unreachable })
         {
             return .certificate
         }

@@ -71,9 +71,15 @@ import Wire
         try shop.world.checkRestart()
     }
 
-    @Test func `A lost ending is remembered until its customer is handed over`() throws {
+    @Test(arguments: [false, true])
+    func `A lost ending is remembered until its customer is handed over`(hadAgent: Bool) throws {
         var shop = MenuShop()
         shop.write()
+        if hadAgent {
+            shop.write("A person, please")
+            let session = shop.session
+            shop.world.done(.bot(.returnToBot(session.id, by: shop.ana, version: session.version)))
+        }
         shop.tap("Hours")
         shop.deliver(.uncertain(reason: "502"))
         shop.world.pass(milliseconds: 44_000)

@@ -56,7 +56,7 @@ extension RoutingState {
         guard message.isProjectText, message.feature == nil, hasMenu(message.project),
             latest[message.address] == message.session, let session = sessions[message.session]
         else { return false }
-        return session.hadOnlyBotConversation && session.completedAt == message.at
+        return !session.isHolder && session.completedAt == message.at
             && !session.isOutOfReach && !isBarred(session.user, of: session.project)
             && lifecycle(of: .project(session.project)) == .active
     }
