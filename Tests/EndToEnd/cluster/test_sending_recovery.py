@@ -224,3 +224,17 @@ def test_the_uncertain_messages_of_a_killed_leader_are_counted_and_logged_once(n
     assert (shop.counter("messages_failed"), shop.counter("broadcast_messages_failed")) == (1, 1)
     logs = "".join(node.log.read_text() for node in shop.cluster.nodes)
     assert logs.count("message delivery failed or is uncertain") == 2
+
+
+def test_an_unanswered_upload_holds_back_further_files(new_shop):
+    shop = new_shop(1)
+    first, second = shop.customer(), shop.customer()
+    shop.set_outage("silence")
+    shop.upload(first, shop.entry, "a.bin")
+    wait_until("the upload begins", lambda: shop.failed_calls("sendDocument"))
+    shop.cluster.advance(3)
+    shop.upload(second, shop.entry, "b.bin")
+    wait_probes(shop, 3)
+    assert shop.failed_calls("sendDocument") == 1
+    shop.set_outage(None)
+    assert shop.outcomes(second) == ["sent"]
