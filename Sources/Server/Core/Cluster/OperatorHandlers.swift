@@ -308,13 +308,13 @@ extension Problem {
         case .notVoter: self = .notVoter
         case .unreachable: self = .unreachable
         case .unfit:
-            self.init(
+            self = Problem(
                 409, "target_not_ready", "Transfer target not ready",
                 detail: "The node that would take over leadership has a hung disk or an expired "
                     + "certificate, or cannot reach Telegram.",
                 hint: "Run `roundhouse status` to see which, and choose another node.")
         case .draining:
-            self.init(
+            self = Problem(
                 409, "draining", "Transfer target draining",
                 detail: "The node that would take over leadership is draining before a shutdown.",
                 hint: "Choose another node, or wait until this one has restarted.")
