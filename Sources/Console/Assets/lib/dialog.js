@@ -30,7 +30,7 @@ function closeAtOnce(node) {
         if (event.target !== node || event.defaultPrevented) return;
         node.close();
         // The rest of an abandoned text must not go to the field behind the dialog.
-        if (hasInput) leaveField();
+        if (hasInput && !node.dataset.editsField) leaveField();
     });
     node.addEventListener('input', () => { hasInput = true; });
     node.addEventListener('close', (event) => {

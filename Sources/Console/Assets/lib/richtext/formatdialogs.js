@@ -37,6 +37,8 @@ function prompt(title, fields, apply) {
             apply();
         },
     });
+    // Its text belongs to the field behind it, so Escape returns there.
+    node.dataset.editsField = 'yes';
     node.querySelector('input').focus();
 }
 
