@@ -10,7 +10,7 @@ extension Replica {
         case begun
     }
 
-    /// Whether this leader is about to give way, and must begin no call to Telegram.
+    /// Whether this leader is about to transfer leadership, and must begin no call to Telegram.
     public var isResigning: Bool { mutating get { resignation != nil } }
 
     /// Whether the change waits for `callsFinished`.

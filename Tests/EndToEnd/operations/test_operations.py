@@ -80,7 +80,8 @@ def test_the_status_command_shows_how_far_a_node_lags(new_cluster):
     def shown_lags():
         addresses = ",".join(node.operations for node in cluster.nodes)
         shown = roundhouse("status", "--operations", addresses).stdout
-        head, *rows = map(str.split, shown.splitlines())
+        # Until the followers have reconnected, a note below the table says so.
+        head, *rows = (line.split() for line in shown.splitlines() if not line.startswith("node "))
         return [row[head.index("LAG")] for row in rows]
 
     dead.start()
