@@ -149,3 +149,17 @@ def test_a_forced_move_waits_for_an_attachment_or_says_that_it_is_lost(new_offic
     office.cluster[1].start()
     elect(office.cluster)
     expect(page.locator(".notice")).to_contain_text("Unsent attachments were lost", timeout=20_000)
+
+
+def test_a_page_whose_nodes_disk_hangs_sends_its_draft_through_another_node(new_office):
+    office = new_office(3)
+    page, hung = console(office), office.cluster[1]
+    reply_box(page).fill("half a sentence")
+    with page.expect_websocket(lambda socket: hung.public not in socket.url, timeout=60_000):
+        office.cluster.hang_disk(hung)
+        office.cluster.advance_until("the node is unready", lambda: not hung.is_ready(), within=10)
+    expect(page.locator(".belief")).to_have_attribute("data-seen", "receiving")
+    expect(reply_box(page)).to_have_js_property("value", "half a sentence")
+    page.get_by_role("button", name="Send", exact=True).click()
+    expect(page.locator(".message.ours .delivery")).to_have_text("Sent")
+    assert received(office) == [("text", "half a sentence")]

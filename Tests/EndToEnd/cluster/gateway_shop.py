@@ -4,6 +4,7 @@ import contextlib
 import json
 import socket
 import threading
+import time
 from http.server import BaseHTTPRequestHandler
 
 from desk import Desk, new_user
@@ -32,6 +33,7 @@ class Gateway:
         self.target, self.traps = target, traps
         [self.port] = free_ports(1)
         self.outage, self.failed, self.sockets = "refused", [], []
+        self.delay = None
         self.set_outage(None)
 
     def set_outage(self, outage):
@@ -79,6 +81,8 @@ class Call(BaseHTTPRequestHandler):
         if trap:
             trap.caught.set()
             trap.release.wait()
+        if gateway.delay:
+            gateway.delay(self.path)
         if trap and trap.status:
             self.respond(trap.status, json.dumps(
                 {"ok": False, "error_code": trap.status, "description": "Failed"}).encode())
@@ -119,6 +123,21 @@ class Shop:
     def set_outage(self, outage):
         for gateway in self.gateways.values():
             gateway.set_outage(outage)
+
+    def slow_down(self, node, seconds):
+        """Delays a node's responses, counting skipped time. Returns a growing list of the paths."""
+        paths = []
+
+        def now():
+            return time.monotonic() + self.cluster.skipped
+
+        def delay(path):
+            due = now() + seconds
+            wait_until("the response is due", lambda: now() >= due)
+            paths.append(path)
+
+        self.gateways[node].delay = delay
+        return paths
 
     def failed_calls(self, method):
         return sum(gateway.failed.count(method) for gateway in self.gateways.values())

@@ -238,3 +238,20 @@ def test_an_unanswered_upload_holds_back_further_files(new_shop):
     assert shop.failed_calls("sendDocument") == 1
     shop.set_outage(None)
     assert shop.outcomes(second) == ["sent"]
+
+
+def test_a_follower_with_a_slow_route_stays_ready_and_sends_files(new_shop):
+    shop = new_shop()
+    user, answered = shop.customer(), shop.slow_down(shop.entry, 4)
+    # A failed call makes the node probe its route.
+    shop.fail("a.bin")
+    shop.upload(user, shop.entry, "a.bin")
+    shop.cluster.advance_until("a late probe", lambda: "/bot0/getMe" in answered)
+    for _ in range(15):
+        shop.cluster.advance(1)
+        assert shop.entry.status().get("reason") != "cannot reach Telegram"
+    assert shop.upload(user, shop.entry, "b.bin").status == 201
+    shop.cluster.advance_until("the response", lambda: answered.count(
+        f"/bot{shop.desk.token}/sendDocument") == 2)
+    assert shop.outcomes(user) == ["uncertain", "sent"]
+    assert shop.received(user) == ["document"]
