@@ -53,31 +53,29 @@ public struct ByteReader: Sendable {
     @inlinable mutating func fixed<T: FixedWidthInteger>() throws(WireError) -> T {
         let size = T.bitWidth / 8
         guard end - position >= size else { throw WireError(.truncated, offset: end) }
-        var value: T = 0
-        for index in 0..<size {
-            value |= T(truncatingIfNeeded: bytes[position + index]) << T(index * 8)
-        }
+        let start = position
         position += size
-        return value
+        return bytes.withUnsafeBytes {
+            T(littleEndian: $0.loadUnaligned(fromByteOffset: start, as: T.self))
+        }
     }
 
     /// A varint in its shortest form.
     @inlinable public mutating func varint() throws(WireError) -> UInt64 {
-        var value: UInt64 = 0
-        var shift: UInt64 = 0
-        while true {
-            guard position < end else { throw WireError(.truncated, offset: position) }
-            let byte = bytes[position]
-            if shift == 63, byte > 1 { throw WireError(.badVarint, offset: position) }
-            value |= UInt64(byte & 0x7f) << shift
-            if byte < 0x80 {
-                if byte == 0, shift > 0 { throw WireError(.badVarint, offset: position) }
-                position += 1
+        var (value, shift, next) = (UInt64(0), UInt64(0), position)
+        while next < end {
+            let byte = bytes[next]
+            value |= UInt64(byte & 0x7f) &<< shift
+            if byte < 0x80 || shift == 63 {
+                guard shift == 0 || (byte != 0 && (shift < 63 || byte == 1)) else {
+                    throw WireError(.badVarint, offset: next)
+                }
+                position = next &+ 1
                 return value
             }
-            position += 1
-            shift += 7
+            (shift, next) = (shift &+ 7, next &+ 1)
         }
+        throw WireError(.truncated, offset: next)
     }
 
     /// A varint that fits an `Int` and is at most `limit`: a count or a length.

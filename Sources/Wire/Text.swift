@@ -33,6 +33,12 @@ public struct Text: Hashable, Comparable, Sendable, ExpressibleByStringLiteral,
         return Text(Array(utf8[..<end]))
     }
 
+    /// Hashes the bytes in one piece; an array would hash them one by one.
+    @inlinable public func hash(into hasher: inout Hasher) {
+        utf8.withUnsafeBytes { hasher.combine(bytes: $0) }
+        hasher.combine(UInt8(0xff))
+    }
+
     /// Byte order.
     @inlinable public static func < (a: Text, b: Text) -> Bool {
         a.utf8.lexicographicallyPrecedes(b.utf8)

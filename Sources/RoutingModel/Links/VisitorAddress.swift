@@ -25,12 +25,17 @@ package enum VisitorAddress {
 
     /// The first three of four numbers.
     private static func network4(of address: ArraySlice<UInt8>) -> [UInt8]? {
-        let parts = address.split(separator: dot, omittingEmptySubsequences: false)
-        let areNumbers = parts.allSatisfy { part in
-            (1...3).contains(part.count) && part.allSatisfy { (0x30...0x39).contains($0) }
+        var (dots, digits) = (0, 0)
+        for byte in address {
+            guard byte == dot ? digits > 0 : (0x30...0x39).contains(byte) && digits < 3 else {
+                return nil
+            }
+            (dots, digits) = byte == dot ? (dots + 1, 0) : (dots, digits + 1)
         }
-        guard parts.count == 4, areNumbers else { return nil }
-        return Array(parts[0..<3].joined(separator: [dot])) + Array(".0".utf8)
+        guard dots == 3, digits > 0 else { return nil }
+        var network = Array(address.dropLast(digits - 1))
+        network[network.count - 1] = UInt8(ascii: "0")
+        return network
     }
 
     /// The first three of eight groups (RFC 4291, section 2.2).

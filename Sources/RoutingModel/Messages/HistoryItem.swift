@@ -3,21 +3,23 @@ import Wire
 /// One thing that happened in a session: the value of a history row.
 public struct HistoryItem: Hashable, Sendable {
     /// What can happen.
+    ///
+    /// The large cases are indirect, because code that reads a history copies each item often.
     public enum What: Hashable, Sendable {
         /// The customer wrote.
-        case inbound(Inbound)
+        indirect case inbound(Inbound)
         /// An agent wrote.
-        case outbound(Outbound)
+        indirect case outbound(Outbound)
         /// An agent changed or deleted a message, the item `of`; with the new text.
-        case revised(Outbound, of: Int64, isDeletion: Bool)
+        indirect case revised(Outbound, of: Int64, isDeletion: Bool)
         /// An agent changed a message, the item `of`, before it went.
-        case rewritten(
+        indirect case rewritten(
             by: AgentID, of: Int64, text: Text, entities: [TextEntity],
             original: OriginalText? = nil)
         /// The customer changed a message.
-        case edited(Edited)
+        indirect case edited(Edited)
         /// The bot sent, edited or deleted a message (level 4). It is never an agent's reply.
-        case bot(BotMessage)
+        indirect case bot(BotMessage)
         /// The customer pressed a button.
         case callback(data: Text)
         /// The router gave the waiting session to an agent; see the decision.
@@ -58,7 +60,8 @@ public struct HistoryItem: Hashable, Sendable {
         /// An agent wrote a private note; its text is in a row of its own, for its author alone.
         case noted(by: AgentID, change: NoteChange? = nil)
         /// An agent wrote a remark for all who see the session.
-        case remarked(by: AgentID, text: Text, mentions: [AgentID] = [], change: NoteChange? = nil)
+        indirect case remarked(
+            by: AgentID, text: Text, mentions: [AgentID] = [], change: NoteChange? = nil)
         /// An agent snoozed the session, or changed the time of its snooze.
         case snoozed(by: AgentID, until: LogTime)
         /// The snooze ended. A transfer or completion ends a snooze without this item.
@@ -67,24 +70,24 @@ public struct HistoryItem: Hashable, Sendable {
         case tagged(by: AgentID, added: [Text], removed: [Text])
         /// Rules speak of a text: of the item before, unless it was blocked and not taken; of an
         /// agent's, or of the customer's (nil).
-        case moderated(by: AgentID?, Verdict)
+        indirect case moderated(by: AgentID?, Verdict)
         /// The conversation went from the bot to a person; see the decision. If an agent took it,
         /// there is none, and the item of that action follows.
-        case handover(Handover)
+        indirect case handover(Handover)
         /// An agent gave the session to the bot, or (`.automatic`, level 5) the bot took it back.
         case returnedToBot(by: AgentID)
         /// The session was completed while the bot had it: by an agent, or (nil) by itself.
         case botEnded(by: AgentID?)
         /// The customer came to a step of the project's menu.
-        case menu(MenuVisit)
+        indirect case menu(MenuVisit)
         /// The customer was asked for a rating, gave a score or commented (level 4).
-        case rating(RatingItem)
+        indirect case rating(RatingItem)
         /// The customer answered a broadcast, unsubscribed or subscribed again (level 4).
-        case broadcast(BroadcastItem)
+        indirect case broadcast(BroadcastItem)
         /// An outcome was recorded or corrected (level 4).
-        case outcome(OutcomeItem)
+        indirect case outcome(OutcomeItem)
         /// A customer's text was translated (level 4).
-        case translation(TranslationItem)
+        indirect case translation(TranslationItem)
         /// Staff wrote or edited a message in Telegram, in a connected chat (level 5).
         indirect case staff(StaffMessage)
         /// Either side of a Business chat deleted the messages with these numbers (level 5).

@@ -446,6 +446,17 @@ extension Session {
         return try reader.take()
     }
 
+    /// `user`, `name` and `username` of a row.
+    package static func customer(in row: [UInt8]) throws(WireError) -> (
+        user: TelegramID, name: Text, username: Text
+    ) {
+        var reader = ByteReader(row)
+        _ = try reader.u8()
+        _ = try takeState(from: &reader)
+        try reader.skipNumbers(1)  // The project.
+        return (try reader.take(), try reader.text(), try reader.text())
+    }
+
     /// The session of a row.
     package init(id: SessionID, value: [UInt8]) throws(WireError) {
         var reader = ByteReader(value)
@@ -461,9 +472,10 @@ extension Session {
         func later(_ distance: Int64) -> LogTime {
             LogTime(milliseconds: openedAt.milliseconds &+ distance)
         }
-        self.init(
-            id: id, project: project, user: user, name: name, username: username,
-            language: language, openedAt: openedAt, place: later(try reader.zigzag()))
+        // Calling another initializer would copy the whole session.
+        place = later(try reader.zigzag())
+        (self.id, self.project, self.user, self.openedAt) = (id, project, user, openedAt)
+        (self.name, self.username, self.language) = (name, username, language)
         self.state = state
         self.version = version
         unread = try reader.take()

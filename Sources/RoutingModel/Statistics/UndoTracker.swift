@@ -35,7 +35,7 @@ public struct UndoTracker: Sendable {
             completion = (item.at, agent)
         } else if case .autoCompleted = item.what {
             completion = (item.at, nil)
-        } else if item.decision != nil || item.assignee != nil {
+        } else if item.assignee != nil || item.decision != nil {
             (owner, completion) = (item.assignee, nil)
         }
         return nil
