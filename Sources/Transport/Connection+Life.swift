@@ -174,7 +174,14 @@ extension Connection {
             if idleNanoseconds > 0 {
                 // Who isn't read from can't be called idle.
                 if isReadingPaused { lastActivity = now }
-                let limit = lastActivity + idleNanoseconds
+                var limit = lastActivity + idleNanoseconds
+                if now >= limit, tls != nil, let listener {
+                    if idleClose < limit {
+                        idleClose = listener.reserveIdleClose(
+                            now: now, latest: limit + idleNanoseconds)
+                    }
+                    limit = idleClose
+                }
                 guard now < limit else { return finish(.idleTimeout) }
                 next = min(next, limit)
             }

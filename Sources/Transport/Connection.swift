@@ -49,6 +49,8 @@ public final class Connection {
     var phase: Phase
     var opener: Opener?
     var listener: Listener?
+    /// The latest result of `Listener.reserveIdleClose`.
+    var idleClose = Int64.min
     /// The result of `Listener.reserveSlot`.
     var slot: AnyObject?
     var tls: TLSSession?

@@ -25,6 +25,10 @@ public final class Listener {
     /// A TLS handshake failed: with whom and why. Told on a later turn.
     public var onHandshakeFailed: ((SocketAddress, TransportError) -> Void)?
 
+    /// In nanoseconds.
+    private static let idleCloseInterval: Int64 = 20_000_000
+    private var lastIdleClose = Int64.min
+
     private let loop: EventLoop
     private let limits: ListenerLimits
     /// Makes each connection's TLS session, nil when memory ran out; nil without TLS.
@@ -174,6 +178,13 @@ public final class Listener {
         connection.slot = slot
         openConnections += 1
         if session == nil { hand(connection) }
+    }
+
+    /// The time at which to close an idle TLS connection. Connections that opened together expire
+    /// together, and the handshakes of clients that all reconnect at once would stall the loop.
+    func reserveIdleClose(now: Int64, latest: Int64) -> Int64 {
+        lastIdleClose = max(now, min(latest, lastIdleClose + Self.idleCloseInterval))
+        return lastIdleClose
     }
 
     /// A connection died before it was established.

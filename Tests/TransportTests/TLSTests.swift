@@ -67,6 +67,31 @@ import Testing
         #expect((1...4).contains(most) && open.count(where: { $0 != nil }) == clients)
     }
 
+    @Test func `connections that become idle together are closed one after another`() throws {
+        let (loop, client, clients) = (try EventLoop(), try clientContext(), 6)
+        var (accepted, open, closedAt) = ([Connection](), [Connection?](), [Int64]())
+        let server = try TestServer(loop, tls: try serverContext("good")) { connection in
+            accepted.append(connection)
+            connection.onClosed = { if $0 == .idleTimeout { closedAt.append(loop.now) } }
+        }
+        for _ in 0..<clients {
+            loop.connect(to: server.address, tls: client, serverName: "node.test") {
+                open.append(try? $0.get())
+            }
+        }
+        run(loop) { accepted.count == clients }
+        let start = loop.now
+        for connection in accepted {
+            connection.lastActivity = start
+            connection.idleTimeout = .milliseconds(150)
+        }
+        run(loop) { closedAt.count == clients }
+        loop.shutDown()
+        for (place, time) in closedAt.enumerated() {
+            #expect(time - start >= Int64(150 + 20 * place) * 1_000_000)
+        }
+    }
+
     @Test(arguments: ["node.test", "127.0.0.1", nil])
     func `a certificate of a trusted authority for the wanted name is accepted`(
         host: String?
