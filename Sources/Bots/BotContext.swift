@@ -19,6 +19,8 @@ package protocol BotContext: JobContext {
     var isDraining: Bool { get }
     /// Whether writes to state.db are too far behind to accept more.
     var isOverloaded: Bool { get }
+    /// Whether too few nodes can write to their disks for a commit.
+    var lacksWriters: Bool { get }
 
     /// Reads a stored file from this node's disk. Completes with nil if that is not possible now.
     func read(_ file: StoredFile, completion: @escaping ([UInt8]?) -> Void)

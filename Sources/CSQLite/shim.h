@@ -30,4 +30,9 @@ static inline int rh_sqlite_bind_text(
         statement, parameter, (const char *)text, bytes, SQLITE_TRANSIENT, SQLITE_UTF8);
 }
 
+/* Returns a copy of a text from an SQL function. */
+static inline void rh_sqlite_result_text(sqlite3_context *context, const void *text, int bytes) {
+    sqlite3_result_text(context, (const char *)text, bytes, SQLITE_TRANSIENT);
+}
+
 #endif

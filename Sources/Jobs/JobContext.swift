@@ -7,7 +7,7 @@ import Transport
 
 /// What a job sees of its node. The node outlives its jobs, so they hold this `unowned`. Loop's
 /// thread only.
-package protocol JobContext: AnyObject {
+package protocol JobContext: AnyObject, StateLender {
     var configuration: NodeConfiguration { get }
     var loop: EventLoop { get }
     var log: Log { get }
@@ -15,7 +15,7 @@ package protocol JobContext: AnyObject {
     /// The cluster keys.
     var secrets: Keyring { get }
 
-    /// The routing state as applied on this node. Without `@_borrowed`, each read would copy it.
+    /// The routing state as applied on this node. Most uses copy it, so frequent ones use `read`.
     @_borrowed var state: RoutingState { get }
     /// The index of the last applied entry.
     var appliedIndex: LogIndex { get }

@@ -31,12 +31,12 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     let workers: Workers
     var metrics = Metrics()
 
-    /// The protocol's state, lent and not copied to whoever asks it something.
+    /// The protocol's state. Calling one of its methods may copy it; `readReplica` does not.
     private(set) var replica: Replica {
-        _read { yield core }
-        _modify { yield &core }
+        _read { yield lender.replica }
+        _modify { yield &lender.replica }
     }
-    private var core: Replica
+    private var lender: ReplicaLender
     let peers: PeerLinks
     /// What this node shows to other nodes; nil in clear.
     var certificates: PeerCertificates? { host.certificates }
@@ -105,7 +105,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         log = host.log
         self.stores = stores
         self.logBase = logBase
-        core = replica
+        lender = ReplicaLender(replica: replica)
         self.incarnation = incarnation
         workers = try Workers(passwordThreads: configuration.limits.passwordChecks)
         peers = host.makePeers(incarnation: incarnation)
@@ -181,17 +181,24 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     var state: RoutingState {
         _read { yield replica.state.routing }
     }
+    func lendState(to body: (RoutingState) -> Void) { lender.lend { body($0.state.routing) } }
+    /// Like `read`, for the whole replica.
+    func readReplica<Value>(_ body: (Replica) -> Value) -> Value {
+        var value: Value?
+        lender.lend { value = body($0) }
+        return value!
+    }
     /// The last applied index.
     var appliedIndex: LogIndex { replica.mark.index }
     /// The last index in the log.
-    var lastIndex: LogIndex { replica.status.last }
+    var lastIndex: LogIndex { readReplica { $0.status.last } }
     /// Log time now, as far as this node can tell: for what pages show and for when a link expires,
     /// never for decisions.
     var logTime: LogTime { replica.logTime }
     /// This node's wall clock, corrected if the cluster knows it to be wrong.
-    var clusterTime: LogTime { LogTime(milliseconds: WallClock.now() + core.wallCorrection) }
+    var clusterTime: LogTime { LogTime(milliseconds: WallClock.now() + replica.wallCorrection) }
     /// How much longer than on fast hardware a commit may take to be applied here.
-    var commitLatency: Duration { core.commitLatency }
+    var commitLatency: Duration { replica.commitLatency }
     /// Requests that wait for the cluster.
     var waitingRequests: Int { waiting.count + restorer.count }
     /// The term in which this node leads and has begun its epoch; nil otherwise.
@@ -210,7 +217,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     }
 
     /// Whether a command needs a session that has left memory.
-    func needsEvictedSessions(_ command: Command) -> Bool { core.needsEvictedSessions(command) }
+    func needsEvictedSessions(_ command: Command) -> Bool { replica.needsEvictedSessions(command) }
 
     /// Gives the replica a command. An eviction that gets into the log first sends it back.
     func propose(_ submission: Submission) {
@@ -353,7 +360,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
             metrics.count(.peerBytesSent, by: frame.count)
             peers.send(frame, to: peer)
         }
-        isDirectoryPending = core.raft.isPending
+        isDirectoryPending = replica.raft.isPending
         if let changed = effects.configurationChanged { follow(changed) }
         if effects.removed { wasRemoved(says: nil) }
         if let change = effects.change { tookRole(change) }
@@ -387,6 +394,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     private func applied(_ effects: Replica.Effects, _ mark: Replica.Mark) {
         stores.state.submit(effects.rows, applied: mark)
         metrics.count(.commandsApplied, by: effects.commandCount)
+        stores.saturation.applied(entries: Int64(effects.commandCount), now: loop.now)
         borrowed.applied(effects.rows)
         indexWaits.applied(mark.index)
         stores.indexer.applied(mark.index.rawValue)
@@ -444,11 +452,11 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
 
     /// Pauses sending for a planned change of leader, and tells the replica when it may proceed.
     private func followResignation() {
-        if core.isResigning != isResigning {
+        if replica.isResigning != isResigning {
             isResigning.toggle()
             bots.delivery.isPaused = isResigning
         }
-        guard isResigning, core.awaitsCalls, !isEndingCalls else { return }
+        guard isResigning, replica.awaitsCalls, !isEndingCalls else { return }
         isEndingCalls = true
         bots.endCalls { [self] in
             isEndingCalls = false

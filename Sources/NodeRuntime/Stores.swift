@@ -16,6 +16,8 @@ package final class Stores: Sendable {
     package let reader: StateReader
     /// state.db's reader for the thread that reads sessions in order to restore them.
     let restoreReader: StateReader
+    /// Whether commands are queueing, in which case indexers and pushes yield.
+    let saturation = Saturation()
     /// search.db, made from state.db by a thread of its own.
     package let search: SearchStore
     package let indexer: SearchIndexer
@@ -117,7 +119,7 @@ package final class Stores: Sendable {
         reports = ReportStore(path: found.directory.reportsPath, identity: found.identity)
         reportIndexer = ReportIndexer(
             store: reports, reader: reported, applied: found.state.applied.index.rawValue,
-            onFailure: { error in relay.reportsFailed(error) })
+            saturation: saturation, onFailure: { error in relay.reportsFailed(error) })
         var limits = StateWriter.Limits()
         limits.maxPendingRows = settings.stateRows
         limits.checkpointPages -= limits.checkpointStagger * Int(node.rawValue % 3)
@@ -131,7 +133,7 @@ package final class Stores: Sendable {
         var searchLimits = SearchIndexer.Limits()
         searchLimits.sweepRest = settings.searchSweepRest
         indexer = SearchIndexer(
-            store: search, reader: searched, limits: searchLimits,
+            store: search, reader: searched, limits: searchLimits, saturation: saturation,
             onFailure: { error in relay.searchFailed(error) })
         journal = JournalStore(path: found.directory.journalPath, identity: found.identity)
         keeper = JournalKeeper(
@@ -140,7 +142,8 @@ package final class Stores: Sendable {
                 kept: { entry in try JournalTape.kept(of: entry) },
                 time: { mark in Replica.Mark.Meta(mark.meta)?.time }, resetsTime: resetsTime,
                 commandOffset: JournalTape.commandOffset),
-            limits: settings.journal, onFailure: { error in relay.journalFailed(error) })
+            limits: settings.journal, saturation: saturation,
+            onFailure: { error in relay.journalFailed(error) })
         reclaimer = SpaceReclaimer(
             state: found.state, search: search, reports: reports, journal: journal,
             onRefusal: { file, reason in relay.reclaimFailed(file, reason) },

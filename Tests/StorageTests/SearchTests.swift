@@ -325,6 +325,20 @@ import Wire
         }
     }
 
+    @Test func `Progress is published although newer rows always wait`() throws {
+        let shelf = try Shelf()
+        var work = SearchWork(store: shelf.store, reader: shelf.reader, batchRows: 3)
+        var published: [UInt64] = []
+        for _ in 0..<4 {
+            for _ in 0..<4 { try shelf.write("hello") }
+            _ = try work.step(through: 0, isShort: false)
+            published.append(work.progress.index)
+            #expect(try shelf.store.index() == work.progress.index)
+        }
+        #expect(published == [0, 4, 4, 12])
+        #expect(try shelf.find("hello")?.count == 12)
+    }
+
     @Test func `What reaches state.db after it was applied is read without more news`() throws {
         let shelf = try Shelf()
         var limits = SearchIndexer.Limits()

@@ -189,7 +189,7 @@ package final class FileSender: Job {
         isSearchDue = true
         node.after(Limits.search) { [self] in
             isSearchDue = false
-            for message in node.state.outbox(heldBy: node.configuration.node.rawValue) {
+            for message in node.read({ $0.outbox(heldBy: node.configuration.node.rawValue) }) {
                 changed(message.id)
             }
         }

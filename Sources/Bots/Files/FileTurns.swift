@@ -1,4 +1,5 @@
 import Base
+import Jobs
 import Peers
 import Raft
 import Replica
@@ -40,12 +41,13 @@ final class FileTurns {
     init(node: any BotContext) { self.node = node }
 
     /// Whether the turn of a file may come now: the node that has it is there. One that left the
-    /// cluster, or is away for long, has its files given up.
+    /// cluster, whose disk hangs, or that is away for long, has its files given up.
     func mayBegin(_ file: FileOffer) -> Bool {
         let holder = NodeID(file.holder)
         if holder == node.configuration.node { return true }
-        guard node.members.contains(holder) else {
-            forget(file.holder)
+        guard node.members.contains(holder), node.sharedStatus(of: holder)?.fault != .disk else {
+            // While most disks hang, the command would commit only once the files can be sent.
+            if !node.lacksWriters { forget(file.holder) }
             return false
         }
         if node.peers.isUp(holder) { return true }
@@ -64,14 +66,14 @@ final class FileTurns {
     }
 
     /// Gives up what takes too long; the chats in which a call is over since the last look.
-    func look() -> [Chat] {
-        var ended: [Chat] = []
+    func look() -> [(chat: Chat, wasSent: Bool)] {
+        var ended: [(Chat, Bool)] = []
         for (id, turn) in begun.sorted(by: { $0.key < $1.key }) {
-            guard let message = node.state.outbox(id), let file = message.file,
-                message.state == .sending(epoch: turn.epoch)
-            else {
+            let message = node.read { $0.outbox(id) }
+            guard let file = message?.file, message?.state == .sending(epoch: turn.epoch) else {
                 begun[id] = nil
-                ended.append(turn.chat)
+                // A message leaves the outbox when it is sent.
+                ended.append((turn.chat, message == nil))
                 continue
             }
             let timeout = Limits.report + (file.size >> 10) * Limits.perKiB
@@ -86,8 +88,11 @@ final class FileTurns {
 
     private func forget(_ holder: UInt64) {
         guard forgetting.insert(holder).inserted else { return }
-        node.submit(.forgetFiles(holder: holder, but: nil)) { [weak self] _ in
-            self?.forgetting.remove(holder)
+        // The caller is reading the state, and may not submit a command meanwhile.
+        node.after(.zero) { [self] in
+            node.submit(.forgetFiles(holder: holder, but: nil)) { [weak self] _ in
+                self?.forgetting.remove(holder)
+            }
         }
     }
 }

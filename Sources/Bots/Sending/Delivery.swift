@@ -137,14 +137,13 @@ package final class Delivery: Job {
     private func begin(_ messages: [OutboxMessage], epoch: UInt64) {
         node.submit(.startSending(messages.map(\.id), epoch: epoch)) { [weak self] answer in
             guard let self else { return }
-            let state = node.state
             for message in messages {
                 guard case .applied = answer else {
                     // What is refused at once would be refused again and again in the same moment.
                     scheduler.cancel(message, pause: Limits.refusalPause)
                     continue
                 }
-                guard let now = state.outbox(message.id),
+                guard let now = node.read({ $0.outbox(message.id) }),
                     now.state == .sending(epoch: epoch), node.officeEpoch == epoch
                 else {
                     scheduler.overtaken(message)
@@ -161,7 +160,8 @@ package final class Delivery: Job {
     }
 
     private func call(_ message: OutboxMessage, epoch: UInt64) {
-        guard let token = node.secrets.botToken(of: node.state.project(message.project)) else {
+        let project = node.read { $0.project(message.project) }
+        guard let token = node.secrets.botToken(of: project) else {
             scheduler.endedCall(message, wasMade: false)
             guard message.broadcast == nil else {
                 scheduler.broadcasts.halt(message, .botUnavailable, reason: DeliveryWords.noToken)
@@ -240,7 +240,7 @@ package final class Delivery: Job {
 
     /// A message as its next call sends it, or why no call can be made.
     func address(_ message: OutboxMessage) -> Result<AddressedMessage, ReplyObstacle> {
-        node.state.destination(of: message, at: node.logTime).map { destination in
+        node.read { $0.destination(of: message, at: node.logTime) }.map { destination in
             var addressed = AddressedMessage(message, to: destination)
             if topicless.contains(message.id) { addressed.topic = 0 }
             if unformatted.contains(message.id) { addressed.removeFormatting() }

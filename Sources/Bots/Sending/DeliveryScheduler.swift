@@ -34,16 +34,14 @@ final class DeliveryScheduler {
         var postpone: [LogTime: [OutboxID]] = [:]
     }
 
-    /// What one pass reads. Each use of the node's own state would copy it.
+    /// The epoch and the times of one pass, and what it postpones.
     private final class Pass {
-        let state: RoutingState
         let epoch: UInt64
         let now: Int64
         let time: LogTime
         var postpone: [LogTime: [OutboxID]] = [:]
 
         init(_ node: any BotContext, epoch: UInt64) {
-            state = node.state
             (self.epoch, now, time) = (epoch, node.loop.now, node.logTime)
         }
     }
@@ -184,19 +182,19 @@ final class DeliveryScheduler {
             office = epoch
             pace.beganOffice(now: now)
             outages.beganOffice()
-            due.formUnion(pass.state.outboxProjects)
+            due.formUnion(node.state.outboxProjects)
         }
         for id in changes {
-            guard let message = pass.state.outbox(id) else { continue }
+            guard let message = node.read({ $0.outbox(id) }) else { continue }
             if message.state == .sending(epoch: epoch), !underWay.contains(id) {
                 unclaimed[message.project, default: []].insert(id)
             }
             due.insert(message.project)
         }
         changes = []
-        for chat in turns.look() {
+        for (chat, wasSent) in turns.look() {
             pace.ended(chat, now: now)
-            outages.endedUpload(chat)
+            outages.endedUpload(chat, wasSent: wasSent)
             due.insert(chat.project)
         }
         var plan = Plan()
@@ -216,7 +214,7 @@ final class DeliveryScheduler {
         let now = pass.now
         resume(project, epoch: pass.epoch, now: now, into: &plan)
         if pace.uploads(of: project) > 0 { wake(project, after: FileTurns.Limits.look) }
-        guard pass.state.hasQueuedMessages(project) else { return }
+        guard node.read({ $0.hasQueuedMessages(project) }) else { return }
         while isOpen(project, pace.admits(project, now: now)),
             isOpen(project, outages.admits(project, now: now)), hasBudget(project, for: .agent)
         {
@@ -294,12 +292,12 @@ final class DeliveryScheduler {
         for lane in isAutomaticTurn ? [OutboxLane.automatic, .agent] : [.agent, .automatic] {
             if lane == .automatic, !hasBudget(project, for: lane) { continue }
             if lane == .automatic, !isAutomaticTurn,
-                pass.state.outboxCount(of: project) >= Limits.flood,
+                node.read({ $0.outboxCount(of: project) }) >= Limits.flood,
                 !isOpen(project, pace.admits(project, yields: true, now: now))
             {
                 continue
             }
-            let found = pass.state.outboxFirst(of: project, in: lane, at: time) { message in
+            let found = first(of: project, in: lane, at: time) { message in
                 if underWay.contains(message.id) { return false }
                 if let file = message.file, !(turns.mayBegin(file) && mayUpload) { return false }
                 let shared = message.connectedChat.flatMap {
@@ -316,17 +314,24 @@ final class DeliveryScheduler {
             return found
         }
         if let found = nextOfBroadcast(of: project, pass, pause: &pause) { return found }
-        if let retry = pass.state.outboxNext(of: project, after: time) {
+        if let retry = node.read({ $0.outboxNext(of: project, after: time) }) {
             pause = min(pause, min(retry.milliseconds - time.milliseconds, 1000) * 1_000_000)
         }
         wake(project, after: pause)
         return nil
     }
 
+    private func first(
+        of project: ProjectID, in lane: OutboxLane, at time: LogTime,
+        where mayGo: (OutboxMessage) -> Bool
+    ) -> OutboxMessage? {
+        node.read { $0.outboxFirst(of: project, in: lane, at: time) { mayGo($0) } }
+    }
+
     /// How long a message has to wait for its group or account. A long wait postpones it.
     private func pause(of chat: ConnectedChatID, for message: OutboxMessage, _ pass: Pass) -> Int64?
     {
-        let size = pass.state.callSize(of: message)
+        let size = node.read { $0.callSize(of: message) }
         guard let wait = chats.pause(of: chat, size: size, now: pass.now) else { return nil }
         guard wait > Limits.unexplainedPause, postponing.insert(message.id).inserted else {
             return wait
@@ -346,7 +351,7 @@ final class DeliveryScheduler {
         -> OutboxMessage?
     {
         let now = pass.now
-        let found = pass.state.outboxFirst(of: project, in: .broadcast, at: pass.time) { message in
+        let found = first(of: project, in: .broadcast, at: pass.time) { message in
             if underWay.contains(message.id) { return false }
             guard let wait = pace.pause(of: message.address, now: now) else { return true }
             pause = min(pause, wait)

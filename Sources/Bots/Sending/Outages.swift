@@ -11,8 +11,9 @@ final class Outages {
     private let client: BotClient
     private let wake: (ProjectID) -> Void
     private var bots: [ProjectID: Outage] = [:]
-    /// The chat of the message that each of these bots last sent alone.
-    private var trials: [ProjectID: Routing.Chat] = [:]
+    /// The chats of the messages that each of these bots sent during its outage. A slow
+    /// upload is not awaited, so there can be several. Only the last one holds up the next.
+    private var trials: [ProjectID: [Routing.Chat]] = [:]
     /// When each bot made its first call since Telegram's last response.
     private var silentSince: [ProjectID: Int64] = [:]
 
@@ -37,7 +38,7 @@ final class Outages {
 
     func chose(_ message: OutboxMessage, now: Int64) {
         guard bots[message.project] != nil else { return }
-        trials[message.project] = message.address
+        trials[message.project, default: []].append(message.address)
         bots[message.project]?.beganTrial(isUpload: message.file != nil, now: now)
     }
 
@@ -48,7 +49,7 @@ final class Outages {
 
     /// Whether an outage has begun since a chat's message was chosen.
     func stops(_ chat: Routing.Chat) -> Bool {
-        bots[chat.project] != nil && trials[chat.project] != chat
+        bots[chat.project] != nil && trials[chat.project]?.last != chat
     }
 
     /// A chosen message has ended. If it showed anything, that was reported before.
@@ -57,15 +58,17 @@ final class Outages {
     }
 
     /// The same for a file, whose response may have gone to another node.
-    func endedUpload(_ chat: Routing.Chat) {
+    func endedUpload(_ chat: Routing.Chat, wasSent: Bool) {
         silentSince[chat.project] = nil
-        ended(chat)
+        if wasSent { answered(chat) } else { ended(chat) }
     }
 
     /// The Bot API responded to a message. One from before the outage proves nothing.
     func answered(_ chat: Routing.Chat) {
         heard(by: chat.project)
-        if takeTrial(chat) { bots[chat.project] = nil }
+        if trials[chat.project]?.contains(chat) == true {
+            (bots[chat.project], trials[chat.project]) = (nil, nil)
+        }
     }
 
     /// A call went unanswered. Calls that were in progress together count once.
@@ -90,8 +93,9 @@ final class Outages {
         if bots[project]?.isOnlySuspected == true { bots[project] = nil }
     }
 
+    /// Ends the trials if a chat's message is the last of them, whose result then stands for all.
     private func takeTrial(_ chat: Routing.Chat) -> Bool {
-        trials[chat.project] == chat && trials.removeValue(forKey: chat.project) != nil
+        trials[chat.project]?.last == chat && trials.removeValue(forKey: chat.project) != nil
     }
 
     /// Any response of the Bot API itself counts. The next message finds a bad token.

@@ -61,7 +61,7 @@ final class WalletGate {
 
     /// Nil for a project without the rule.
     private func check(of project: ProjectID) -> WalletCheck? {
-        let rule = node.state.moderation(of: project).wallets
+        let rule = node.read { $0.moderation(of: project).wallets }
         guard rule.action != nil else { return nil }
         if let known = projects[project]?.check, known.rule == rule { return known }
         let check = WalletCheck(rule)

@@ -202,7 +202,7 @@ package final class ClickIntake: Job, @unchecked Sendable {
     /// Passes on one run after the other; once all are in the log the rows up to `last` go.
     private func submitNext(through last: Int64) {
         guard !runs.isEmpty else { return passedOn(through: last) }
-        let run = ClickIntake.cleared(runs.removeFirst(), in: node.state)
+        let run = node.read { ClickIntake.cleared(runs.removeFirst(), in: $0) }
         node.submit(.clicks(run)) { [weak self] answer in
             guard let self else { return }
             switch answer {

@@ -67,6 +67,11 @@ final class BorrowedSessions: @unchecked Sendable {  // other threads only carry
         }
     }
 
+    /// Lends `state`.
+    func lendState(to body: (RoutingState) -> Void) {
+        if rows.isEmpty { node.lendState(to: body) } else { body(state) }
+    }
+
     /// Follows evictions and restorations of the sessions on loan.
     func applied(_ changes: [RowChange]) {
         guard !holders.isEmpty else { return }

@@ -11,6 +11,7 @@ extension Node: BotContext, ClockContext, CompactionContext, DiskContext, Forget
     JoiningContext
 {
     var clockReport: ClockReport { replica.clockReport }
+    var lacksWriters: Bool { health.lacksWriters }
     var retentionTime: LogTime? { replica.retentionTime }
     var isMember: Bool { replica.raft.configuration.contains(configuration.node) }
     var isRehearsal: Bool { host.isRehearsal }
@@ -58,6 +59,6 @@ extension Node: BotContext, ClockContext, CompactionContext, DiskContext, Forget
     }
 
     func sharedStatus(of peer: NodeID) -> SharedStatus? {
-        replica.status(of: peer).flatMap { SharedStatus($0.bytes) }
+        readReplica { $0.status(of: peer) }.flatMap { SharedStatus($0.bytes) }
     }
 }

@@ -25,8 +25,7 @@ package struct NodeHandle {
 
     // MARK: Reads
 
-    /// The routing state as applied on this node. Each read copies the struct, so the webhook and
-    /// click paths avoid it.
+    /// The routing state as applied on this node. Most uses copy it, so frequent ones use `read`.
     package var state: RoutingState { _read { yield node.borrowed.state } }
     /// A loan that keeps evicted sessions readable in `state`.
     package func makeLoan() -> SessionLoan { SessionLoan(from: node.borrowed) }
@@ -147,4 +146,8 @@ package struct NodeHandle {
         _read { yield node.metrics }
         nonmutating _modify { yield &node.metrics }
     }
+}
+
+extension NodeHandle: StateLender {
+    package func lendState(to body: (RoutingState) -> Void) { node.borrowed.lendState(to: body) }
 }

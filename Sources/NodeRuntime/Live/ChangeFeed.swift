@@ -1,3 +1,4 @@
+import Jobs
 import Raft
 import Replica
 import Routing
@@ -17,6 +18,8 @@ final class ChangeFeed {
     private unowned let node: Node
     private var streams: [ChangeStream.Key: ChangeStream] = [:]
     private var withNews: [ChangeStream] = []
+    /// The streams of all sessions of a project that have grown since `releaseListNews`.
+    private var listsWithNews: [ChangeStream] = []
     private var sights = SightWatch()
     /// The log time up to which `sights` has seen the entries.
     private var lookedAt = LogTime(milliseconds: 0)
@@ -84,15 +87,22 @@ final class ChangeFeed {
     /// Whether a stream with readers has grown.
     var hasNews: Bool { !withNews.isEmpty }
 
+    /// Whether a list of all sessions has grown. Its readers are woken only in batches.
+    var hasListNews: Bool { !listsWithNews.isEmpty }
+
+    /// Includes those lists in `hasNews`, after the other streams.
+    func releaseListNews() {
+        withNews.insert(contentsOf: listsWithNews, at: 0)
+        listsWithNews.removeAll(keepingCapacity: true)
+    }
+
     // MARK: Recording
 
     /// Records the changes of applied entries. Returns the agents whose permissions changed.
     func record(_ effects: Replica.Effects) -> Set<AgentID> {
-        // Most questions to `node.state` copy it, so it is copied once for all entries.
-        record(effects, in: node.state)
+        node.read { record(effects, in: $0) }
     }
 
-    @inline(never)
     private func record(_ effects: Replica.Effects, in state: RoutingState) -> Set<AgentID> {
         if period.events > Limits.periodEvents || period.bytes > Limits.periodBytes {
             beginPeriod()
@@ -126,7 +136,8 @@ final class ChangeFeed {
         // The events of one session are usually adjacent, so one route is kept.
         var route: Route?
         func add(_ change: ChangeStream.Change, of id: SessionID, at index: LogIndex) {
-            if route?.session != id { route = self.route(of: id, in: state) }
+            // Capturing `state` would copy it.
+            if route?.session != id { route = node.read { self.route(of: id, in: $0) } }
             append(change, to: route?.all, at: index)
             append(change, to: route?.repliers, at: index)
         }
@@ -248,6 +259,7 @@ final class ChangeFeed {
     private func stream(_ key: ChangeStream.Key) -> ChangeStream {
         if let stream = streams[key] { return stream }
         let stream = ChangeStream()
+        if case .sessions = key { stream.isList = true }
         streams[key] = stream
         return stream
     }
@@ -258,7 +270,7 @@ final class ChangeFeed {
         stream.append(change, at: index)
         guard !stream.hasNews, !stream.readers.isEmpty else { return }
         stream.hasNews = true
-        withNews.append(stream)
+        if stream.isList { listsWithNews.append(stream) } else { withNews.append(stream) }
     }
 
     /// The sessions that changed hands since the last look.
@@ -267,14 +279,17 @@ final class ChangeFeed {
     ) -> [SightWatch.Departure] {
         let lookedAt = lookedAt
         self.lookedAt = state.entryTime
+        // A closure that captured `state` would copy it.
         return sights.look(
-            at: events, standing: { state.standing(of: $0) },
+            at: events, standing: { id in node.read { $0.standing(of: id) } },
             mayHaveMoved: { id in
-                if state.standing(of: id)?.state == .bot { return true }
-                guard let session = state.session(id),
-                    let since = session.completedAt ?? session.assignedAt
-                else { return state.isEvicted(id) }
-                return since >= lookedAt
+                node.read { state in
+                    if state.standing(of: id)?.state == .bot { return true }
+                    guard let session = state.session(id),
+                        let since = session.completedAt ?? session.assignedAt
+                    else { return state.isEvicted(id) }
+                    return since >= lookedAt
+                }
             })
     }
 

@@ -66,6 +66,8 @@ final class ChangeStream {
 
     /// The subscribed consoles, by number.
     var readers: [UInt64: LiveConsole] = [:]
+    /// Whether the key is `sessions`.
+    var isList = false
     /// Whether the readers have yet to be woken for a new change.
     var hasNews = false
     /// The index of the newest change that was dropped.

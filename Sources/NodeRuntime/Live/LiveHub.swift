@@ -228,7 +228,7 @@ package final class LiveHub {
 
     /// Records what these effects changed and has it pushed to the consoles.
     func applied(_ effects: Replica.Effects) {
-        guard let first = effects.events.first else { return }
+        guard !effects.events.isEmpty else { return }
         let affected = feed.record(effects)
         for case (_, .signedOut(let agent, let hash)) in effects.events {
             for console in feed.consoles(of: agent) where console.caller.tokenHash == hash {
@@ -238,7 +238,7 @@ package final class LiveHub {
         for agent in affected {
             for console in feed.consoles(of: agent) { pusher.reload(console) }
         }
-        pusher.applied(entries: Int64(node.appliedIndex.rawValue - first.index.rawValue) + 1)
+        pusher.applied()
     }
 }
 

@@ -63,16 +63,14 @@ struct ProjectWatch {
         administrators = Set(state.agents.filter(\.isAdmin).map(\.id))
     }
 
-    /// Looks at projects and accounts that changed; gives what pages have to learn of it. Once for
-    /// each turn, of which few change any: the state is copied for those alone.
+    /// Looks at projects and accounts that changed; gives what pages have to learn of it.
     mutating func look(
-        at events: [(index: LogIndex, event: Event)], in state: @autoclosure () -> RoutingState
+        at events: [(index: LogIndex, event: Event)], in state: RoutingState
     ) -> [Change] {
         var found: [Change] = []
         for (index, event) in events {
             switch event {
             case .projectChanged(let id):
-                let state = state()
                 guard let project = state.project(id) else { continue }
                 let now = Known(project, in: state)
                 let before = known.updateValue(now, forKey: id)
@@ -80,7 +78,7 @@ struct ProjectWatch {
                 found.append(
                     Change(index: index, project: id, agents: now.agents(otherThanIn: before)))
             case .agentChanged(let id):
-                let isAdministrator = state().agent(id)?.isAdmin ?? false
+                let isAdministrator = state.agent(id)?.isAdmin ?? false
                 guard isAdministrator != administrators.contains(id) else { continue }
                 if isAdministrator { administrators.insert(id) } else { administrators.remove(id) }
                 found.append(Change(index: index, project: nil, agents: [id]))

@@ -9,6 +9,9 @@ import Routing
 struct PushBatch {
     /// The most changes in a batch, except that a batch never divides a log entry.
     static let changes = 256
+    /// The same for lists of all sessions. A console gets one batch per event-loop iteration, which
+    /// must hold what has gathered in `Pusher.Limits.listInterval`.
+    static let listChanges = 4_096
 
     /// One message to send, if the console may still see its subject.
     enum Update {
@@ -58,7 +61,8 @@ struct PushBatch {
         filter: inout ConsoleFilter
     ) {
         let busy = streams.count { $0.newest > cursor }
-        let share = max(1, Self.changes / max(1, busy))
+        let limit = streams.contains(where: \.isList) ? Self.listChanges : Self.changes
+        let share = max(1, limit / max(1, busy))
         var end = LogIndex(UInt64.max)
         for stream in streams {
             let backlog = stream.records(after: cursor)

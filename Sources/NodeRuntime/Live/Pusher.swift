@@ -3,6 +3,7 @@ import HTTPService
 import Jobs
 import Raft
 import Routing
+import Storage
 import Transport
 
 /// Sends consoles their backlogs: at once to a quiet console, in batches to a busy one, and within
@@ -25,8 +26,8 @@ final class Pusher {
         static let writeCost: Int64 = 10_000
         /// Pushes take one part in this many of the loop's time.
         static let share: Int64 = 3
-        /// Replaces `share` while the node is saturated.
-        static let saturatedShare: Int64 = 20
+        /// The time between two batches of the lists of all sessions, on a busy node.
+        static let listInterval: Int64 = 100_000_000
     }
 
     private unowned let node: Node
@@ -36,7 +37,9 @@ final class Pusher {
     private var queue: ArraySlice<LiveConsole> = []
     private var isScheduled = false
     private var loopTime = PushPace(burst: 100_000_000)
-    private var intake = Saturation()
+    /// A quiet node sends the first few changes of lists at once.
+    private var listPace = PushPace(burst: 3 * Limits.listInterval)
+    private var isListDelayed = false
 
     init(node: Node, feed: ChangeFeed) {
         self.node = node
@@ -44,10 +47,25 @@ final class Pusher {
         encoder = PushEncoder(node: node)
     }
 
-    /// Call after the feed has recorded the changes of this many log entries.
-    func applied(entries: Int64) {
-        intake.applied(entries: entries, now: node.loop.now)
+    /// Call after the feed has recorded changes.
+    func applied() {
+        if feed.hasListNews, !isListDelayed { releaseListNews() }
         if feed.hasNews { schedule() }
+    }
+
+    /// All managers get their batches together, so that they share the encoded messages.
+    private func releaseListNews() {
+        let wait = listPace.wait(now: node.loop.now)
+        guard wait > 0 else {
+            listPace.charge(Limits.listInterval, now: node.loop.now)
+            return feed.releaseListNews()
+        }
+        isListDelayed = true
+        node.loop.schedule(after: .nanoseconds(wait)) { [weak self, weak node = node] in
+            guard let self, node?.isRetired == false else { return }
+            isListDelayed = false
+            applied()
+        }
     }
 
     /// Makes a console send what it has, as soon as its pace allows.
@@ -103,26 +121,21 @@ final class Pusher {
             for console in stream.readers.values { enqueue(console) }
             if EventLoop.clock() - start > slice { break }
         }
-        // Each read of `node.state` copies it, and nothing changes it during a slice.
-        let state = node.state
         // Each console is served at most once, so its socket is flushed between two visits.
         for _ in 0..<queue.count {
             let console = queue.removeFirst()
             console.isQueued = false
-            if serve(console, state, until: start + slice - writes) { writes += Limits.writeCost }
+            if serve(console, until: start + slice - writes) { writes += Limits.writeCost }
             if EventLoop.clock() - start + writes >= slice { break }
         }
-        let now = node.loop.now
-        let share = intake.isSaturated(now: now) ? Limits.saturatedShare : Limits.share
-        loopTime.charge((EventLoop.clock() - start + writes) * share, now: now)
+        loopTime.charge((EventLoop.clock() - start + writes) * Limits.share, now: node.loop.now)
         isScheduled = false
         guard queue.isEmpty, !feed.hasNews else { return schedule() }
         queue = []
     }
 
     /// Sends a console its next batch or a part of it. Returns whether it wrote to the socket.
-    private func serve(_ console: LiveConsole, _ state: RoutingState, until deadline: Int64) -> Bool
-    {
+    private func serve(_ console: LiveConsole, until deadline: Int64) -> Bool {
         guard !console.streams.isEmpty else { return false }
         if console.mustReload { return sendRefresh(to: console) }
         let now = node.loop.now
@@ -146,16 +159,20 @@ final class Pusher {
             console.takeBatch()
             let messages = Int64(console.batch.updates.count)
             if messages > 0 {
-                console.pace.charge(PushPace.pushCost + messages * PushPace.messageCost, now: now)
+                let yields =
+                    node.stores.saturation.isSaturated(now: now)
+                    && !console.streams.contains(where: \.isList)
+                let cost = yields ? PushPace.saturatedMessageCost : PushPace.messageCost
+                console.pace.charge(PushPace.pushCost + messages * cost, now: now)
             }
         }
         var hasWritten = false
         while let update = console.batch.updates.popFirst() {
-            if let message = encoder.message(update, for: console, state) {
+            if let message = node.read({ encoder.message(update, for: console, $0) }) {
                 send(message, to: console)
                 hasWritten = true
-            } else if case .session(let id, _) = update, state.isEvicted(id),
-                state.canSee(console.agent, id)
+            } else if case .session(let id, _) = update,
+                node.read({ $0.isEvicted(id) && $0.canSee(console.agent, id) })
             {
                 // The console is so far behind that the changed session has left memory.
                 reload(console)

@@ -179,8 +179,8 @@ extension Node {
     /// Whether what needs the log is refused here: this node could not write it and so would never
     /// answer it, or, as the leader, knows that no majority could.
     var isOutOfRoom: Bool {
-        // Only a leader's replica knows, and it is copied to be asked.
-        disk.room == .full || (role.role == .leader && replica.lacksRoom)
+        // Only a leader's replica knows.
+        disk.room == .full || (role.role == .leader && readReplica { $0.lacksRoom })
     }
 
     /// What to say then.

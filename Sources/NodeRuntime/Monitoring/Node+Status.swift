@@ -19,7 +19,7 @@ extension Node {
 
     /// Why this node cannot commit or has an outdated state; nil if neither is the case.
     var whyNotCurrent: String? {
-        let status = replica.status
+        let status = readReplica { $0.status }
         if isStopping { return "shutting down" }
         if isDraining { return "draining" }
         if disk.room == .full { return disk.text }
@@ -41,7 +41,7 @@ extension Node {
         if status.applied.rawValue + Node.caughtUpWithin < max(tip, status.commit).rawValue {
             return "catching up"
         }
-        if state.agents.isEmpty && configuration.bootstrap != nil {
+        if configuration.bootstrap != nil, read({ $0.agents.isEmpty }) {
             return "creating the first administrator"
         }
         return nil

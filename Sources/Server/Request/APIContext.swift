@@ -4,6 +4,7 @@ import Console
 import Crypto
 import HTTP
 import HTTPService
+import Jobs
 import NodeRuntime
 import Replica
 import Routing
@@ -103,5 +104,11 @@ extension HTTPResponse {
     static func text(_ text: String, status: Int = 200) -> HTTPResponse {
         HTTPResponse(
             status: status, contentType: "text/plain; charset=utf-8", body: Array(text.utf8))
+    }
+}
+
+extension APIContext: StateLender {
+    func lendState(to body: (RoutingState) -> Void) {
+        if let dryRunState { body(dryRunState) } else { node.lendState(to: body) }
     }
 }

@@ -59,7 +59,8 @@ extension APICall {
     /// The session in the path, if the caller may see it.
     func visibleSession() throws(Problem) -> SessionID {
         let id = try self.id(0, as: SessionID.self)
-        guard state.session(id) != nil, state.canSee(caller.agent, id) else { throw .notFound }
+        let isVisible = context.read { $0.session(id) != nil && $0.canSee(caller.agent, id) }
+        guard isVisible else { throw .notFound }
         return id
     }
 
@@ -78,7 +79,7 @@ extension APICall {
     /// have been faster, and this node knows it already: then the log says who it was.
     func contestedSession() throws(Problem) -> SessionID {
         let id = try self.id(0, as: SessionID.self)
-        if state.canContest(caller.agent, id, at: logTime) { return id }
+        if context.read({ $0.canContest(caller.agent, id, at: logTime) }) { return id }
         // A repetition under an idempotency key gets its first answer.
         guard try earlierOutcome != nil else { throw .notFound }
         return id

@@ -74,7 +74,7 @@ extension APICall {
     private func conditional(
         _ session: SessionID, _ command: Command
     ) throws(Problem) -> Command {
-        let seen = try matching ?? state.session(session)?.version
+        let seen = try matching ?? context.read { $0.session(session)?.version }
         guard node.level >= .second, let seen else { return command }
         return .ifUnchanged(since: seen, command)
     }

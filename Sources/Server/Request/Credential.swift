@@ -88,11 +88,12 @@ extension APIContext {
     }
 
     private func mustEnrol(_ caller: Caller) -> Bool {
-        caller.scopes == nil && state.mustEnrol(caller.agent, tokenHash: caller.tokenHash)
+        caller.scopes == nil && read { $0.mustEnrol(caller.agent, tokenHash: caller.tokenHash) }
     }
 
-    private func caller(_ credential: Credential) -> Caller? {
-        let state = state
+    private func caller(_ credential: Credential) -> Caller? { read { caller(credential, in: $0) } }
+
+    private func caller(_ credential: Credential, in state: RoutingState) -> Caller? {
         switch credential {
         case .cookie(let hash):
             guard let signIn = state.signIn(tokenHash: hash), signIn.expires > node.logTime,

@@ -17,29 +17,19 @@ protocol Following: Sendable {
     mutating func step(through applied: UInt64, isShort: Bool) throws(StorageError) -> UInt64?
     /// Whether a request waits for the work, so that the thread must not rest.
     var isAwaited: Bool { get }
+    /// Whether the last step completed a pass, although it returned nil to go on with other work.
+    var isOnlyTidying: Bool { get }
     /// Closes its files; the thread ends.
     func close()
 }
 
 extension Following {
     var isAwaited: Bool { false }
+    var isOnlyTidying: Bool { false }
 }
 
 /// A thread that follows what is applied, a while after it came.
 final class Follower: Sendable {
-    /// How it goes on, and how much it leaves to others.
-    struct Pace: Sendable {
-        /// How long news may gather before they are taken.
-        var rest: Duration
-        /// How long it rests after a step when there is more, in parts of the time that it took.
-        var restParts: Int
-        /// How long it rests at least, in such parts, while the loop is short of a processor.
-        /// Niceness alone is not enough: between processes of different sessions or control groups
-        /// Linux shares evenly, whatever their threads say.
-        var yieldParts = 0
-        /// How long it may stop altogether for a burst of traffic; see `Deferral`.
-        var deferral = Duration.zero
-    }
     private struct News {
         /// Something may have come that has not been looked at.
         var isNews = true
@@ -52,13 +42,9 @@ final class Follower: Sendable {
         var isClosing = false
     }
 
-    /// What is derived may come later when the processors are busy with webhooks: in some parts of
-    /// a hundred of the time that a thread of the log gets.
-    private static let niceness: Int32 = 10
-    /// The longest rest for want of a processor: so much gets done however busy they are.
-    private static let maxYield = Duration.seconds(2)
-    /// How often a thread that defers its work looks whether the burst is over.
-    private static let deferralPause = Duration.milliseconds(500)
+    /// Favours the event loop and the writers three to one. With a higher value, they would spend
+    /// the indexers' share of a busy machine on ever smaller batches.
+    private static let niceness: Int32 = 5
     /// How long it leaves a file alone that can't be read or written.
     private static let failurePause = Duration.seconds(5)
 
@@ -68,13 +54,13 @@ final class Follower: Sendable {
     /// Starts the thread. `onFailure` is told on it when a file can't be read or written; it goes
     /// on by itself.
     init<Work: Following>(
-        name: String, _ work: Work, _ pace: Pace,
+        name: String, _ work: Work, _ pace: IndexerPace, _ saturation: Saturation,
         onFailure: @escaping @Sendable (StorageError) -> Void
     ) {
         let news = news
         thread = Thread(name: name, niceness: Follower.niceness) {
-            var work = work
-            Follower.run(&work, pace, news, onFailure)
+            var (work, pace) = (work, pace)
+            Follower.run(&work, &pace, saturation, news, onFailure)
         }
     }
 
@@ -87,7 +73,7 @@ final class Follower: Sendable {
         }
     }
 
-    /// Ends a deferral: the thread works at its usual pace until it has caught up.
+    /// Makes the thread complete a pass even if the node is overloaded.
     func resume() { news.update { $0.isWanted = true } }
 
     /// Takes the next step without finishing the pause.
@@ -102,55 +88,43 @@ final class Follower: Sendable {
     }
 
     private static func run(
-        _ work: inout some Following, _ pace: Pace, _ news: Monitor<News>,
-        _ onFailure: @Sendable (StorageError) -> Void
+        _ work: inout some Following, _ pace: inout IndexerPace, _ saturation: Saturation,
+        _ news: Monitor<News>, _ onFailure: @Sendable (StorageError) -> Void
     ) {
-        var pause = Duration.zero
-        var shortage = ProcessorShortage()
-        var deferral = Deferral(limit: pace.deferral)
-        while let (applied, isWanted) = wait(for: news, after: pause) {
-            let start = monotonicNanoseconds()
-            let isShort = shortage.look()
-            if isWanted || work.isAwaited { deferral.cancel() }
-            if deferral.defers(isShort: shortage.isContended, now: start) {
-                pause = deferralPause
-                news.update { $0.isNews = true }
-                continue
-            }
+        var due: Int64 = 0
+        while let (applied, isWanted) = wait(for: news, from: due) {
+            let now = monotonicNanoseconds()
+            let isOverloaded = pace.isOverloaded(
+                isSaturated: saturation.isSaturated(now: now), waited: IndexerPace.loopWaitTime(),
+                now: now)
+            var taken: UInt64?
             do throws(StorageError) {
-                let taken = try work.step(through: applied, isShort: isShort)
-                let spent = Duration.nanoseconds(monotonicNanoseconds() - start)
-                deferral.stepped(isCaughtUp: taken != nil)
-                if let taken {
-                    pause = pace.rest
-                    // What was applied may not be where it is read from yet.
-                    news.update { $0.isNews = $0.isNews || taken < $0.applied }
+                let needs = isWanted || work.isAwaited
+                if pace.takesStep(isOverloaded: isOverloaded, needs: needs, now: now) {
+                    taken = try work.step(through: applied, isShort: isOverloaded)
+                    if taken != nil || work.isOnlyTidying {
+                        due = pace.completePass(now: monotonicNanoseconds())
+                    }
+                    if taken == nil || work.isAwaited { (due, taken) = (now, nil) }
                 } else {
-                    pause = spent * pace.restParts
-                    news.update { $0.isNews = true }
-                }
-                if isShort { pause = max(pause, min(spent * pace.yieldParts, maxYield)) }
-                if work.isAwaited {
-                    pause = .zero
-                    news.update { $0.isNews = true }
+                    due = now + IndexerPace.recheck
                 }
             } catch {
                 if error.kind == .closed { break }
                 onFailure(error)
-                pause = failurePause
-                news.update { $0.isNews = true }
+                due = monotonicNanoseconds() + nanoseconds(failurePause)
             }
+            // What was applied may not be where it is read from yet.
+            news.update { $0.isNews = $0.isNews || taken == nil || taken! < $0.applied }
         }
         work.close()
     }
 
-    /// Blocks for the pause and until there is news, and gives what was applied; nil when it is
-    /// time to end.
-    private static func wait(for news: Monitor<News>, after pause: Duration) -> (
+    /// Blocks until a time and until there is news. Returns nil when the thread must end.
+    private static func wait(for news: Monitor<News>, from due: Int64) -> (
         applied: UInt64, isWanted: Bool
     )? {
-        let due = monotonicNanoseconds() + nanoseconds(pause)
-        return news.wait { news, now in
+        news.wait { news, now in
             if news.isClosing { return .ready(nil) }
             if now < due, !news.isUrgent { return .waitUntil(due) }
             guard news.isNews else { return .wait }

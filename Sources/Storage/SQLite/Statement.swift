@@ -81,18 +81,21 @@ struct Statement: @unchecked Sendable {
     /// Runs a statement without results, with parts of `bytes` bound to several parameters. All
     /// parameters are unbound afterwards.
     func run(
-        _ parts: [(parameter: Int32, bytes: Range<Int>)], of bytes: [UInt8]
+        _ parts: [(parameter: Int32, bytes: Range<Int>)], of bytes: [UInt8], areTexts: Bool = false
     ) throws(StorageError) {
         let code = bytes.withUnsafeBytes { bytes in
             for (parameter, part) in parts {
                 precondition(part.lowerBound >= 0 && part.upperBound <= bytes.count)
                 // No copy (nil destructor is SQLITE_STATIC): bound only while it runs.
+                // A null pointer would bind NULL instead of an empty value.
+                let start = (bytes.baseAddress ?? UnsafeRawPointer(handle)) + part.lowerBound
+                let count = sqlite3_uint64(part.count)
                 let code =
-                    part.isEmpty
-                    ? sqlite3_bind_zeroblob(handle, parameter, 0)
-                    : sqlite3_bind_blob64(
-                        handle, parameter, bytes.baseAddress! + part.lowerBound,
-                        sqlite3_uint64(part.count), nil)
+                    areTexts
+                    ? sqlite3_bind_text64(
+                        handle, parameter, start.assumingMemoryBound(to: CChar.self), count, nil,
+                        UInt8(SQLITE_UTF8))
+                    : sqlite3_bind_blob64(handle, parameter, start, count, nil)
                 guard code == SQLITE_OK else { return code }
             }
             let result = sqlite3_step(handle)

@@ -146,6 +146,23 @@ public final class StateReader: Sendable {
         try body()
     }
 
+    /// A cursor for use within `inOneTransaction`, where it must also be closed. A table can have
+    /// one at a time.
+    func cursor(_ table: RowTable) throws(StorageError) -> RowCursor {
+        let query = RowCursor.query(table)
+        let statement = try connection.withLock { (connection) throws(StorageError) in
+            try connection?.prepared(query)
+        }
+        guard let statement else { throw closed }
+        return RowCursor(table, statement, self)
+    }
+
+    /// The place of the newest row in the order of `arrivals`; 0 if there is none.
+    func lastArrival(_ table: RowTable) throws(StorageError) -> Int64 {
+        let query = "SELECT max(rowid) FROM \(StateTable(table: table).name)"
+        return try each(query, []) { $0.integer(0) }.first ?? 0
+    }
+
     /// Visits every row of some tables, in their order and by key ascending, in one transaction;
     /// gives how far the rows go. An error of the visitor becomes `.corrupt`.
     func whole(

@@ -255,3 +255,32 @@ def test_a_follower_with_a_slow_route_stays_ready_and_sends_files(new_shop):
         f"/bot{shop.desk.token}/sendDocument") == 2)
     assert shop.outcomes(user) == ["uncertain", "sent"]
     assert shop.received(user) == ["document"]
+
+
+def test_a_slow_upload_of_a_follower_ends_an_outage(new_shop):
+    shop = new_shop()
+    users = [shop.customer() for _ in range(4)]
+    shop.fail("Lost")
+    shop.reply(users[0], "Lost")
+    assert shop.outcomes(users[0]) == ["uncertain"]
+    traps = [shop.hold("a.bin"), shop.hold("Unanswered")]
+    shop.upload(users[1], shop.entry, "a.bin")
+    shop.wait_caught(traps[0])
+    shop.reply(users[2], "Unanswered")
+    shop.cluster.advance_until("the next message", traps[1].caught.is_set, within=5)
+    shop.reply(users[3], "Hello")
+    traps[0].release.set()
+    wait_until("the reply", lambda: shop.received(users[3]))
+    assert shop.deliveries(users[2]) == ["sending"]
+
+
+def test_a_file_on_a_follower_whose_disk_hangs_does_not_hold_up_replies(new_shop):
+    shop = new_shop()
+    user, trap = shop.customer(), shop.hold("a.bin")
+    shop.admin = shop.admin.at(shop.leader.url)
+    shop.upload(user, shop.entry, "a.bin")
+    shop.wait_caught(trap)
+    shop.cluster.hang_disk(shop.entry)
+    shop.reply(user, "Hello")
+    shop.cluster.advance_until("the reply", lambda: "Hello" in shop.received(user), within=15)
+    assert shop.outcomes(user) == ["uncertain", "sent"]

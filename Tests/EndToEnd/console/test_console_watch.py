@@ -1,5 +1,7 @@
 """The `watch` message, which limits the live feed to what a client displays."""
 
+import time
+
 import pytest
 from desk import Desk, new_user
 from driver.websocket import Closed, LiveFeed
@@ -103,3 +105,15 @@ def test_an_invalid_watch_closes_the_connection_with_a_reason(desk):
         feed.socket.send_json({"type": "watch", "sessions": [], "all": False, **fields})
         with pytest.raises(Closed, match="1008 watch needs sessions"):
             feed.wait_for("the end", lambda event: event["type"] == "watching")
+
+
+def test_a_busy_list_arrives_in_batches_and_ends_with_the_last_change(desk):
+    mia = LiveFeed(desk.browser("Mia"))
+    watch(mia, shows_all=True)
+    begun = time.monotonic()
+    user, _ = new_session(desk, "0", mia)
+    for number in range(1, 20):
+        desk.write(user, str(number))
+    mia.wait_for("the last preview", lambda _: "19" in previews(mia))
+    # Four batches leave at once, and then one every 100 ms.
+    assert len(previews(mia)) <= 5 + 10 * (time.monotonic() - begun)

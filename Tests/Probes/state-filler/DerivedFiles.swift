@@ -18,8 +18,7 @@ func updateDerivedFiles(directory: String, cluster: String, node: UInt64) throws
 
     let search = SearchStore(path: data.searchPath, identity: identity)
     var limits = SearchIndexer.Limits()
-    (limits.batchRows, limits.restParts, limits.yieldParts) = (20_000, 0, 0)
-    limits.deferral = .zero
+    limits.batchRows = 20_000
     let searchIndexer = SearchIndexer(
         store: search, reader: try state.reader(), limits: limits,
         onFailure: { fatalError("search.db: \($0)") })

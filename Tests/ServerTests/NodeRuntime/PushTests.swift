@@ -3,6 +3,7 @@ import Routing
 import Testing
 
 @testable import NodeRuntime
+@testable import Storage
 
 @Suite struct PushTests {
     private func sessions(in batch: PushBatch) -> [Int64] {
@@ -32,7 +33,8 @@ import Testing
 
     @Test(arguments: [100_000, 5_000_000, 80_000_000])
     func `saturation depends on the size of batches, not on their rate`(interval: Int64) {
-        var (saturation, now) = (Saturation(), Int64(0))
+        let saturation = Saturation()
+        var now: Int64 = 0
         func apply(_ entries: Int64, times: Int) -> Bool {
             for _ in 0..<times {
                 now += interval

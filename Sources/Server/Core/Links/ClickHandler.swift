@@ -97,7 +97,7 @@ final class ClickHandler {
 
     /// Every click and every `/start` changes a link's counts, which no redirect depends on.
     func linkChanged(_ id: LinkID) {
-        let (old, new) = (seenLinks[id], state.link(id))
+        let (old, new) = (seenLinks[id], node.read { $0.link(id) })
         if let old, let new, old.lifecycle == new.lifecycle, old.settings == new.settings,
             old.terms == new.terms
         {
@@ -288,9 +288,9 @@ final class ClickHandler {
 
     /// The projects to whose bots a token of a link may lead: those that the link names first.
     private func mayLeadTo(_ link: LinkID) -> [ProjectID] {
-        let state = state
-        let named = state.link(link).map { [$0.settings.project] + $0.terms.rules.map(\.project) }
-        return Array(((named ?? []) + state.activeProjectIDs).prefix(StartToken.maxProjects))
+        let (link, active) = node.read { ($0.link(link), $0.activeProjectIDs) }
+        let named = link.map { [$0.settings.project] + $0.terms.rules.map(\.project) }
+        return Array(((named ?? []) + active).prefix(StartToken.maxProjects))
     }
 
     /// What tells a visitor from another, of no more than is kept anyway.

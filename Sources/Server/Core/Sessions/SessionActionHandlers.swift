@@ -132,10 +132,13 @@ extension APICall {
     /// longer see it.
     func submit(_ command: Command, changing id: SessionID) {
         submit(command) { _ in
-            guard let session = state.session(id), state.canSee(caller.agent, id) else {
-                return respondNothing()
+            let view = context.read { state -> API.Session? in
+                guard state.canSee(caller.agent, id), let session = state.session(id) else {
+                    return nil
+                }
+                return state.view(session, for: caller.agent, at: logTime)
             }
-            let view = state.view(session, for: caller.agent, at: logTime)
+            guard let view else { return respondNothing() }
             respond(view, version: view.version)
         }
     }

@@ -51,7 +51,7 @@ final class TextModeration {
 
     private func moderator(of project: ProjectID) -> ProjectModerator {
         if let known = moderators[project] { return known }
-        let moderator = ProjectModerator(node.state.moderation(of: project))
+        let moderator = ProjectModerator(node.read { $0.moderation(of: project) })
         moderators[project] = moderator
         return moderator
     }
@@ -68,7 +68,7 @@ final class TextModeration {
         isConfirmed: Bool, _ call: APICall, accepted: @escaping (Verdict?) -> Void
     ) throws(Problem) {
         try ReplySize.check(text, entities)
-        guard let project = node.state.session(id)?.project else { return accepted(nil) }
+        guard let project = node.read({ $0.session(id)?.project }) else { return accepted(nil) }
         let judge = { [self] (found: Verdict?) throws(Problem) in
             guard let verdict = count(found) else { return accepted(nil) }
             switch verdict.action {

@@ -27,8 +27,6 @@ public final class JournalKeeper: Sendable {
         public var batchBytes = 1 << 20
         /// How long news may gather before they are read.
         public var rest: Duration = .milliseconds(300)
-        /// How long it rests after a batch when there is more, in parts of the time that it took.
-        public var restParts = 1
         /// The limits as given above.
         public init() {}
     }
@@ -62,15 +60,16 @@ public final class JournalKeeper: Sendable {
     /// on by itself.
     public init(
         store: JournalStore, log: LogStore, reader: StateReader, form: Form,
-        limits: Limits = Limits(), onFailure: @escaping @Sendable (StorageError) -> Void
+        limits: Limits = Limits(), saturation: Saturation = Saturation(),
+        onFailure: @escaping @Sendable (StorageError) -> Void
     ) {
-        let pace = Follower.Pace(rest: limits.rest, restParts: limits.restParts)
+        // During a pause, compaction could remove the entries that the journal needs.
+        let pace = IndexerPace(interval: limits.rest, maxLag: .zero)
         follower = Follower(
             name: "journal",
             JournalWork(
                 store: store, log: log, reader: reader, form: form, limits: limits, clock: clock),
-            pace,
-            onFailure: onFailure)
+            pace, saturation, onFailure: onFailure)
     }
 
     /// The log was applied up to an index.

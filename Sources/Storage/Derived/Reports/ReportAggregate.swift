@@ -9,9 +9,9 @@ protocol ReportAggregate: Sendable {
     static var version: Int { get }
     /// Prepares the statements.
     init(_ database: Database) throws(StorageError)
-    /// Replaces the earlier contribution of a row, inside a transaction. After an error the
-    /// transaction is rolled back and this value is discarded.
-    mutating func take(_ change: ReportChange) throws(StorageError)
+    /// Replaces the earlier contribution of a row, inside a transaction that takes each row
+    /// once. After an error the transaction is rolled back and this value is discarded.
+    mutating func take(_ change: ReportChange, _ source: inout ReportSource) throws(StorageError)
     /// The number of buffered changes, which bounds the time that `flush` takes.
     var buffered: Int { get }
     /// Writes buffered changes, just before the transaction commits.
@@ -39,11 +39,9 @@ enum ReportChange {
 
     /// A row that fails to decode is of a newer release, because its checksum held. It counts as
     /// absent.
-    init(_ key: RowKey, _ value: [UInt8]?, _ reader: StateReader) {
+    init(_ key: RowKey, _ value: [UInt8]?, _ history: RowCursor, _ reader: StateReader) {
         if key.table == .session {
-            let id = SessionID(key.major)
-            let session = value.flatMap { try? Session(id: id, value: $0) }
-            self = .session(SessionChange(id, session, reader))
+            self = .session(SessionChange(SessionID(key.major), value, history))
         } else if key.table == .click {
             let click = ClickKey(
                 epoch: UInt64(bitPattern: key.major), sequence: UInt64(bitPattern: key.minor))
@@ -75,9 +73,15 @@ final class SessionChange {
     let mayHaveOutcomes: Bool
     let mayHaveRatings: Bool
 
-    init(_ id: SessionID, _ session: Session?, _ reader: StateReader) {
+    init(_ id: SessionID, _ row: [UInt8]?, _ items: RowCursor) {
+        let session = row.flatMap { try? Session(id: id, value: $0) }
         self.id = id
-        history = SessionHistory(session, reader)
+        history = SessionHistory(count: session?.historyCount ?? 0) {
+            (ordinals) throws(StorageError) in
+            try ordinals.map { (ordinal) throws(StorageError) in
+                try items.row(major: id.rawValue, minor: ordinal) ?? []
+            }
+        }
         project = session?.project
         chatKind = session?.chatKind ?? .bot
         mayHaveOutcomes = session?.hasOutcomes ?? true
@@ -88,20 +92,25 @@ final class SessionChange {
 
 /// A session's history, read on demand. All aggregates share the decoded first page.
 final class SessionHistory {
+    /// Returns the rows of some ordinals. A missing or corrupt one is empty or left out.
+    typealias Read = (ClosedRange<Int64>) throws(StorageError) -> [[UInt8]]
+
     private static let pageItems: Int64 = 500
 
-    private let id: Int64
     /// The number of items.
     let count: Int64
     /// Whether an item that was asked for is missing or corrupt.
     private(set) var lacksItems = false
-    private let reader: StateReader
+    private let read: Read
     private var firstPage: [HistoryItem]?
 
-    init(_ session: Session?, _ reader: StateReader) {
-        id = session?.id.rawValue ?? 0
-        count = session?.historyCount ?? 0
-        self.reader = reader
+    init(count: Int64, read: @escaping Read) { (self.count, self.read) = (count, read) }
+
+    convenience init(_ session: Session, _ reader: StateReader) {
+        let id = session.id.rawValue
+        self.init(count: session.historyCount) { (ordinals) throws(StorageError) in
+            try reader.rows(.history, major: id, minorIn: ordinals, limit: .max).map(\.value)
+        }
     }
 
     /// The oldest 500 items.
@@ -122,9 +131,8 @@ final class SessionHistory {
     private func page(from first: Int64) throws(StorageError) -> [HistoryItem] {
         guard first < count else { return [] }
         let last = min(count, first + Self.pageItems) - 1
-        let rows = try reader.rows(
-            .history, major: id, minorIn: first...last, limit: Int(Self.pageItems))
-        if rows.count(where: { !$0.value.isEmpty }) < (first...last).count { lacksItems = true }
-        return rows.compactMap { try? HistoryItem(value: $0.value) }
+        let rows = try read(first...last)
+        if rows.count(where: { !$0.isEmpty }) < (first...last).count { lacksItems = true }
+        return rows.compactMap { try? HistoryItem(value: $0) }
     }
 }

@@ -40,9 +40,7 @@ struct ReportFile: DerivedConnection {
     /// Whether state.db failed to match its sums when the files were last compared.
     private var isSourceDamaged = false
     let database: Database
-    private let getSources: Statement
-    private let putSource: Statement
-    private let deleteSource: Statement
+    private var sources: ReportSources
 
     /// Opens or creates the file.
     static func open(
@@ -51,8 +49,7 @@ struct ReportFile: DerivedConnection {
         let schema =
             [
                 "CREATE TABLE layout(body BLOB NOT NULL)",
-                "CREATE TABLE sources(kind INTEGER, major INTEGER, minor INTEGER,"
-                    + " crc INTEGER NOT NULL, PRIMARY KEY(kind, major, minor)) WITHOUT ROWID",
+                ReportSources.schema,
                 ReportBacklog.schema,
             ] + kinds.flatMap { $0.schema }
         let layout = Array((schema + kinds.map { "\($0.version)" }).joined(separator: ";").utf8)
@@ -70,12 +67,7 @@ struct ReportFile: DerivedConnection {
 
     private init(_ database: Database) throws(StorageError) {
         self.database = database
-        getSources = try database.prepare(
-            "SELECT major, minor, crc FROM sources WHERE kind = ?1 AND (major, minor) > (?2, ?3)"
-                + " ORDER BY major, minor LIMIT ?4")
-        putSource = try database.prepare("INSERT OR REPLACE INTO sources VALUES(?1, ?2, ?3, ?4)")
-        deleteSource = try database.prepare(
-            "DELETE FROM sources WHERE kind = ?1 AND major = ?2 AND minor = ?3")
+        sources = try ReportSources(database)
         for kind in Self.kinds { aggregates.append(try kind.init(database)) }
     }
 
@@ -143,7 +135,7 @@ struct ReportFile: DerivedConnection {
         guard let table = round.tables.first else { return }
         let limit = Self.comparedRows
         let wanted = try reader.checksums(table, after: round.compared, limit: limit)
-        let known = try sources(table, after: round.compared, limit: limit)
+        let known = try sources.checksums(table, after: round.compared, limit: limit)
         // Beyond the end of a full page, one side is unknown.
         let end = [wanted, known].filter { $0.count == limit }.compactMap { $0.last?.key }.min()
         if wanted != known {
@@ -154,16 +146,6 @@ struct ReportFile: DerivedConnection {
         if end == nil { round.tables.removeFirst() }
     }
 
-    private func sources(
-        _ table: RowTable, after: (major: Int64, minor: Int64), limit: Int
-    ) throws(StorageError) -> [RowChecksum] {
-        defer { getSources.reset() }
-        getSources.bind([Int64(table.rawValue), after.major, after.minor, Int64(limit)])
-        var found: [RowChecksum] = []
-        while try getSources.step() { found.append(RowChecksum(table, getSources)) }
-        return found
-    }
-
     /// Passes some of the rows to the aggregates, in one transaction.
     private mutating func read(
         _ keys: inout ArraySlice<RowKey>, _ reader: StateReader, rows: Int, nanoseconds: Int64
@@ -172,35 +154,39 @@ struct ReportFile: DerivedConnection {
         try database.execute("BEGIN IMMEDIATE")
         defer { database.rollBack() }
         try reader.inOneTransaction { () throws(StorageError) in
-            for _ in 0..<rows {
+            let history = try reader.cursor(.history)
+            var cursor = try reader.cursor(.session)
+            defer { for each in [history, cursor] { each.close() } }
+            for count in 1...rows {
                 guard let key = keys.popFirst() else { break }
-                try read(key, reader)
-                let isFull = aggregates.contains { $0.buffered > Self.maxBuffered }
-                if isFull || monotonicNanoseconds() - start > nanoseconds { break }
+                if cursor.table != key.table {
+                    cursor.close()
+                    cursor = try reader.cursor(key.table)
+                }
+                try read(key, cursor.row(major: key.major, minor: key.minor), history, reader)
+                if monotonicNanoseconds() - start > nanoseconds { break }
+                guard count % 16 == 0 else { continue }
+                if aggregates.contains(where: { $0.buffered > Self.maxBuffered }) { break }
             }
         }
+        try sources.flush()
         for place in aggregates.indices { try aggregates[place].flush() }
         try database.execute("COMMIT")
         database.writeBack()
     }
 
-    private mutating func read(_ key: RowKey, _ reader: StateReader) throws(StorageError) {
-        let value = try reader.row(key.table, major: key.major, minor: key.minor)
+    private mutating func read(
+        _ key: RowKey, _ value: [UInt8]?, _ history: RowCursor, _ reader: StateReader
+    ) throws(StorageError) {
         // A corrupt row keeps its earlier contribution.
         if reader.isTolerant, value?.isEmpty == true { return }
-        let numbers = [Int64(key.table.rawValue), key.major, key.minor]
-        if let value {
-            putSource.bind(numbers + [StateTable.crc(key.table, key.major, key.minor, value[...])])
-            try putSource.run()
-        } else {
-            deleteSource.bind(numbers)
-            try deleteSource.run()
-        }
-        let change = ReportChange(key, value, reader)
+        var source = try sources.source(key)
+        let change = ReportChange(key, value, history, reader)
         if case .keptTotals(_, _, _, let index, _) = change {
             totalsIndex = max(totalsIndex, UInt64(clamping: index))
         }
-        for place in aggregates.indices { try aggregates[place].take(change) }
+        for place in aggregates.indices { try aggregates[place].take(change, &source) }
+        try sources.store(key, value, source)
         if case .session(let change) = change, change.history.lacksItems {
             // Aggregates never read an item twice. Without its layout, the next open rebuilds the
             // file.

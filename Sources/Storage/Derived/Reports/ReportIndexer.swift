@@ -1,7 +1,6 @@
 import Synchronization
 
-/// The thread of reports.db. It reads changed rows in the background, and at full speed while a
-/// report waits for them.
+/// The thread of reports.db. It reads changed rows in the background, and at once for a report.
 public final class ReportIndexer: Sendable {
     /// Batch sizes and pauses.
     public struct Limits: Sendable {
@@ -11,8 +10,6 @@ public final class ReportIndexer: Sendable {
         public var changedRows = 250_000
         /// How long changes gather, so that a busy session is read once for many messages.
         public var rest: Duration = .seconds(2)
-        /// Unless a report waits, the thread rests this many times as long as a step took.
-        public var restParts = 4
         /// The default limits.
         public init() {}
     }
@@ -28,18 +25,16 @@ public final class ReportIndexer: Sendable {
     /// must be passed to `written`. The thread calls `onFailure` and then tries again.
     public init(
         store: ReportStore, reader: StateReader, applied: UInt64, limits: Limits = Limits(),
+        saturation: Saturation = Saturation(),
         onFailure: @escaping @Sendable (StorageError) -> Void
     ) {
         changes = ChangedRows(after: applied, limit: limits.changedRows)
         self.reader = reader
-        let search = SearchIndexer.Limits()
-        let pace = Follower.Pace(
-            rest: limits.rest, restParts: limits.restParts, yieldParts: search.yieldParts,
-            deferral: search.deferral)
+        let pace = IndexerPace(interval: limits.rest)
         let work = ReportWork(
             store: store, reader: reader, changes: changes, waiters: waiters, pause: pause,
             progress: progress, batchRows: limits.batchRows)
-        follower = Follower(name: "reports", work, pace, onFailure: onFailure)
+        follower = Follower(name: "reports", work, pace, saturation, onFailure: onFailure)
     }
 
     /// Rows were committed to state.db. Runs on that file's writer thread.

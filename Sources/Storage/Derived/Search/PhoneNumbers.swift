@@ -27,25 +27,18 @@ enum PhoneNumbers {
 
     /// The numbers in a text.
     static func find(in text: [UInt8]) -> [Number] {
-        // Counting has no branches, and most messages end here.
-        guard text.reduce(0, { $0 &+ (isDigit($1) ? 1 : 0) }) >= minDigits else { return [] }
         var numbers: [Number] = []
-        var position = 0
-        while let start = text[position...].firstIndex(where: isDigit) {
-            let number = number(in: text, at: start)
-            if number.digits.count >= minDigits { numbers.append(number) }
-            position = number.range.upperBound
-        }
+        forEachNumber(in: text) { numbers.append($0) }
         return numbers
     }
 
     /// Appends the words under which a text's numbers are indexed. A number can end with any group,
     /// because an unrelated number may follow it.
     static func appendWords(of text: [UInt8], to words: inout [UInt8]) {
-        for number in find(in: text) {
+        forEachNumber(in: text) { number in
             for end in number.groupEnds where end >= minDigits {
                 words.append(UInt8(ascii: " "))
-                words += word(number.digits[..<end])
+                appendWord(number, 0..<end, to: &words)
             }
         }
     }
@@ -64,31 +57,60 @@ enum PhoneNumbers {
         let codeLengths = (1...maxCountryCodeDigits).filter {
             hasCountryCode && number.digits.count - $0 >= minDigits
         }
-        return ([0] + codeLengths).map { (word(number.digits.dropFirst($0)), $0 == 0) }
+        return ([0] + codeLengths).map { skipped in
+            var word: [UInt8] = []
+            appendWord(number, skipped..<number.digits.count, to: &word)
+            return (word, skipped == 0)
+        }
     }
 
     /// Whether a byte is an ASCII digit.
     static func isDigit(_ byte: UInt8) -> Bool { byte &- 0x30 < 10 }
 
-    private static func word(_ digits: ArraySlice<UInt8>) -> [UInt8] {
-        marker + digits.suffix(maxDigits).reversed()
+    private static func appendWord(_ number: Number, _ part: Range<Int>, to words: inout [UInt8]) {
+        let (start, count) = (words.count + marker.count, min(part.count, maxDigits))
+        words += repeatElement(0, count: marker.count + count)
+        words.withUnsafeMutableBufferPointer { words in
+            for (place, byte) in marker.enumerated() { words[start - marker.count + place] = byte }
+            for place in 0..<count {
+                words[start + place] = number.digits[part.upperBound - 1 - place]
+            }
+        }
     }
 
-    private static func number(in text: [UInt8], at start: Int) -> Number {
-        let hasPlus = text[..<start].suffix(2).contains(UInt8(ascii: "+"))
-        var number = Number(
-            range: start..<start,
-            isInternational: hasPlus || text[start...].starts(with: [zero, zero]))
+    /// All numbers of a text share one value's memory.
+    private static func forEachNumber(in text: [UInt8], _ visit: (Number) -> Void) {
+        text.withUnsafeBufferPointer { text in
+            // Counting has no branches, and most messages end here.
+            let digits = text.reduce(0) { $0 &+ (isDigit($1) ? 1 : 0) }
+            guard digits >= minDigits else { return }
+            var number = Number(range: 0..<0, isInternational: false)
+            number.digits.reserveCapacity(min(digits, maxDigits))
+            while let start = text[number.range.upperBound...].firstIndex(where: isDigit) {
+                read(&number, in: text, at: start)
+                if number.digits.count >= minDigits { visit(number) }
+            }
+        }
+    }
+
+    private static func read(
+        _ number: inout Number, in text: UnsafeBufferPointer<UInt8>, at start: Int
+    ) {
+        number.isInternational =
+            text[..<start].suffix(2).contains(UInt8(ascii: "+"))
+            || text[start...].starts(with: repeatElement(zero, count: 2))
+        number.digits.removeAll(keepingCapacity: true)
+        number.groupEnds.removeAll(keepingCapacity: true)
         var position = start
         while position < text.count, isDigit(text[position]) {
             var group = text[position...].prefix(while: isDigit)
             let end = position + group.count
             // Zeros at the start, and the one in "+44 (0)20", are dialling prefixes.
-            if number.digits.isEmpty || (text[position - 1] == UInt8(ascii: "(") && group == [zero])
-            {
+            let isLoneZero = group.count == 1 && text[position] == zero
+            if number.digits.isEmpty || (text[position - 1] == UInt8(ascii: "(") && isLoneZero) {
                 group = group.drop { $0 == zero }
             }
-            number.digits += group
+            number.digits += UnsafeBufferPointer(rebasing: group)
             if !group.isEmpty { number.groupEnds.append(number.digits.count) }
             number.range = start..<end
             position = end + text[end...].prefix(maxSeparators).prefix(while: isSeparator).count
@@ -100,7 +122,6 @@ enum PhoneNumbers {
             number.digits.removeFirst()
             number.groupEnds = number.groupEnds.map { $0 - 1 }
         }
-        return number
     }
 
     private static func isSeparator(_ byte: UInt8) -> Bool {

@@ -31,11 +31,11 @@ struct SearchCustomer: Sendable {
     /// `SearchItem` uses this place.
     static let place: Int64 = 15
 
-    /// The customer of a session; nil after an erasure.
-    init?(_ session: Session) {
-        guard !session.isErased else { return nil }
-        names = session.name.joined(session.username)
-        user = session.user
+    /// The customer in a session's row; nil after an erasure, which leaves a negative ID.
+    init?(row: [UInt8]) throws(WireError) {
+        let customer = try Session.customer(in: row)
+        guard customer.user.rawValue >= 0 else { return nil }
+        (names, user) = (customer.name.joined(customer.username), customer.user)
     }
 }
 

@@ -40,7 +40,7 @@ struct SearchFile: DerivedConnection {
     private var needsWiping = true
     var partitions: SearchPartitions
     private var words = SearchWords()
-    private let putItem: Statement
+    private let items: RowBatch
     private let sql: StatementCache
 
     /// The layout; another one's files are made anew.
@@ -75,7 +75,8 @@ struct SearchFile: DerivedConnection {
             throw StorageError(.corrupt, file: database.file, "the progress record is corrupt")
         }
         self.progress = progress
-        putItem = try database.prepare("INSERT OR IGNORE INTO items VALUES(?1, ?2, ?3, ?4, ?5)")
+        // OR FAIL needs no savepoint, at which FTS5 would start a new segment.
+        items = try RowBatch(database, "INSERT OR FAIL INTO items", numbers: 4, blobs: 1)
         sql = StatementCache(database)
         partitions = try SearchPartitions(database, sql)
     }
@@ -96,6 +97,7 @@ struct SearchFile: DerivedConnection {
             try sql.run("COMMIT", [])
         } catch {
             database.rollBack()
+            items.discard()
             (partitions, progress) = before
             throw error
         }
@@ -105,42 +107,44 @@ struct SearchFile: DerivedConnection {
     mutating func add(_ batch: [SearchEntry], _ progress: Progress) throws(StorageError) {
         try transact { (file) throws(StorageError) in
             if !batch.isEmpty { try file.partitions.prepareForNewTexts() }
-            for entry in batch.sorted(by: { $0.id < $1.id }) { try file.add(entry) }
+            var newest = try file.sql.one("SELECT max(id) FROM items", []) { $0.integer(0) } ?? 0
+            for entry in batch.sorted(by: { $0.id < $1.id }) {
+                try file.add(entry, mayExist: entry.id <= newest)
+                newest = max(newest, entry.id)
+            }
+            try file.items.flush()
             file.progress = progress
         }
         wiped = min(wiped, progress.erased)
     }
 
-    private mutating func add(_ entry: SearchEntry) throws(StorageError) {
-        putItem.bind(1, entry.id)
-        putItem.bind(2, entry.session)
-        putItem.bind(3, entry.ordinal)
-        switch entry.content {
-        case .text(let item):
-            putItem.bind(4, item.at)
-            try putItem.run(5, [UInt8]())
-            guard database.changedRows > 0 else { return }
-            try partitions.insert(entry.id, words.indexed(item.text))
-        case .customer(let customer, let at):
-            let indexed = words.indexed(customer)
-            putItem.bind(4, at)
-            try putItem.run(5, indexed)
-            if database.changedRows == 0 {
-                guard try replaceCustomer(entry.id, with: indexed) else { return }
+    /// `mayExist` is false if the entry's ID is above all that the file has.
+    private mutating func add(_ entry: SearchEntry, mayExist: Bool) throws(StorageError) {
+        let (indexed, at, isCustomer) =
+            switch entry.content {
+            case .text(let item): (words.indexed(item.text), item.at, false)
+            case .customer(let customer, let at): (words.indexed(customer), at, true)
             }
-            try partitions.insert(entry.id, indexed)
+        if mayExist { try items.flush() }
+        if mayExist, let old = try customerWords(entry.id) {
+            guard isCustomer, old != indexed else { return }
+            try replaceCustomer(entry.id, old, with: indexed)
+        } else {
+            items.put(isCustomer ? indexed : [])
+            try items.add(entry.id, entry.session, entry.ordinal, at)
         }
+        try partitions.insert(entry.id, indexed)
     }
 
-    /// Removes a renamed customer's old words from the index; false if nothing changed. FTS5 needs
-    /// the old words for this, so `items` keeps them.
-    private func replaceCustomer(_ id: Int64, with indexed: [UInt8]) throws(StorageError) -> Bool {
-        guard let old = try customerWords(id), old != indexed else { return false }
+    /// Removes a renamed customer's old words from the index. FTS5 needs the old words for this, so
+    /// `items` keeps them.
+    private func replaceCustomer(
+        _ id: Int64, _ old: [UInt8], with indexed: [UInt8]
+    ) throws(StorageError) {
         try partitions.hide(id, old)
         let update = try sql.prepared("UPDATE items SET customer = ?2 WHERE id = ?1")
         update.bind(1, id)
         try update.run(2, indexed)
-        return true
     }
 
     private func customerWords(_ id: Int64) throws(StorageError) -> [UInt8]? {

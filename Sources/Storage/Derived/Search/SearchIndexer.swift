@@ -8,15 +8,8 @@ public final class SearchIndexer: Sendable {
     public struct Limits: Sendable {
         /// History rows read at once.
         public var batchRows = 2_000
-        /// How long news may gather before they are read.
+        /// The time between the starts of two passes.
         public var rest: Duration = .milliseconds(300)
-        /// How long it rests after a batch when there is more, in parts of the time that it took.
-        public var restParts = 1
-        /// How long it rests, in such parts and up to two seconds, while the node's loop is short
-        /// of a processor: a burst of webhooks comes first, and its words are found later.
-        public var yieldParts = 50
-        /// How long it may stop for a burst that it cannot keep up with.
-        public var deferral: Duration = .seconds(60)
         /// The longest rest between two sweeps for the words of deleted sessions.
         public var sweepRest: Duration = .seconds(3_600)
         /// The limits as given above.
@@ -31,18 +24,17 @@ public final class SearchIndexer: Sendable {
     /// on by itself.
     public init(
         store: SearchStore, reader: StateReader, limits: Limits = Limits(),
+        saturation: Saturation = Saturation(),
         onFailure: @escaping @Sendable (StorageError) -> Void
     ) {
-        let pace = Follower.Pace(
-            rest: limits.rest, restParts: limits.restParts, yieldParts: limits.yieldParts,
-            deferral: limits.deferral)
+        let pace = IndexerPace(interval: limits.rest)
         let work = SearchWork(
             store: store, reader: reader, batchRows: limits.batchRows,
             sweep: SearchSweep(maxRest: limits.sweepRest))
         erasures = work.sweep.erasures
         progress = work.progress
         self.reader = reader
-        follower = Follower(name: "search", work, pace, onFailure: onFailure)
+        follower = Follower(name: "search", work, pace, saturation, onFailure: onFailure)
     }
 
     /// The log was applied up to an index. Its rows come to state.db a little later.
@@ -78,6 +70,9 @@ struct SearchWork: Following {
     let batchRows: Int
     var sweep = SearchSweep()
     let progress = IndexProgress()
+    /// Where the current pass ends. Under load, newer rows are always waiting.
+    var goal: (index: UInt64, row: Int64)?
+    var isOnlyTidying = false
 
     func close() {
         store.close()
@@ -86,8 +81,10 @@ struct SearchWork: Following {
 
     /// Reads some rows of state.db, which tells itself how much it has.
     mutating func step(through _: UInt64, isShort _: Bool) throws(StorageError) -> UInt64? {
+        if goal == nil { goal = try (reader.appliedIndex(), reader.lastArrival(.history)) }
         let taken = try step()
-        if let taken { progress.index = taken }
+        isOnlyTidying = taken != nil
+        if let taken { (progress.index, goal) = (taken, nil) }
         switch try sweep.step(store, reader, rows: batchRows) {
         case .idle: return taken
         // An index below the applied one makes the thread look again after its rest.
@@ -96,7 +93,7 @@ struct SearchWork: Following {
         }
     }
 
-    /// Reads some rows. When there are no more, gives the log index up to which all are read.
+    /// Reads some rows. At the end of a pass, returns the log index up to which all are read.
     func step() throws(StorageError) -> UInt64? {
         // The index first: the rows that are read then are at least those of that index.
         let applied = try reader.appliedIndex()
@@ -119,7 +116,8 @@ struct SearchWork: Following {
         }
         let isCaughtUp = rows.count < batchRows
         if let last = rows.last { place.row = last.place }
-        if isCaughtUp { place.index = applied }
+        let reached = isCaughtUp ? applied : goal.flatMap { place.row >= $0.row ? $0.index : nil }
+        if let reached { place.index = reached }
         // The file was made anew meanwhile: these rows are not its first ones.
         let current = try store.place(
             in: place.stamp, applied: applied, erased: erased, purged: purged)
@@ -129,7 +127,7 @@ struct SearchWork: Following {
             try store.removeTexts(at: note.ordinal, in: note.session, except: note.item?.id)
         }
         if place != begun { try store.add(batch, place) }
-        return isCaughtUp ? applied : nil
+        return reached
     }
 
     /// The searchable parts of a history row.
@@ -152,6 +150,8 @@ struct SearchWork: Following {
     private func entries(of arrivals: [Arrival]) throws(StorageError) -> [SearchEntry] {
         var entries: [SearchEntry] = []
         var seen: Set<Int64> = []
+        let sessions = try reader.cursor(.session)
+        defer { sessions.close() }
         for arrival in arrivals {
             func add(_ content: SearchEntry.Content) {
                 entries.append(
@@ -163,10 +163,9 @@ struct SearchWork: Following {
                 add(.text(item))
             }
             guard let at = arrival.customerWroteAt, seen.insert(arrival.session).inserted,
-                let row = try reader.row(.session, major: arrival.session),
+                let row = try sessions.row(major: arrival.session),
                 // The scrub reports a row that cannot be decoded.
-                let session = try? Session(id: SessionID(arrival.session), value: row),
-                let customer = SearchCustomer(session)
+                let customer = try? SearchCustomer(row: row)
             else { continue }
             add(.customer(customer, at: at))
         }

@@ -95,6 +95,10 @@ struct SearchPartitions: Sendable {
         try database.execute(
             "CREATE VIRTUAL TABLE IF NOT EXISTS \(partition.name)"
                 + " USING fts5(text, content='', columnsize=0, tokenize='ascii')")
+        // A full partition is merged once, so merging while it grows would mostly be wasted.
+        try database.execute(
+            "INSERT INTO \(partition.name)(\(partition.name), rank)"
+                + " VALUES('automerge', 0), ('crisismerge', 64)")
         list.insert(partition, at: position)
         changed.insert(table)
     }

@@ -15,6 +15,7 @@ struct SearchWords {
 
     /// Starts an indexed Telegram ID, which must not match as a prefix of an order number.
     private static let idMarker = "¤"
+    private static let idPrefix = Array(" \(idMarker)".utf8)
     static let space = UInt8(ascii: " ")
 
     private var folding = SearchFolding()
@@ -41,7 +42,10 @@ struct SearchWords {
 
     /// The words of a customer.
     mutating func indexed(_ customer: SearchCustomer) -> [UInt8] {
-        indexed(customer.names) + " \(Self.idMarker)\(customer.user.rawValue)".utf8
+        var words = indexed(customer.names)
+        words += Self.idPrefix
+        words += String(customer.user.rawValue).utf8
+        return words
     }
 
     /// The query for the texts that have all words and runs of a question, and for some
@@ -101,7 +105,7 @@ struct SearchWords {
     }
 
     /// Whether a text is ASCII without a zero byte, which the tokenizer folds by itself.
-    private static func isPlainASCII(_ text: Text) -> Bool {
+    static func isPlainASCII(_ text: Text) -> Bool {
         // Without an early end, so that the compiler looks at many bytes at once.
         text.utf8.reduce(0) { max($0, $1 &- 1) } < 0x7f
     }

@@ -41,14 +41,14 @@ package struct AssignmentRecord: Equatable, Sendable {
 
 extension AssignmentRecord {
     /// Nil if the item assigns nothing. At feature level 1, manual assignments have no decision.
-    init?(_ item: HistoryItem, ordinal: Int64, of session: Session) {
+    init?(_ item: HistoryItem, ordinal: Int64, of session: SessionID, in project: ProjectID) {
         guard let assignee = item.assignee else { return nil }
         let decision = item.decision
         let chosen = decision?.candidates.first { $0.agent == assignee }
         self.init(
             position: Position(
-                at: item.at.milliseconds, session: session.id.rawValue, ordinal: ordinal),
-            project: session.project, agent: assignee, cause: decision?.cause ?? .transfer,
+                at: item.at.milliseconds, session: session.rawValue, ordinal: ordinal),
+            project: project, agent: assignee, cause: decision?.cause ?? .transfer,
             mode: decision?.way == .named ? nil : decision?.mode,
             isOverride: decision?.isOverride ?? false,
             isOnPhone: chosen?.reasons.contains(.onPhone) ?? false)

@@ -20,31 +20,36 @@ struct AssignmentTable: ReportAggregate {
     private static let maxLongHistories = 2_000
 
     private let sql: StatementCache
+    private let added: RowBatch
     /// How far long histories were read. An assignment never changes, even through erasure.
     private var itemsRead: [SessionID: (count: Int64, undos: UndoTracker)] = [:]
 
-    init(_ database: Database) { sql = StatementCache(database) }
+    init(_ database: Database) throws(StorageError) {
+        sql = StatementCache(database)
+        added = try RowBatch(database, "INSERT OR FAIL INTO assignments", numbers: 11)
+    }
 
-    mutating func take(_ change: ReportChange) throws(StorageError) {
+    func flush() throws(StorageError) { try added.flush() }
+
+    mutating func take(_ change: ReportChange, _ source: inout ReportSource) throws(StorageError) {
         guard case .session(let change) = change else { return }
         let (id, history) = (change.id, change.history)
         var (start, undos) = itemsRead.removeValue(forKey: id) ?? (0, UndoTracker())
         if start > history.count { (start, undos) = (0, UndoTracker()) }
         var records: [AssignmentRecord] = []
-        if let session = change.session {
+        if let project = change.project {
             var ordinal = start
             try history.forEach(from: start) { item in
                 if undos.take(item) != .withoutAssignment,
-                    let record = AssignmentRecord(item, ordinal: ordinal, of: session)
+                    let record = AssignmentRecord(item, ordinal: ordinal, of: id, in: project)
                 {
                     records.append(record)
                 }
                 ordinal += 1
             }
         }
-        let stored = try select(
-            "SELECT * FROM assignments WHERE session = ? AND ordinal >= ? ORDER BY ordinal",
-            [id.rawValue, start])
+        let query = "SELECT * FROM assignments WHERE session = ? AND ordinal >= ? ORDER BY ordinal"
+        let stored = source.isNew ? [] : try select(query, [id.rawValue, start])
         let kept = zip(stored, records).prefix { $0 == $1 }.count
         if kept < stored.count {
             try sql.run(
@@ -81,13 +86,10 @@ struct AssignmentTable: ReportAggregate {
         let mode = record.mode.map { Int64($0.rawValue) } ?? Self.absent
         let previous = record.previous?.rawValue ?? Self.absent
         let actor = record.actor?.rawValue ?? Self.absent
-        try sql.run(
-            "REPLACE INTO assignments VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-            [
-                record.position.session, record.position.ordinal, record.position.at,
-                record.project.rawValue, record.agent.rawValue, Int64(record.cause.rawValue), mode,
-                previous, actor, record.isOverride ? 1 : 0, record.isOnPhone ? 1 : 0,
-            ])
+        try added.add(
+            record.position.session, record.position.ordinal, record.position.at,
+            record.project.rawValue, record.agent.rawValue, Int64(record.cause.rawValue), mode,
+            previous, actor, record.isOverride ? 1 : 0, record.isOnPhone ? 1 : 0)
     }
 
     private func select(

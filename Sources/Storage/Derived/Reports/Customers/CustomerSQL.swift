@@ -71,13 +71,11 @@ enum CustomerSQL {
             func isFound(in words: Text) -> Bool {
                 needles.contains { words.utf8.firstRange(of: $0.utf8) != nil }
             }
-            func found(in column: String) -> String {
-                any(needles.map { "instr(\(column), \(literal($0)))" })
-            }
+            let inValue = any(needles.map { "instr(v.words, \(literal($0)))" })
             let tagged = tags.filter { isFound(in: $0.words) }.map { "-\($0.number)" }
             var tests = [
                 "number IN \(list(tagged))",
-                "number IN \(list(written.map { "\($0.number)" })) AND \(found(in: "v.words"))",
+                "number IN \(list(written.map { "\($0.number)" })) AND \(inValue)",
             ]
             for (field, choices) in zip(schema.fields, choices) {
                 let matching = choices.filter { isFound(in: $0.words) }.map(\.0)
@@ -86,7 +84,8 @@ enum CustomerSQL {
             }
             // The unary plus makes SQLite read the customer's values once, not once for each test.
             return Term(
-                inName: found(in: "c.words"), inProfile: has(any(tests.map { "+" + $0 })))
+                inName: any(needles.map { NameMatcher.condition(literal($0)) }),
+                inProfile: has(any(tests.map { "+" + $0 })))
         }
     }
 

@@ -38,7 +38,7 @@ public struct AudienceMember: Hashable, Sendable {
 /// A customer's row follows their newest session. Retention deletes that session last and erasure
 /// reaches it first, so the row goes when that session is deleted or erased.
 struct CustomerTables: ReportAggregate {
-    static let version = 3
+    static let version = 4
     static let schema = [
         "CREATE TABLE customers(session INTEGER PRIMARY KEY, user INTEGER, active INTEGER,"
             + " link INTEGER, project INTEGER, profiled INTEGER, reachable INTEGER,"
@@ -61,29 +61,38 @@ struct CustomerTables: ReportAggregate {
     private let database: Database
     private let sql: StatementCache
     private var words = SearchWords()
+    private let names: NameMatcher
+    private let added: RowBatch
 
-    init(_ database: Database) { (self.database, sql) = (database, StatementCache(database)) }
+    init(_ database: Database) throws(StorageError) {
+        (self.database, sql) = (database, StatementCache(database))
+        names = try NameMatcher(in: database)
+        added = try RowBatch(database, "INSERT OR FAIL INTO customers", numbers: 8, texts: 4)
+    }
 
-    mutating func take(_ change: ReportChange) throws(StorageError) {
+    func flush() throws(StorageError) { try added.flush() }
+
+    mutating func take(_ change: ReportChange, _ source: inout ReportSource) throws(StorageError) {
         guard case .session(let change) = change else { return }
-        let id = change.id
         guard let session = change.session, !session.isErased else {
-            try removeOutcomes(id)
-            return try remove(id)
+            try removeOutcomes(change.id)
+            return try remove(change.id)
         }
+        let id = session.id
         // A session never loses its outcomes, so most changes need not touch their table.
         if session.hasOutcomes { try replaceOutcomes(of: session) }
+        if added.contains(session.user.rawValue, inColumn: 1) { try added.flush() }
         let known = try sql.one(
             Self.selectCustomer, [session.project.rawValue, session.user.rawValue]
         ) { (record: CustomerRecord($0), hasProfile: $0.integer(9) != 0) }
-        guard var old = known?.record else { return try insert(session) }
+        guard var old = known?.record else { return try insert(session, isNew: source.isNew) }
         guard old.session <= id else { return }
         if known?.hasProfile == true { old.profile = try profile(of: old.session) }
-        let new = CustomerRecord(session)
+        let new = CustomerRecord.of(session)
         // Most changes are messages, which leave the indexed words as they are.
         guard new.differsOnlyInActivity(from: old) else {
             try remove(old.session)
-            return try insert(session)
+            return try insert(session, isNew: source.isNew)
         }
         guard new.activeAt != old.activeAt else { return }
         try sql.run(
@@ -109,19 +118,21 @@ struct CustomerTables: ReportAggregate {
         try sql.run("DELETE FROM customer_values WHERE session = ?", [id.rawValue])
     }
 
-    private mutating func insert(_ session: Session) throws(StorageError) {
-        let (record, id) = (CustomerRecord(session), session.id.rawValue)
-        let names = record.name.joined(record.username).joined(Text("\(record.user)"))
-        // After a snapshot install, the same ID can be another customer's session.
-        try remove(session.id)
-        if !session.hasOutcomes { try removeOutcomes(session.id) }
-        try sql.run(
-            "INSERT INTO customers VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-            [
-                id, record.user.rawValue, record.activeAt, record.link?.rawValue ?? 0,
-                session.project.rawValue, session.hasProfile ? 1 : 0, record.isReachable ? 1 : 0,
-                record.isKnown ? 1 : 0,
-            ], [record.language, record.name, record.username, words.scannable(names)])
+    private mutating func insert(_ session: Session, isNew: Bool) throws(StorageError) {
+        let (record, id) = (CustomerRecord.of(session), session.id.rawValue)
+        if !isNew {
+            // After a snapshot install, the same ID can be another customer's session.
+            try remove(session.id)
+            if !session.hasOutcomes { try removeOutcomes(session.id) }
+        }
+        added.put(record.language.utf8)
+        added.put(record.name.utf8)
+        added.put(record.username.utf8)
+        added.put(names.storedWords(name: record.name, username: record.username))
+        try added.add(
+            id, record.user.rawValue, record.activeAt, record.link?.rawValue ?? 0,
+            session.project.rawValue, session.hasProfile ? 1 : 0, record.isReachable ? 1 : 0,
+            record.isKnown ? 1 : 0)
         let insert = "INSERT INTO customer_values VALUES(?, ?, ?, ?)"
         for tag in record.profile.tags { try sql.run(insert, [id, -Int64(tag)], ["", ""]) }
         for value in record.profile.values {
@@ -203,16 +214,18 @@ struct CustomerTables: ReportAggregate {
 }
 
 extension CustomerRecord {
-    fileprivate init(_ session: Session) {
+    /// An initializer would take a copy of the session.
+    fileprivate static func of(_ session: Session) -> CustomerRecord {
         let last = session.last?.at ?? (session.isHolder ? nil : session.openedAt)
-        self.init(
+        var record = CustomerRecord(
             session: session.id, user: session.user, activeAt: last?.milliseconds ?? 0,
             link: session.customersFirstTouch?.link, language: session.spokenLanguage,
             name: session.name, username: session.username, isReachable: session.unreachable == nil,
             isKnown: !session.isKnownOnlyFromBot)
-        guard session.hasProfile else { return }
+        guard session.hasProfile else { return record }
         let stored = session.profile
-        profile = CustomerProfile(tags: stored.tags, values: stored.values)
+        record.profile = CustomerProfile(tags: stored.tags, values: stored.values)
+        return record
     }
 
     /// The current row of a statement that selects `CustomerTables.columns`.

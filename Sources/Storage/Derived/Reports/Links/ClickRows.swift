@@ -53,8 +53,6 @@ struct ClickRows: Sendable {
             "CREATE INDEX link_clicks_by_\(gap) ON link_clicks"
                 + "(project, \(gap) / \(VisitChain.hour), at, link, \(gap)) WHERE \(gap) >= 0"
         }
-    private static let insertClick =
-        "INSERT INTO link_clicks VALUES(\(String(repeating: "?, ", count: 8 + values.count))?)"
     private static let visits =
         "SELECT at, epoch, sequence FROM link_visits WHERE fingerprint = ? AND scope = ?"
     private static let selectPrevious =
@@ -64,11 +62,36 @@ struct ClickRows: Sendable {
         "\(visits) AND (at, epoch, sequence) > (?, ?, ?) ORDER BY at, epoch, sequence LIMIT 1"
 
     private let sql: StatementCache
+    private let findVisitor: Statement
+    private let addedClicks, addedVisits: RowBatch
+    private var tally = ClickTally()
 
-    init(_ sql: StatementCache) { self.sql = sql }
+    init(_ sql: StatementCache) throws(StorageError) {
+        self.sql = sql
+        findVisitor = try sql.database.prepare("SELECT 1 FROM link_visits WHERE fingerprint = ?")
+        addedClicks = try RowBatch(
+            sql.database, "INSERT OR FAIL INTO link_clicks", numbers: 9, texts: Self.values.count)
+        addedVisits = try RowBatch(sql.database, "INSERT OR FAIL INTO link_visits", numbers: 5)
+    }
+
+    /// The number of unwritten changes of counters.
+    var buffered: Int { tally.count }
+
+    /// Call before the counters are written.
+    mutating func flush(into counters: inout LinkCounters) throws(StorageError) {
+        try addedClicks.flush()
+        try addedVisits.flush()
+        tally.move(to: &counters)
+    }
+
+    /// Writes the added rows if one of them is this visitor's, so that queries see their chains.
+    private func flush(visitor: Int64) throws(StorageError) {
+        if addedClicks.contains(visitor, inColumn: 5) { try addedClicks.flush() }
+        if addedVisits.contains(visitor, inColumn: 0) { try addedVisits.flush() }
+    }
 
     /// Returns nil if the click is not stored.
-    func row(_ key: Key) throws(StorageError) -> Row? {
+    private func row(_ key: Key) throws(StorageError) -> Row? {
         try sql.one("SELECT * FROM link_clicks WHERE epoch = ? AND sequence = ?", key) { row in
             let facts = Facts(
                 link: row.integer(2), at: row.integer(3), isHuman: row.integer(4) != 0,
@@ -81,33 +104,36 @@ struct ClickRows: Sendable {
     }
 
     /// Stores and counts a click, and shortens the gap of the visitor's next click.
-    func insert(
-        _ key: Key, _ facts: Facts, project: Int64, _ counters: inout LinkCounters
-    ) throws(StorageError) {
+    mutating func insert(_ key: Key, _ facts: Facts, project: Int64) throws(StorageError) {
         var row = Row(key: key, facts: facts, project: project)
         if facts.fingerprint != 0 {
-            let probe = "SELECT 1 FROM link_visits WHERE fingerprint = ? LIMIT 1"
-            let isKnown = try sql.one(probe, [facts.fingerprint]) { _ in true } ?? false
+            try flush(visitor: facts.fingerprint)
+            findVisitor.bind(1, facts.fingerprint)
+            let isKnown = try findVisitor.step()
+            findVisitor.reset()
             for chain in VisitChain.allCases {
                 if isKnown {
                     let previous = try previous(of: row, chain)
                     row.gaps[chain.rawValue] = VisitChain.gap(from: previous, to: facts.at)
-                    try relinkNext(of: row, chain, to: facts.at, &counters)
+                    try relinkNext(of: row, chain, to: facts.at)
                 }
-                try sql.run("INSERT INTO link_visits VALUES(?, ?, ?, ?, ?)", row.visit(chain))
+                try addedVisits.add(facts.fingerprint, row.scope(chain), facts.at, key[0], key[1])
             }
         }
-        let numbers = [facts.link, facts.at, facts.isHuman ? 1 : 0, facts.fingerprint, project]
-        try sql.run(Self.insertClick, key + numbers + row.gaps, facts.values)
-        for chain in VisitChain.allCases { count(row, chain, sums(row, chain), &counters) }
+        for value in facts.values { addedClicks.put(value.utf8) }
+        try addedClicks.add(
+            key[0], key[1], facts.link, facts.at, facts.isHuman ? 1 : 0, facts.fingerprint, project,
+            row.gaps[0], row.gaps[1])
+        count(row, sign: 1)
     }
 
-    /// Undoes `insert`.
-    func remove(_ row: Row, _ counters: inout LinkCounters) throws(StorageError) {
-        for chain in VisitChain.allCases {
-            count(row, chain, .zero &- sums(row, chain), &counters)
-            guard row.facts.fingerprint != 0 else { continue }
-            try relinkNext(of: row, chain, to: try previous(of: row, chain), &counters)
+    /// Undoes an `insert` of an earlier transaction, if there was one.
+    mutating func remove(_ key: Key) throws(StorageError) {
+        guard let row = try row(key) else { return }
+        count(row, sign: -1)
+        for chain in VisitChain.allCases where row.facts.fingerprint != 0 {
+            try flush(visitor: row.facts.fingerprint)
+            try relinkNext(of: row, chain, to: try previous(of: row, chain))
             try sql.run(
                 "DELETE FROM link_visits WHERE fingerprint = ? AND scope = ? AND at = ?"
                     + " AND epoch = ? AND sequence = ?", row.visit(chain))
@@ -120,16 +146,15 @@ struct ClickRows: Sendable {
     }
 
     /// Gives the click after `row` another previous click.
-    private func relinkNext(
-        of row: Row, _ chain: VisitChain, to previous: Int64?, _ counters: inout LinkCounters
+    private mutating func relinkNext(
+        of row: Row, _ chain: VisitChain, to previous: Int64?
     ) throws(StorageError) {
         let key = try sql.one(Self.selectNext, row.visit(chain)) { [$0.integer(1), $0.integer(2)] }
         guard let key, var next = try self.row(key) else { return }
-        let before = sums(next, chain)
+        count(next, sign: -1)
         let gap = VisitChain.gap(from: previous, to: next.facts.at)
         next.gaps[chain.rawValue] = gap
-        let change = sums(next, chain) &- before
-        if change != .zero { count(next, chain, change, &counters) }
+        count(next, sign: 1)
         try sql.run(
             "UPDATE link_clicks SET \(chain.column) = ? WHERE epoch = ? AND sequence = ?",
             [gap] + key)
@@ -141,18 +166,9 @@ struct ClickRows: Sendable {
             gap: row.gaps[chain.rawValue])
     }
 
-    private func count(
-        _ row: Row, _ chain: VisitChain, _ sums: LinkCounters.Sums, _ counters: inout LinkCounters
-    ) {
-        let (scope, at) = (row.scope(chain), row.facts.at)
-        counters.add(sums, scope, .clicks, "", at: at)
-        for (property, value) in zip(ClickProperty.allCases, row.facts.values) where !value.isEmpty
-        {
-            counters.add(sums, scope, .property(property), value, at: at)
-        }
-        // In a project's report, each link counts as in its own report.
-        if chain == .link {
-            counters.add(sums, row.scope(.project), .links, Text(String(row.facts.link)), at: at)
-        }
+    private mutating func count(_ row: Row, sign: Int64) {
+        let change = ClickTally.Change(
+            link: sums(row, .link) &* sign, project: sums(row, .project) &* sign)
+        tally.add(change, row.facts, project: row.project)
     }
 }

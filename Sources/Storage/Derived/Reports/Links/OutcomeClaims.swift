@@ -9,7 +9,7 @@ struct OutcomeClaims: Sendable {
     private typealias Measure = LinkMeasure
     private enum Subject: Int64 { case token, customer, firstTouch, lastTouch }
 
-    private struct Claim: Hashable {
+    private struct Claim: Equatable {
         /// A `Subject` and two numbers that identify it.
         var subject: [Int64]
         /// The lowest rank wins.
@@ -45,8 +45,8 @@ struct OutcomeClaims: Sendable {
         "CREATE INDEX link_claims_by_time ON link_claims(at, link, measures) WHERE wins = 1",
     ]
     private static let onSubject = "subject = ? AND major = ? AND minor = ?"
-    private static let selectWinner =
-        "SELECT * FROM link_claims WHERE \(onSubject) ORDER BY rank LIMIT 1"
+    private static let selectRival =
+        "SELECT * FROM link_claims WHERE \(onSubject) AND session != ? ORDER BY rank LIMIT 1"
     private static let delete = "DELETE FROM link_claims WHERE \(onSubject) AND rank = ?"
     private static let mark = "UPDATE link_claims SET wins = ? WHERE \(onSubject) AND rank = ?"
 
@@ -54,37 +54,45 @@ struct OutcomeClaims: Sendable {
 
     init(_ sql: StatementCache) { self.sql = sql }
 
-    /// Replaces the claims of a session, which is nil if it was deleted.
+    /// Replaces the claims of a session. It has at most one on each subject.
     func replace(
-        _ id: SessionID, _ session: Session?, _ history: SessionHistory,
-        _ counters: inout LinkCounters
+        _ change: SessionChange, isNew: Bool, _ counters: inout LinkCounters
     ) throws(StorageError) {
-        var old: Set<Claim> = []
-        try sql.run("SELECT * FROM link_claims WHERE session = ?", [id.rawValue]) {
-            old.insert(Claim($0))
+        var old: [Claim] = []
+        if !isNew {
+            try sql.run("SELECT * FROM link_claims WHERE session = ?", [change.id.rawValue]) {
+                old.append(Claim($0))
+            }
         }
-        var new: Set<Claim> = []
-        if let session, !session.touches.isEmpty {
+        if let session = change.session, !session.touches.isEmpty {
             let known = old.reduce(0) { $0 | $1.measures }
-            new = Set(try tokens(of: session, history, known: known) + touches(of: session))
-        }
-        let (removed, added) = (old.subtracting(new), new.subtracting(old))
-        for subject in Set(removed.union(added).map(\.subject)) {
-            if let winner = try sql.one(Self.selectWinner, subject, Claim.init) {
-                try setWins(winner, false, &counters)
-            }
-            for claim in removed where claim.subject == subject {
-                try sql.run(Self.delete, subject + [claim.rank])
-            }
-            for claim in added where claim.subject == subject {
-                try sql.run(
-                    "INSERT INTO link_claims VALUES(?, ?, ?, ?, ?, ?, ?, ?, 0)",
-                    subject + [claim.rank, claim.link, claim.at, claim.measures, id.rawValue])
-            }
-            if let winner = try sql.one(Self.selectWinner, subject, Claim.init) {
-                try setWins(winner, true, &counters)
+            for new in try tokens(of: session, change.history, known: known) + touches(of: session)
+            {
+                let before = old.firstIndex { $0.subject == new.subject }.map { old.remove(at: $0) }
+                if before != new { try replace(before, with: new, of: change.id, &counters) }
             }
         }
+        for claim in old { try replace(claim, with: nil, of: change.id, &counters) }
+    }
+
+    private func replace(
+        _ old: Claim?, with new: Claim?, of id: SessionID, _ counters: inout LinkCounters
+    ) throws(StorageError) {
+        guard let subject = (old ?? new)?.subject else { return }
+        let rival = try sql.one(Self.selectRival, subject + [id.rawValue], Claim.init)
+        func wins(_ claim: Claim?) -> Bool { claim.map { $0.rank < rival?.rank ?? .max } ?? false }
+        if let old {
+            try sql.run(Self.delete, subject + [old.rank])
+            if wins(old) { count(old, -1, &counters) }
+        }
+        if let new {
+            let rest = [new.rank, new.link, new.at, new.measures, id.rawValue, wins(new) ? 1 : 0]
+            try sql.run("INSERT INTO link_claims VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?)", subject + rest)
+            if wins(new) { count(new, 1, &counters) }
+        }
+        guard let rival, wins(old) != wins(new) else { return }
+        try sql.run(Self.mark, [wins(new) ? 0 : 1] + subject + [rival.rank])
+        count(rival, wins(new) ? -1 : 1, &counters)
     }
 
     /// Visits the link and the sums of each counted claim whose click is in a range.
@@ -97,11 +105,8 @@ struct OutcomeClaims: Sendable {
         ) { visit($0.integer(0), Self.sums($0.integer(1), 1)) }
     }
 
-    private func setWins(
-        _ claim: Claim, _ wins: Bool, _ counters: inout LinkCounters
-    ) throws(StorageError) {
-        try sql.run(Self.mark, [wins ? 1 : 0] + claim.subject + [claim.rank])
-        let sums = Self.sums(claim.measures, wins ? 1 : -1)
+    private func count(_ claim: Claim, _ sign: Int64, _ counters: inout LinkCounters) {
+        let sums = Self.sums(claim.measures, sign)
         for scope in [claim.link, Self.allLinks] {
             counters.add(sums, scope, .outcomes, Text(String(claim.link)), at: claim.at)
         }

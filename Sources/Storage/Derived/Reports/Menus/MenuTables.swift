@@ -40,7 +40,7 @@ struct MenuTables: ReportAggregate {
 
     var buffered: Int { pending.count }
 
-    mutating func take(_ change: ReportChange) throws(StorageError) {
+    mutating func take(_ change: ReportChange, _ source: inout ReportSource) throws(StorageError) {
         guard case .session(let change) = change else { return }
         let (id, history) = (change.id, change.history)
         var start = settled.removeValue(forKey: id) ?? 0

@@ -29,7 +29,7 @@ struct RatingTables: ReportAggregate {
 
     init(_ database: Database) { sql = StatementCache(database) }
 
-    mutating func take(_ change: ReportChange) throws(StorageError) {
+    mutating func take(_ change: ReportChange, _ source: inout ReportSource) throws(StorageError) {
         if case .session(let change) = change {
             guard change.mayHaveRatings else { return }
             let (id, history) = (change.id, change.history)

@@ -26,7 +26,7 @@ struct RetentionTables: ReportAggregate {
 
     init(_ database: Database) { sql = StatementCache(database) }
 
-    mutating func take(_ change: ReportChange) throws(StorageError) {
+    mutating func take(_ change: ReportChange, _ source: inout ReportSource) throws(StorageError) {
         switch change {
         case .session, .click, .onlineSpan: return
         case .keptTotals(let project, let minor, let totals, _, let reader):

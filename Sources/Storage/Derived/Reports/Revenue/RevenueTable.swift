@@ -33,7 +33,7 @@ struct RevenueTable: ReportAggregate {
 
     init(_ database: Database) { sql = StatementCache(database) }
 
-    func take(_ change: ReportChange) throws(StorageError) {
+    func take(_ change: ReportChange, _ source: inout ReportSource) throws(StorageError) {
         if case .session(let change) = change {
             guard change.mayHaveOutcomes else { return }
             let id = change.id

@@ -5,8 +5,7 @@ import Wire
 ///
 /// | Table | Contents |
 /// |---|---|
-/// | `statistics_sources` | The facts of each session, online span or row of kept totals |
-/// | `statistics_facts` | The same facts by time, for the ends of a range and small ranges |
+/// | `statistics_facts` | The facts of sessions, online spans and kept totals, by time |
 /// | `statistics_buckets` | Their sums per `TimeBuckets` bucket, for each project and agent |
 ///
 /// The column `project` holds a `Part`, so that each kind of chat has its own facts and sums.
@@ -38,6 +37,13 @@ struct StatisticsTables: ReportAggregate {
 
         var key: [Int64] { [project, tier(level, ofAgents: agent != wholeProject), start, agent] }
     }
+    /// With the key of its source, the key of a row of `statistics_facts`.
+    private struct Place: Hashable {
+        var part: Int64
+        var at: Int64
+    }
+    /// The two numbers that name a session, an online span or a row of kept totals.
+    private typealias SourceKey = (major: Int64, minor: Int64)
     private struct Delta {
         var counts = FactCounts()
         var bins: [StoredBins.Entry] = []
@@ -48,10 +54,8 @@ struct StatisticsTables: ReportAggregate {
         }
     }
 
-    static let version = 2
+    static let version = 3
     static let schema = [
-        "CREATE TABLE statistics_sources(major INTEGER, minor INTEGER, project INTEGER NOT NULL,"
-            + " facts BLOB NOT NULL, PRIMARY KEY(major, minor)) WITHOUT ROWID",
         "CREATE TABLE statistics_facts(project INTEGER, at INTEGER, major INTEGER, minor INTEGER,"
             + " moments INTEGER NOT NULL, facts BLOB NOT NULL,"
             + " PRIMARY KEY(project, at, major, minor)) WITHOUT ROWID",
@@ -63,28 +67,24 @@ struct StatisticsTables: ReportAggregate {
     static let onlineTime = Part(ProjectID(0))
     /// Stands in for an agent's ID where the sums are the project's.
     static let wholeProject: Int64 = -1
-    /// The second part of a session's key, where an online span has its start.
-    private static let sessionMinor: Int64 = -1
 
     /// Changes of the narrowest buckets that `flush` will write.
     private var pending: [Bucket: Delta] = [:]
     private var longHistories = LongHistories()
     private let file: String
-    private let getSource, putSource, deleteSource: Statement
-    private let getFacts, countFacts, putFacts, deleteFacts: Statement
+    private let addedFacts: RowBatch
+    private let getFacts, getRow, countFacts, deleteFacts: Statement
     private let getBuckets, getBucket, putBucket, deleteBucket: Statement
 
     init(_ database: Database) throws(StorageError) {
         file = database.file
-        let source = "statistics_sources WHERE major = ?1 AND minor = ?2"
-        getSource = try database.prepare("SELECT project, facts FROM \(source)")
-        putSource = try database.prepare("REPLACE INTO statistics_sources VALUES(?, ?, ?, ?)")
-        deleteSource = try database.prepare("DELETE FROM \(source)")
         let facts = "statistics_facts WHERE project = ?1 AND at"
         getFacts = try database.prepare("SELECT at, facts FROM \(facts) >= ?2 AND at < ?3")
         countFacts = try database.prepare(
             "SELECT sum(moments) FROM (SELECT moments FROM \(facts) >= ?2 AND at < ?3 LIMIT ?4)")
-        putFacts = try database.prepare("REPLACE INTO statistics_facts VALUES(?, ?, ?, ?, ?, ?)")
+        addedFacts = try RowBatch(database, "REPLACE INTO statistics_facts", numbers: 5, blobs: 1)
+        getRow = try database.prepare(
+            "SELECT moments, facts FROM \(facts) = ?2 AND major = ?3 AND minor = ?4")
         deleteFacts = try database.prepare(
             "DELETE FROM \(facts) = ?2 AND major = ?3 AND minor = ?4")
         let buckets = "statistics_buckets WHERE project = ?1 AND tier = ?2 AND start"
@@ -102,78 +102,95 @@ struct StatisticsTables: ReportAggregate {
 
     // MARK: Writing
 
-    mutating func take(_ change: ReportChange) throws(StorageError) {
+    mutating func take(_ change: ReportChange, _ source: inout ReportSource) throws(StorageError) {
         switch change {
         case .click, .audit: return
         case .keptTotals(let project, let minor, let totals, _, _):
             // Totals do not split their moments, so the first kind with facts has them all.
             var moments = totals?.moments ?? 0
-            for kind in ChatKind.allCases {
-                let (part, facts) = (Part(project, kind), totals?.facts(of: kind) ?? [])
-                try replace([-part.rawValue, minor], with: facts, in: part, moments: moments)
-                if !facts.isEmpty { moments = 0 }
+            let parts = ChatKind.allCases.map { kind in
+                let facts = totals?.facts(of: kind) ?? []
+                defer { if !facts.isEmpty { moments = 0 } }
+                return (Part(project, kind), facts, moments)
             }
+            try replace((-project.rawValue, minor), with: parts, &source)
         case .session(let change):
-            let facts = try longHistories.facts(of: change.id, change.history)
-            let key = [change.id.rawValue, Self.sessionMinor]
-            try replace(key, with: facts.all, in: change.project.map { Part($0, change.chatKind) })
+            let facts = try longHistories.facts(of: change.id, change.history).all
+            let parts = change.project.map { [(Part($0, change.chatKind), facts, Int64(1))] }
+            try replace((change.id.rawValue, 0), with: parts ?? [], &source)
         case .onlineSpan(let agent, let from, let span):
             let facts = span.map {
                 [Fact(.began, at: $0.from, agent: agent), Fact(.ended, at: $0.to, agent: agent)]
             }
-            try replace([agent.rawValue, from], with: facts ?? [], in: Self.onlineTime)
+            try replace((agent.rawValue, from), with: [(Self.onlineTime, facts ?? [], 1)], &source)
         }
     }
 
     private mutating func replace(
-        _ key: [Int64], with facts: [Fact], in part: Part?, moments: Int64 = 1
+        _ key: SourceKey, with parts: [(Part, [Fact], moments: Int64)], _ source: inout ReportSource
     ) throws(StorageError) {
-        let new = (project: part?.rawValue ?? 0, facts: facts)
-        let old = try source(key) ?? (project: new.project, facts: [])
-        guard old != new else { return }
-        var before = Dictionary(grouping: old.facts, by: \.at.milliseconds)
-        for (at, group) in Dictionary(grouping: facts, by: \.at.milliseconds) {
-            if old.project == new.project, let replaced = before.removeValue(forKey: at) {
-                if replaced == group { continue }
-                count(replaced, in: old.project, sign: -1)
+        var outdated = try places(source.factPlaces)
+        var (places, previous) = (ByteWriter(capacity: 24), Place(part: 0, at: 0))
+        for (part, facts, moments) in parts {
+            var rest = facts.sorted { $0.at < $1.at }[...]
+            while let at = rest.first?.at {
+                let group = rest.prefix { $0.at == at }
+                rest.removeFirst(group.count)
+                let place = Place(part: part.rawValue, at: at.milliseconds)
+                places.zigzag(place.part &- previous.part)
+                places.zigzag(place.at &- previous.at)
+                previous = place
+                let new = Self.encoded(group)
+                if !outdated.isEmpty, outdated.remove(place) != nil {
+                    let old = try row(at: place, key)
+                    if let old, old == (moments, new) { continue }
+                    try subtract(old?.facts, at: place)
+                }
+                count(group, at: place, sign: 1)
+                addedFacts.put(new)
+                try addedFacts.add(place.part, place.at, key.major, key.minor, moments)
             }
-            count(group, in: new.project, sign: 1)
-            putFacts.bind([new.project, at] + key + [moments])
-            try putFacts.run(6, Self.encoded(group, after: at))
         }
-        for (at, group) in before {
-            count(group, in: old.project, sign: -1)
-            deleteFacts.bind([old.project, at] + key)
+        for place in outdated {
+            try subtract(row(at: place, key)?.facts, at: place)
+            deleteFacts.bind([place.part, place.at, key.major, key.minor])
             try deleteFacts.run()
         }
-        if facts.isEmpty {
-            deleteSource.bind(key)
-            try deleteSource.run()
-        } else {
-            putSource.bind(key + [new.project])
-            try putSource.run(4, Self.encoded(facts, after: 0))
-        }
+        source.factPlaces = places.bytes
     }
 
-    private mutating func count(_ facts: [Fact], in project: Int64, sign: Int64) {
+    private mutating func subtract(_ row: [UInt8]?, at place: Place) throws(StorageError) {
+        guard let row else { throw corruption }
+        count(try facts(row, at: place.at)[...], at: place, sign: -1)
+    }
+
+    private mutating func count(_ facts: ArraySlice<Fact>, at place: Place, sign: Int64) {
+        func add(_ fact: Fact, to delta: inout Delta) {
+            delta.counts.add(fact, sign: sign)
+            if let slot = fact.slot { delta.bins.append((slot, Int(sign * fact.count))) }
+        }
+        let start = TimeBuckets.start(of: place.at, level: 0)
+        func position(_ agent: Int64) -> Dictionary<Bucket, Delta>.Index {
+            let bucket = Bucket(project: place.part, level: 0, start: start, agent: agent)
+            if let known = pending.index(forKey: bucket) { return known }
+            pending[bucket] = Delta()
+            return position(agent)
+        }
+        var current = (agent: Self.wholeProject, position: position(Self.wholeProject))
+        for fact in facts where fact.countsForProject {
+            add(fact, to: &pending.values[current.position])
+        }
         for fact in facts {
-            let start = TimeBuckets.start(of: fact.at.milliseconds, level: 0)
-            func add(to agent: Int64) {
-                func add(_ delta: inout Delta) {
-                    delta.counts.add(fact, sign: sign)
-                    if let slot = fact.slot { delta.bins.append((slot, Int(sign * fact.count))) }
-                }
-                let bucket = Bucket(project: project, level: 0, start: start, agent: agent)
-                add(&pending[bucket, default: Delta()])
-            }
-            if fact.countsForProject { add(to: Self.wholeProject) }
-            if let agent = fact.agent { add(to: agent.rawValue) }
+            guard let agent = fact.agent?.rawValue else { continue }
+            if agent != current.agent { current = (agent, position(agent)) }
+            add(fact, to: &pending.values[current.position])
         }
     }
 
     var buffered: Int { pending.count }
 
     mutating func flush() throws(StorageError) {
+        try addedFacts.flush()
         while !pending.isEmpty {
             var wider: [Bucket: Delta] = [:]
             // In key order, so that new rows fill their pages.
@@ -286,7 +303,8 @@ struct StatisticsTables: ReportAggregate {
 
     /// Whether the online span with this start has ended and is counted.
     func hasOnlineSpan(of agent: AgentID, from: LogTime) throws(StorageError) -> Bool {
-        try source([agent.rawValue, from.milliseconds]) != nil
+        let place = Place(part: Self.onlineTime.rawValue, at: from.milliseconds)
+        return try row(at: place, (agent.rawValue, from.milliseconds)) != nil
     }
 
     private func forEachFact(
@@ -295,15 +313,16 @@ struct StatisticsTables: ReportAggregate {
         defer { getFacts.reset() }
         getFacts.bind([part.rawValue, span.lowerBound, span.upperBound])
         while try getFacts.step() {
-            for fact in try facts(getFacts.bytes(1), after: getFacts.integer(0)) { visit(fact) }
+            for fact in try facts(getFacts.bytes(1), at: getFacts.integer(0)) { visit(fact) }
         }
     }
 
-    private func source(_ key: [Int64]) throws(StorageError) -> (project: Int64, facts: [Fact])? {
-        defer { getSource.reset() }
-        getSource.bind(key)
-        guard try getSource.step() else { return nil }
-        return (getSource.integer(0), try facts(getSource.bytes(1), after: 0))
+    private func row(
+        at place: Place, _ key: SourceKey
+    ) throws(StorageError) -> (moments: Int64, facts: [UInt8])? {
+        defer { getRow.reset() }
+        getRow.bind([place.part, place.at, key.major, key.minor])
+        return try getRow.step() ? (getRow.integer(0), getRow.bytes(1)) : nil
     }
 
     // MARK: Encoding
@@ -314,44 +333,61 @@ struct StatisticsTables: ReportAggregate {
         return writer.sealed()
     }()
 
-    private static func encoded(_ facts: [Fact], after start: Int64) -> [UInt8] {
+    /// Facts of one moment. Two flags say whether a new agent and a duration follow.
+    private static func encoded(_ facts: ArraySlice<Fact>) -> [UInt8] {
         var writer = ByteWriter(capacity: 8 * facts.count + 16)
-        var previous = start
+        var agent: AgentID?
         for fact in facts {
-            writer.varint(UInt64(fact.count - 1) << 5 | UInt64(fact.kind.rawValue))
-            writer.zigzag(fact.at.milliseconds &- previous)
-            writer.zigzag(fact.agent?.rawValue ?? wholeProject)
-            writer.zigzag(fact.milliseconds)
-            previous = fact.at.milliseconds
+            let flags: UInt8 = (fact.agent == agent ? 0 : 32) | (fact.milliseconds == 0 ? 0 : 64)
+            writer.varint(UInt64(fact.count - 1) << 7 | UInt64(flags | fact.kind.rawValue))
+            if fact.agent != agent { writer.zigzag(fact.agent?.rawValue ?? wholeProject) }
+            if fact.milliseconds != 0 { writer.zigzag(fact.milliseconds) }
+            agent = fact.agent
         }
         return writer.sealed()
     }
 
-    private func facts(_ bytes: [UInt8], after start: Int64) throws(StorageError) -> [Fact] {
-        var facts: [Fact] = []
-        var at = start
+    private func facts(_ bytes: [UInt8], at: Int64) throws(StorageError) -> [Fact] {
+        var (facts, agent) = ([Fact](), Self.wholeProject)
         try decode(bytes) { (reader) throws(WireError) in
             while !reader.isAtEnd {
                 let head = try reader.varint()
                 guard let kind = Fact.Kind(rawValue: UInt8(head & 31)) else {
                     throw WireError(.truncated, offset: reader.offset)
                 }
-                at &+= try reader.zigzag()
-                let agent = try reader.zigzag()
+                if head & 32 != 0 { agent = try reader.zigzag() }
                 facts.append(
                     Fact(
                         kind, at: LogTime(milliseconds: at),
                         agent: agent == Self.wholeProject ? nil : AgentID(agent),
-                        milliseconds: try reader.zigzag(), count: Int64(head >> 5) + 1))
+                        milliseconds: head & 64 == 0 ? 0 : try reader.zigzag(),
+                        count: Int64(head >> 7) + 1))
             }
         }
         return facts
+    }
+
+    /// A damaged place needs no checksum, because it leads to no row.
+    private func places(_ bytes: [UInt8]) throws(StorageError) -> Set<Place> {
+        var (reader, place, places) = (ByteReader(bytes), Place(part: 0, at: 0), Set<Place>())
+        while !reader.isAtEnd {
+            guard let part = try? reader.zigzag(), let at = try? reader.zigzag() else {
+                throw corruption
+            }
+            place = Place(part: place.part &+ part, at: place.at &+ at)
+            places.insert(place)
+        }
+        return places
+    }
+
+    private var corruption: StorageError {
+        StorageError(.corrupt, file: file, "a row of the statistics is corrupt")
     }
 
     private func decode(
         _ bytes: [UInt8], _ body: (inout ByteReader) throws(WireError) -> Void
     ) throws(StorageError) {
         guard var reader = ByteReader.unsealing(bytes), (try? body(&reader)) != nil
-        else { throw StorageError(.corrupt, file: file, "a row of the statistics is corrupt") }
+        else { throw corruption }
     }
 }
