@@ -30,11 +30,12 @@ USABLE_SHARE = 0.8
 CONVERSATIONS_PER_BOT = BOT_LIMIT * USABLE_SHARE / (ROUNDS + 1)
 MIN_DELIVERED = 0.95
 MAX_NOTIFICATION = 3
+MAX_MANAGER_MS = 250
 MAX_AD_WAIT = 2
 CONSOLES = 2000
 REPLIES_DURING_ADS = 150
 AD_RUNS = 3
-MIN_SPEEDUP = 1.25
+MIN_SPEEDUP = 1.4
 SEARCH_STEPS = 7
 SEARCH_GROWTH = 1.5
 # The search ends when the rates that held and failed differ by this share.
@@ -69,10 +70,15 @@ def delivered(run: Run) -> float:
     return float(run.window["delivered"] / max(1, run.window["offered"]))
 
 
-def notification(run: Run, consoles: str = "notification") -> float:
-    """The median time to the consoles, divided by the median time to the acknowledgement."""
+def notification(run: Run) -> float:
+    """The median time to the agents' consoles, divided by that to the acknowledgement."""
     window = run.window
-    return float(window[consoles]["p50"] / max(1e-6, window["acknowledgement"]["p50"]))
+    return float(window["notification"]["p50"] / max(1e-6, window["acknowledgement"]["p50"]))
+
+
+def manager_ms(run: Run) -> float:
+    """The median time to the slowest manager's console."""
+    return float(run.window["managerNotification"]["p50"])
 
 
 def faults(run: Run) -> dict[str, int]:
@@ -90,7 +96,7 @@ def misses(run: Run) -> list[str]:
     checks = {
         "replies delivered": delivered(run) >= MIN_DELIVERED,
         "notification time": notification(run) <= MAX_NOTIFICATION,
-        "managers' notification time": notification(run, "managerNotification") <= MAX_NOTIFICATION,
+        "managers' notification time": manager_ms(run) <= MAX_MANAGER_MS,
         "console reloads": run.results["reloads"] == 0}
     return [what for what, is_met in checks.items() if not is_met] + list(faults(run))
 
@@ -136,7 +142,7 @@ COLUMNS: dict[str, Callable[[Run], str]] = {
         f"{run.window['replyWait']['p50']:.0f}" if run.window["offered"] else "-"),
     "Ack ms": lambda run: f"{run.window['acknowledgement']['p50']:.1f}",
     "Agent ms": lambda run: f"{run.window['notification']['p50']:.1f}",
-    "Manager ms": lambda run: f"{run.window['managerNotification']['p50']:.1f}",
+    "Manager ms": lambda run: f"{manager_ms(run):.1f}",
     "Reloads": lambda run: str(run.results["reloads"]),
     "Node CPU": lambda run: " ".join(f"{cpu:.0%}" for cpu in run.node_cpu),
     "Generator CPU": lambda run: f"{run.generator_cpu:.0%}",
@@ -198,8 +204,8 @@ class Bench:
         self.targets += [
             Target("notification", "median time to the agent's console / to the acknowledgement at "
                    f"{rate:g} webhooks/s", notification(run), MAX_NOTIFICATION),
-            Target("manager_notification", "the same for the slowest manager's console",
-                   notification(run, "managerNotification"), MAX_NOTIFICATION)]
+            Target("manager_notification", "median ms to the slowest manager's console",
+                   manager_ms(run), MAX_MANAGER_MS)]
 
     def burst(self, rate: float = 300) -> None:
         """Customers who start one bot within 10 ms."""

@@ -1,7 +1,6 @@
 """Counts the user-space instructions of each thread of a cluster in lockstep."""
 
 import collections
-import contextlib
 import re
 import shutil
 import subprocess
@@ -17,15 +16,24 @@ LOOP = "loop"
 
 # Instructions by role and thread name.
 Counts = collections.Counter[tuple[str, str]]
+# The symbols of Swift's "outlined init with copy" of `RoutingState` and `Replica`.
+STATE_COPY = r"\$s7(?:Routing0A5State|ReplicaAA)VWOc\S*"
+
+
+def calls(profile: str, symbol: str) -> int:
+    """The calls of some functions. A profile spells each name once, and then uses its number."""
+    numbers = set(re.findall(rf"^c?fn=\((\d+)\) {symbol}$", profile, re.MULTILINE))
+    found = re.findall(r"^cfn=\((\d+)\).*\ncalls=(\d+)", profile, re.MULTILINE)
+    return sum(int(count) for number, count in found if number in numbers)
 
 
 class Callgrind:
     """Counts by emulation. Copies each thread's profile into `profiles`, if that is given."""
 
-    name = "callgrind"
-
     def __init__(self, profiles: Path | None = None) -> None:
         self.profiles = profiles
+        # The copies of the whole state that the event loops made during the last `count`.
+        self.state_copies = 0
         if profiles:
             profiles.mkdir(parents=True, exist_ok=True)
 
@@ -48,7 +56,7 @@ class Callgrind:
         for node in lockstep.nodes:
             lockstep.order(node, RESET_COUNTS)
         action()
-        counts = Counts()
+        counts, self.state_copies = Counts(), 0
         for role, node in zip(ROLES, lockstep.nodes, strict=True):
             lockstep.order(node, DUMP_COUNTS)
             for path in node.path.parent.glob(f"{node.path.stem}.callgrind.*"):
@@ -57,53 +65,9 @@ class Callgrind:
                 total = re.search(r"^totals: (\d+)", text, re.MULTILINE)
                 if thread and total:
                     counts[role, thread[1]] += int(total[1])
+                    if thread[1] == LOOP:
+                        self.state_copies += calls(text, STATE_COPY)
                     if self.profiles:
                         shutil.copy(path, self.profiles / f"{label}.{role}.{thread[1]}")
                 path.unlink()
         return counts
-
-
-class Perf:
-    """Counts with the processor's counters."""
-
-    name = "perf stat"
-    event = "instructions:u"
-
-    @classmethod
-    def is_available(cls) -> bool:
-        """False without perf, the permission to use it, or hardware counters."""
-        if not shutil.which("perf"):
-            return False
-        trial = subprocess.run(
-            ["perf", "stat", "-x,", "-e", cls.event, "true"],
-            capture_output=True, text=True, check=False)
-        return bool(re.search(r"^[1-9][\d.]*,", trial.stderr, re.MULTILINE))
-
-    def prepare(self, build: Path, scratch: Path) -> Path:
-        return build
-
-    def prefix(self, node: Node) -> list[str]:
-        return []
-
-    def count(self, lockstep: Lockstep, label: str, action: Callable[[], None]) -> Counts:
-        counts = Counts()
-        with contextlib.ExitStack() as stack:
-            watchers = [stack.enter_context(self._attach(node)) for node in lockstep.nodes]
-            action()
-            for role, node, perf in zip(ROLES, lockstep.nodes, watchers, strict=True):
-                _, output = perf.communicate()
-                threads = re.findall(r"^(.+)-(\d+),([\d.]+),", output, re.MULTILINE)
-                for name, thread, value in threads:
-                    counts[role, LOOP if int(thread) == node.pid() else name] += int(float(value))
-        return counts
-
-    def _attach(self, node: Node) -> subprocess.Popen[str]:
-        """Returns once perf counts, which it does until its standard input is closed."""
-        perf = subprocess.Popen(
-            ["perf", "stat", "-x,", "--per-thread", "-e", self.event, "-p", str(node.pid()), "--",
-             "sh", "-c", "echo; exec cat"],
-            stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
-        assert perf.stdout is not None
-        if not perf.stdout.readline():
-            raise RuntimeError(f"perf stat failed: {perf.communicate()[1]}")
-        return perf

@@ -73,7 +73,8 @@ class Loads:
                 self._converse(customer, start + place // 2 * 2 * TICK_MS)
                 for place, customer in enumerate(self._new_customers(count))])
 
-        hold(BOTS)
+        # Each node prepares each link once.
+        hold(BOTS * len(self.nodes))
         count = max(1, round(4 * scale)) * BOTS
         yield Part("conversation", count, lambda: hold(count))
 

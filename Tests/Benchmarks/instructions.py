@@ -1,11 +1,13 @@
 """`make bench-instructions`: the instructions that three nodes execute for fixed workloads.
 
-Exits with 1 if an operation costs more than with the baseline, and with 2 if a measurement fails.
-ROUNDHOUSE_BIN selects the present build. docs/internals/benchmarks.md describes the method.
+Exits with 1 if an operation costs more than with the baseline or copies the routing state, and with
+2 if a measurement fails. ROUNDHOUSE_BIN selects the present build. docs/internals/benchmarks.md
+describes the method.
 """
 
 import argparse
 import concurrent.futures
+import functools
 import os
 import subprocess
 import sys
@@ -21,7 +23,7 @@ from driver.api import ApiError
 from driver.configuration import make_cluster
 from driver.processes import ROOT, Cluster
 from driver.waiting import free_ports
-from instruction_counters import LOOP, ROLES, Callgrind, Perf
+from instruction_counters import LOOP, ROLES, Callgrind
 from instruction_loads import SETTLE_MS, Loads
 from lockstep.cluster import Lockstep
 from lockstep.world import World
@@ -33,6 +35,9 @@ TOLERATED = 1.01
 MAX_UNSETTLED = 10
 INDEXERS = {"search", "reports", "journal"}
 TOTAL = "Total"
+COPIES = "Copies of the state"
+# Per operation, beyond those of an idle cluster. One new copy on any path exceeds this.
+MAX_COPIES = 0.9
 # The rows of the report. Each selects threads by role and name.
 GROUPS: dict[str, Callable[[str, str], bool]] = {
     "Leader's loop": lambda role, thread: (role, thread) == (ROLES[0], LOOP),
@@ -45,7 +50,7 @@ GROUPS: dict[str, Callable[[str, str], bool]] = {
 Costs = dict[tuple[str, str], float]
 
 
-def measure(build: Path, counter: Callgrind | Perf, loads: list[str], scale: float) -> Costs:
+def measure(build: Path, counter: Callgrind, loads: list[str], scale: float) -> Costs:
     """Runs in a process of its own."""
     try:
         with tempfile.TemporaryDirectory() as scratch:
@@ -55,7 +60,7 @@ def measure(build: Path, counter: Callgrind | Perf, loads: list[str], scale: flo
         raise RuntimeError(f"{build}: {error}") from error
 
 
-def run_loads(counter: Callgrind | Perf, loads: list[str], scale: float) -> Costs:
+def run_loads(counter: Callgrind, loads: list[str], scale: float) -> Costs:
     costs: Costs = {}
     bot_api, *ports = free_ports(10)
     with tempfile.TemporaryDirectory() as directory:
@@ -70,13 +75,19 @@ def run_loads(counter: Callgrind | Perf, loads: list[str], scale: float) -> Cost
             lockstep.put_leader_first()
             prepared = Loads(world)
             for part in (part for name in loads for part in LOADS[name](prepared, scale)):
+                begun = lockstep.now_ms
                 counts = counter.count(lockstep, part.operation, part.run)
+                copies, elapsed_ms = counter.state_copies, lockstep.now_ms - begun
                 if not all(counts[role, LOOP] for role in ROLES):
-                    raise RuntimeError(f"{counter.name} counted nothing for an event loop")
+                    raise RuntimeError("callgrind counted nothing for an event loop")
                 lockstep.call(lambda: check_settled(lockstep))
                 for group, selects in GROUPS.items():
                     total = sum(count for key, count in counts.items() if selects(*key))
                     costs[part.operation, group] = total / part.size
+                counter.count(lockstep, "idle", functools.partial(world.rest, elapsed_ms))
+                if not counter.state_copies:
+                    raise RuntimeError("not even a timer copied the state; check STATE_COPY")
+                costs[part.operation, COPIES] = max(0, copies - counter.state_copies) / part.size
                 print(f"Counted {part.operation}", flush=True)
     return costs
 
@@ -95,10 +106,11 @@ def report(present: Costs, baseline: Costs | None) -> list[str]:
     """Prints the table, and returns the operations that have become more expensive."""
     rows = []
     for (operation, group), cost in present.items():
-        rows.append([f"{operation}: {group}", f"{cost:,.0f}"])
+        form = ".1f" if group == COPIES else ",.0f"
+        rows.append([f"{operation}: {group}", f"{cost:{form}}"])
         if baseline:
             other = baseline[operation, group]
-            rows[-1] += [f"{other:,.0f}", f"{cost / other:.3f}"]
+            rows[-1] += [f"{other:{form}}", "" if group == COPIES else f"{cost / other:.3f}"]
     header = ["Instructions per operation", "Present", *(["Baseline", "Ratio"] if baseline else [])]
     print("", *page.table(header, rows), sep="\n")
     return [
@@ -111,8 +123,7 @@ def main() -> int:
     parser.add_argument("baseline", type=Path, nargs="?", help="the folder of another binary")
     parser.add_argument("--only", nargs="+", choices=list(LOADS), default=list(LOADS))
     parser.add_argument("--scale", type=desk.positive, default=1, help="multiplies each load")
-    parser.add_argument(
-        "--profiles", type=Path, help="use callgrind, and keep its profiles in this folder")
+    parser.add_argument("--profiles", type=Path, help="keep callgrind's profiles in this folder")
     arguments = parser.parse_args()
     builds = {"present": Path(os.environ.get("ROUNDHOUSE_BIN") or ROOT / ".build" / "release")}
     if arguments.baseline:
@@ -120,14 +131,13 @@ def main() -> int:
     for build in builds.values():
         if not (build / "roundhouse").exists():
             parser.error(f"{build / 'roundhouse'} does not exist; run make bench-instructions")
-    uses_perf = not arguments.profiles and Perf.is_available()
     # A cluster in lockstep uses one core, and other load does not change its counts.
     with concurrent.futures.ProcessPoolExecutor(len(builds)) as pool:
         runs = {}
         for side, build in builds.items():
             profiles = arguments.profiles and arguments.profiles / side
-            counter = Perf() if uses_perf else Callgrind(profiles)
-            print(f"Counting the {side} build, {build}, with {counter.name}", flush=True)
+            counter = Callgrind(profiles)
+            print(f"Counting the {side} build, {build}", flush=True)
             runs[side] = pool.submit(measure, build, counter, arguments.only, arguments.scale)
         try:
             costs = {side: run.result() for side, run in runs.items()}
@@ -137,7 +147,12 @@ def main() -> int:
     losses = report(costs["present"], costs.get("baseline"))
     if losses:
         print(f"MORE instructions than the baseline: {', '.join(losses)}")
-    return int(bool(losses))
+    copying = [
+        operation for (operation, group), count in costs["present"].items()
+        if group == COPIES and count > MAX_COPIES]
+    if copying:
+        print(f"COPIES the routing state; use `read` instead of `state`: {', '.join(copying)}")
+    return int(bool(losses or copying))
 
 
 if __name__ == "__main__":

@@ -55,7 +55,8 @@ class Size:
     resident_mib: list[float]
     file_mib: dict[str, float]
     erasure_cpu_seconds: list[float]
-    catch_up_seconds: float | None
+    catch_up_seconds: float | None = None
+    indexing_seconds: float | None = None
 
     def costs(self) -> dict[str, float]:
         """The medians that have a target, by their label and unit."""
@@ -69,7 +70,8 @@ class Size:
         """The columns of the sizing table."""
         return [
             statistics.median(self.resident_mib), sum(self.file_mib.values()) / 1024,
-            statistics.median(self.cold_seconds), self.catch_up_seconds or 0]
+            statistics.median(self.cold_seconds), self.catch_up_seconds or 0,
+            self.indexing_seconds or 0]
 
 
 class Scale:
@@ -108,8 +110,8 @@ class Scale:
             self._settle()
             resident.append(resident_mib(self.node.pid()))
             self.node.stop()
-        catch_up = self._catch_up() if with_catch_up else None
-        size = Size(sessions, warm, cold, resident, file_mib, self._erasures(), catch_up)
+        catch_up = self._catch_up() if with_catch_up else (None, None)
+        size = Size(sessions, warm, cold, resident, file_mib, self._erasures(), *catch_up)
         print(json.dumps(dataclasses.asdict(size)), flush=True)
         return size
 
@@ -189,8 +191,9 @@ class Scale:
             raise RuntimeError(f"the session of customer {user} was not erased")
         return round(spent, 3)
 
-    def _catch_up(self) -> float:
-        """The seconds until an empty node has become a voter. It is then removed again."""
+    def _catch_up(self) -> tuple[float, float]:
+        """The seconds until an empty node has become a voter, and from then until its search and
+        reports are complete. It is then removed again."""
         self._start()
         number, self.next_member = self.next_member, self.next_member + 1
         started = time.monotonic()
@@ -200,13 +203,18 @@ class Scale:
             member["isVoter"] for member in self.node.status()["membership"]), TIMEOUT_SECONDS,
             every=0.1)
         seconds = time.monotonic() - started
+        applied = int(joiner.status()["applied"])
+        wait_until("the new node has its indexes", lambda: all(
+            int(joiner.status()["indexed"][name]) >= applied for name in ("search", "reports")),
+            TIMEOUT_SECONDS, every=0.2)
+        indexing = time.monotonic() - started - seconds
         wait_until("the membership is committed",
                    lambda: self.node.status()["isMembershipCommitted"])
         self._members("remove", str(number))
         joiner.kill()
         shutil.rmtree(joiner.data)
         self.node.stop()
-        return round(seconds, 1)
+        return round(seconds, 1), round(indexing, 1)
 
     def _members(self, *words: str) -> None:
         subprocess.run(
@@ -269,7 +277,7 @@ def report_sizing(small: Size, large: Size, facts: list[str]) -> None:
         rounded = [f"{float(f'{need:.2g}'):,g}" for need in needs]
         rows.append([f"{sessions:,}", *rounded, "extrapolated"])
     header = ["Completed sessions", "Memory, MiB", "Disk, GiB", "Restart, s", "Catch-up, s",
-              "Source"]
+              "Indexing, s", "Source"]
     page.rewrite("sizing", facts, page.table(header, rows), SIZING_PAGE)
 
 

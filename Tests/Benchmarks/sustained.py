@@ -21,8 +21,10 @@ import bench
 import catchup
 import machine
 import page
+from driver.api import Api, request
 from driver.processes import Node
-from driver.seeding import Seeded
+from driver.seeding import SECRET, TOKEN, Seeded, seed
+from driver.telegram import FIRST_USER, SECRET_HEADER, message_update
 from driver.waiting import pause
 from times import Times
 
@@ -32,7 +34,7 @@ MAX_P99_MS = 250
 # The generator may fall behind its schedule by this share of the webhooks.
 MAX_UNSENT = 0.01
 SAMPLE_SECONDS = 0.5
-QUERY_SECONDS = 5
+PROBE_SECONDS = 5
 TRIAL_SECONDS = 30
 # The search ends when a rate that fails is at most this many times one that holds.
 RESOLUTION = 1.1
@@ -63,14 +65,21 @@ class Run:
     seconds: float = 0
     # The longest of any node, by index.
     lags: dict[str, float] = dataclasses.field(default_factory=lambda: dict.fromkeys(INDEXES, 0))
+    # The longest time until a probe's message was found, and counted.
+    waits: dict[str, float] = dataclasses.field(default_factory=lambda: dict.fromkeys(INDEXES, 0))
     p99_ms: float = 0
     # Of all nodes together, in cores.
     cpu: float = 0
     missed: list[str] = dataclasses.field(default_factory=list)
 
+    def late_indexes(self) -> list[str]:
+        return [
+            name for name in INDEXES if max(self.lags[name], self.waits[name]) > MAX_LAG_SECONDS]
+
     def row(self) -> list[str]:
         return [
-            f"{self.rate:,}", f"{self.seconds:.0f}", *(f"{lag:.1f}" for lag in self.lags.values()),
+            f"{self.rate:,}", f"{self.seconds:.0f}",
+            *(f"{each:.1f}" for each in [*self.waits.values(), *self.lags.values()]),
             f"{self.p99_ms:.1f}", f"{self.cpu:.0%}", ", ".join(self.missed) or "-"]
 
 
@@ -78,7 +87,7 @@ def watch(run: Run, nodes: list[Node], seconds: int) -> None:
     """Samples the nodes until the time is up or an index is too far behind."""
     begun, lags = time.monotonic(), {node: Lag() for node in nodes}
     used = sum(machine.cpu_seconds(node.pid()) for node in nodes)
-    while run.seconds < seconds and not run.missed:
+    while run.seconds < seconds and not run.late_indexes():
         pause(SAMPLE_SECONDS)
         for node, lag in lags.items():
             status = node.status()
@@ -88,16 +97,37 @@ def watch(run: Run, nodes: list[Node], seconds: int) -> None:
             for name in INDEXES:
                 run.lags[name] = max(run.lags[name], lag.seconds(int(status["indexed"][name])))
         run.seconds = time.monotonic() - begun
-        run.missed = [name for name in INDEXES if run.lags[name] > MAX_LAG_SECONDS]
     run.cpu = (sum(machine.cpu_seconds(node.pid()) for node in nodes) - used) / run.seconds
 
 
-def query(node: Node, seeded: Seeded, stop: threading.Event) -> None:
-    """Uses both indexes of a node. An index that nobody needs may pause for a minute."""
-    admin = seeded.admin.at(node.url).without_index()
-    while not stop.wait(QUERY_SECONDS):
-        admin.get("/api/v1/search", text="nowhere")
-        admin.get(f"/api/v1/projects/{seeded.project}/numbers")
+def probe(run: Run, nodes: list[Node], loaded: Seeded, own: Seeded, stop: threading.Event) -> None:
+    """Writes as a new customer of the project `own`, and waits until every node's search finds the
+    message and its report counts it. Also asks for the report of the project under load."""
+    admins = [own.admin.at(node.url).without_index() for node in nodes]
+    written = 0
+
+    def has(admin: Api, index: str) -> bool:
+        if index == "search":
+            return bool(admin.get("/api/v1/search", text=f"probe{written}x")["items"])
+        counted = admin.get(f"/api/v1/projects/{own.project}/numbers")["all"]["sessions"]
+        is_whole = admin.get(f"/api/v1/projects/{loaded.project}/numbers")["whole"]
+        return bool(is_whole and counted == written)
+
+    def seconds_until(admin: Api, index: str) -> float:
+        while not has(admin, index) and time.monotonic() - begun <= MAX_LAG_SECONDS:
+            pause(SAMPLE_SECONDS)
+        return time.monotonic() - begun
+
+    with concurrent.futures.ThreadPoolExecutor(len(nodes) * len(INDEXES)) as pool:
+        while not stop.wait(PROBE_SECONDS):
+            written, begun = written + 1, time.monotonic()
+            request(nodes[written % len(nodes)].url, "POST", own.webhook_path,
+                    {SECRET_HEADER: SECRET, "Content-Type": "application/json"},
+                    message_update(written, FIRST_USER + written, f"probe{written}x"))
+            waits = [(index, pool.submit(seconds_until, admin, index))
+                     for admin in admins for index in INDEXES]
+            for index, wait in waits:
+                run.waits[index] = max(run.waits[index], wait.result())
 
 
 def attempt(rate: int, seconds: int) -> Run:
@@ -105,8 +135,10 @@ def attempt(rate: int, seconds: int) -> Run:
     machine.settle()
     with (tempfile.TemporaryDirectory() as directory,
           catchup.running_cluster(Path(directory)) as (cluster, seeded),
-          concurrent.futures.ThreadPoolExecutor(len(cluster.nodes)) as pool):
-        queries = [pool.submit(query, node, seeded, stop) for node in cluster.nodes]
+          concurrent.futures.ThreadPoolExecutor(1) as pool):
+        own = seed(seeded.admin, [], {
+            "name": "Probe", "botUsername": "probe_bot", "token": f"9{TOKEN}"})
+        probing = pool.submit(probe, run, cluster.nodes, seeded, own, stop)
         traffic = catchup.load(bench.a_follower(cluster), seeded, 0, rate=rate, seconds=seconds)
         try:
             watch(run, cluster.nodes, seconds)
@@ -115,8 +147,8 @@ def attempt(rate: int, seconds: int) -> Run:
             traffic.send_signal(signal.SIGTERM)
             for second in catchup.seconds_of(traffic):
                 times.add(second)
-        for each in queries:
-            each.result()
+        probing.result()
+    run.missed = run.late_indexes()
     run.p99_ms = times.milliseconds(0.99)
     if run.p99_ms > MAX_P99_MS:
         run.missed.append("p99")
@@ -155,7 +187,8 @@ def main() -> int:
     if seconds <= 0 or min(rates) < LOWEST_RATE:
         parser.error(f"--seconds must be positive, and rates at least {LOWEST_RATE}")
     header = [
-        "Webhooks/s", "Seconds", "Search lag, s", "Reports lag, s", "p99 ms", "Node CPU", "Missed"]
+        "Webhooks/s", "Seconds", "Found, s", "Counted, s", "Search lag, s", "Reports lag, s",
+        "p99 ms", "Node CPU", "Missed"]
     print(" | ".join(header), flush=True)
     if arguments.rate:
         return int(bool(attempt(arguments.rate, seconds).missed))

@@ -151,7 +151,7 @@ def send_notice(world: World, op: Operation) -> None:
 @case("suggestReply")
 def suggest_reply(world: World, op: Operation) -> None:
     session = world.own_session()["id"]
-    op.worst("16 KiB", session, body={"text": "a" + ESCAPED * (SUGGESTION_BYTES - 1)})
+    op.worst("16 KiB", session, body={"text": ("a" + ESCAPED * 1023) * (SUGGESTION_BYTES >> 10)})
     op.over("16 KiB + 1", session, body={"text": "a" * (SUGGESTION_BYTES + 1)})
 
 
