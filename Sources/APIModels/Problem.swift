@@ -34,6 +34,10 @@ package struct Problem: Error, Encodable {
     package var changedAt: String?
     /// The seconds until a request can succeed, if that is known.
     package var retryAfter: Int64?
+    /// The company account whose sign-in was refused.
+    package var account: String?
+    /// The claim that the provider left out because it has too many values.
+    package var omittedClaim: String?
 
     package init(
         _ status: Int, _ code: String, _ title: String, detail: String, hint: String,

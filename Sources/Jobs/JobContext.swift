@@ -46,6 +46,16 @@ package protocol JobContext: AnyObject, StateLender {
 }
 
 extension JobContext {
+    /// Repeats a command until it is applied or the node stops. It may be applied more than once.
+    package func submitUntilApplied(_ command: Command, then proceed: @escaping () -> Void) {
+        submit(command) { [weak self] answer in
+            if case .applied = answer { return proceed() }
+            self?.after(.seconds(1)) { [weak self] in
+                self?.submitUntilApplied(command, then: proceed)
+            }
+        }
+    }
+
     /// Runs `step` after a pause, unless the node is stopping by then.
     package func after(_ pause: Duration, _ step: @escaping () -> Void) {
         _ = loop.schedule(after: pause) { [weak self] in

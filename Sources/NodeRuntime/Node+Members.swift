@@ -3,8 +3,10 @@ import Jobs
 import Peers
 import Raft
 import Replica
+import Routing
 import Storage
 import Transport
+import Wire
 
 /// Who takes part, as this node's shell sees it.
 extension Node {
@@ -41,6 +43,30 @@ extension Node {
                 ["members": .count(members.members.count)])
         }
         peers.follow(plan(for: members))
+    }
+
+    /// Adds an applied change to the audit log. Every remaining voter proposes the line, so that it
+    /// is written even if the leader dies or has removed itself.
+    func auditMembers(from old: Configuration, to new: Configuration, at index: LogIndex) {
+        func role(_ id: NodeID, in members: Configuration) -> String? {
+            members.voters.contains(id) ? "voter" : members.contains(id) ? "learner" : nil
+        }
+        func describe(_ id: NodeID, in members: Configuration) -> Text {
+            let address = members.address(of: id).map { Text($0).string }
+            return Text([role(id, in: members), address].compactMap { $0 }.joined(separator: " "))
+        }
+        let all = old.members + new.members
+        guard state.level >= .sixth, old.voters.contains(configuration.node),
+            new.contains(configuration.node),
+            let id = all.first(where: { role($0, in: old) != role($0, in: new) })
+                ?? all.first(where: {
+                    new.hasUpdatedAddress($0) && old.address(of: $0) != new.address(of: $0)
+                })
+        else { return }
+        let line = SecurityCommand.recordMember(
+            id.rawValue, index: Int64(index.rawValue), before: describe(id, in: old),
+            after: describe(id, in: new))
+        after(.zero) { [unowned self] in submitUntilApplied(.security(line)) {} }
     }
 
     /// With whom this node keeps connections when these are the members.

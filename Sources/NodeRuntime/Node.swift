@@ -404,6 +404,9 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
             hasParkedUpdates = state.parkedUpdateCount > 0
         }
         for (_, event) in effects.events { jobs.applied(event) }
+        for (index, old, new) in effects.memberChanges {
+            auditMembers(from: old, to: new, at: index)
+        }
         if live.isWatched { live.applied(effects) }
     }
 

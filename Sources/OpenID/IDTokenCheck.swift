@@ -4,20 +4,21 @@ import Wire
 /// The checks of an ID token (OpenID Connect Core, section 3.1.3.7).
 struct IDTokenCheck {
     /// How far the provider's clock may differ from the cluster's.
-    private static let leewaySeconds = 60.0
+    static let leewaySeconds = 60.0
     /// The most keys that are tried for a token without a key ID.
     private static let maxKeys = 8
     private static let subjectBytes = 1...255
 
     var issuer: String
     var clientID: String
-    var nonce: String
+    /// A JSON Web Key Set.
+    var keySet: JSONValue
     /// Seconds since 1970.
     var now: Double
 
-    /// The claims of a token that one of the keys in a JSON Web Key Set has signed.
-    func claims(of token: String, keySet: JSONValue) throws(OpenIDFailure) -> Claims {
-        let payload = try Self.signedPayload(of: token, keySet: keySet)
+    /// The payload of a valid ID token. One that comes with a refresh needs no nonce.
+    func payload(of token: String, nonce: String?) throws(OpenIDFailure) -> JSONValue {
+        let payload = try Self.signedPayload(of: token, "the ID token", keySet: keySet)
         let claims = Claims(payload)
         guard payload["iss"]?.text == Text(issuer) else {
             throw Self.invalid("has the issuer \(OpenIDFailure.quote(payload["iss"]?.string))")
@@ -34,18 +35,40 @@ struct IDTokenCheck {
         guard payload["nbf"]?.double ?? now <= now + Self.leewaySeconds else {
             throw Self.invalid("is not valid yet; compare the clocks of the provider and the nodes")
         }
-        guard payload["nonce"]?.string == nonce else {
+        guard payload["iat"]?.double != nil else { throw Self.invalid("lacks the claim iat") }
+        guard nonce == nil || payload["nonce"]?.string == nonce else {
             throw Self.invalid("does not have the nonce of this sign-in")
         }
         guard Self.subjectBytes.contains(claims.subject.utf8.count) else {
             throw Self.invalid("has no subject of 1 to 255 bytes")
         }
-        return claims
+        return payload
     }
 
-    private static func signedPayload(of token: String, keySet: JSONValue) throws(OpenIDFailure)
-        -> JSONValue
+    /// The claims in a UserInfo response, which is a JSON object or a signed JWT (section 5.3.2).
+    func userInfo(_ body: [UInt8], about subject: Text) throws(OpenIDFailure) -> JSONValue {
+        let name = "the user information"
+        // A body that is not JSON is reported by the check of its signature.
+        var info = (try? JSONValue.parse(body)) ?? .null
+        if info.members == nil {
+            let token = Text(body.filter { $0 > 0x20 }).string
+            info = try Self.signedPayload(of: token, name, keySet: keySet)
+            guard info["iss"]?.string ?? issuer == issuer,
+                Claims(info).values(of: "aud")?.contains(clientID) ?? true
+            else { throw OpenIDFailure(.invalidToken, "\(name) has another issuer or audience") }
+        }
+        guard info["sub"]?.text == subject else {
+            throw OpenIDFailure(.invalidToken, "\(name) is about another subject")
+        }
+        return info
+    }
+
+    private static func signedPayload(of token: String, _ name: String, keySet: JSONValue)
+        throws(OpenIDFailure) -> JSONValue
     {
+        func invalid(_ predicate: String) -> OpenIDFailure {
+            OpenIDFailure(.invalidToken, "\(name) \(predicate)")
+        }
         let parts = Array(token.utf8).split(
             separator: UInt8(ascii: "."), maxSplits: 3, omittingEmptySubsequences: false)
         let decoded = parts.compactMap { Base64URL.decode(Array($0)) }

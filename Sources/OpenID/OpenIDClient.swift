@@ -22,12 +22,21 @@ package final class OpenIDClient {
 
     /// A person who has signed in.
     package struct Person {
+        /// The ID token's claims, and those that the UserInfo endpoint adds.
         package fileprivate(set) var claims: Claims
         package let refreshToken: String?
+        /// Why the sign-in does not meet the request's demands, and must be refused.
+        package let shortfall: OpenIDFailure?
+        /// Why the UserInfo endpoint added nothing. Some providers deny it to clients.
+        package fileprivate(set) var userInfoFailure: OpenIDFailure?
     }
 
-    /// How much a sign-in depends on the UserInfo endpoint, which some providers deny to clients.
-    package enum Need { case unnecessary, optional, required }
+    /// What a provider says about a person at a refresh.
+    package struct CurrentClaims {
+        package fileprivate(set) var claims = Claims(.null)
+        /// Why claims may be missing that the provider usually gives.
+        package fileprivate(set) var failure: OpenIDFailure?
+    }
 
     private static let maxResponseBytes = 256 << 10
     private static let cacheNanoseconds: Int64 = 60_000_000_000
@@ -35,7 +44,9 @@ package final class OpenIDClient {
     private let loop: EventLoop
     private let network: OutgoingNetwork
     /// Anybody can start a sign-in, which should not cost the provider a request each time.
-    private var cached: (provider: ProviderMetadata, until: Int64)?
+    private var cached: (url: HookURL, provider: ProviderMetadata, until: Int64)?
+    /// The key set, until the next discovery. A round of checks thus reads it once.
+    private var cachedKeys: (url: HookURL, keys: JSONValue)?
 
     package init(loop: EventLoop, network: OutgoingNetwork) {
         (self.loop, self.network) = (loop, network)
@@ -43,69 +54,62 @@ package final class OpenIDClient {
 
     /// Reads an issuer's discovery document. Unless it `isFresh`, a recent copy will do.
     package func discover(
-        _ issuer: String, isFresh: Bool, _ completion: @escaping Completion<ProviderMetadata>
+        _ issuer: Text, parameters: Text, isFresh: Bool,
+        _ completion: @escaping Completion<ProviderMetadata>
     ) {
-        if !isFresh, let cached, cached.provider.issuer == issuer, loop.now < cached.until {
-            return completion(.success(cached.provider))
-        }
-        guard let url = ProviderMetadata.discoveryURL(of: issuer) else {
+        guard let url = ProviderMetadata.discoveryURL(of: issuer.string, parameters: parameters)
+        else {
             return completion(.failure(.init(.misconfigured, "the issuer is not an https URL")))
         }
+        if !isFresh, let cached, cached.url == url, loop.now < cached.until {
+            return completion(.success(cached.provider))
+        }
         let read = step(completion) { [self] (document: JSONValue) throws(OpenIDFailure) in
-            let provider = try ProviderMetadata(document, of: issuer)
-            cached = (provider, loop.now + Self.cacheNanoseconds)
+            let provider = try ProviderMetadata(document, of: issuer.string)
+            (cached, cachedKeys) = ((url, provider, loop.now + Self.cacheNanoseconds), nil)
             completion(.success(provider))
         }
-        get(url, "the discovery document", read)
+        getObject(url, "the discovery document", read)
     }
 
-    /// Exchanges a code, and verifies the ID token at `now`, in seconds since 1970. `userInfo` gets
-    /// the token's claims, and decides whether those of the UserInfo endpoint are added.
+    /// Exchanges a code, and verifies the ID token at `now`, in seconds since 1970.
     package func redeem(
-        _ code: String, _ request: CodeRequest, at registration: Registration, now: Double,
-        userInfo: @escaping (Claims) -> Need, _ completion: @escaping Completion<Person>
+        _ code: String, _ request: CodeRequest, _ demands: SignInDemands,
+        at registration: Registration, now: Double, _ completion: @escaping Completion<Person>
     ) {
-        let provider = registration.provider
-        let check = IDTokenCheck(
-            issuer: provider.issuer, clientID: registration.clientID, nonce: request.nonce, now: now
-        )
         let read = step(completion) { [self] (tokens: TokenResponse) throws(OpenIDFailure) in
             if let failure = tokens.failure { throw failure }
             guard let idToken = tokens.token("id_token") else {
                 throw OpenIDFailure(.invalidToken, "there is no ID token; allow the scope openid")
             }
-            let verify = step(completion) { [self] (keys: JSONValue) throws(OpenIDFailure) in
-                let person = Person(
-                    claims: try check.claims(of: idToken, keySet: keys),
-                    refreshToken: tokens.token("refresh_token"))
-                let need = userInfo(person.claims)
-                guard need != .unnecessary, let url = provider.userInfo,
-                    let access = tokens.token("access_token")
-                else { return completion(.success(person)) }
-                addUserInfo(to: person, from: url, access) { result in
-                    guard need == .optional, case .failure(let failure) = result,
-                        failure.kind == .misconfigured
-                    else { return completion(result) }
+            let verify = step(completion) { [self] (check: IDTokenCheck) throws(OpenIDFailure) in
+                let payload = try check.payload(of: idToken, nonce: request.nonce)
+                var person = Person(
+                    claims: Claims(payload), refreshToken: tokens.refreshToken,
+                    shortfall: demands.shortfall(of: payload))
+                userInfo(about: person.claims.subject, tokens, at: registration, check) { result in
+                    switch result {
+                    case .success(let info): person.claims.add(info)
+                    case .failure(let failure): person.userInfoFailure = failure
+                    }
                     completion(.success(person))
                 }
             }
             // Sign-ins are rare, so each reads the keys again and no rotation can be missed.
-            get(provider.keys, "the key set", verify)
+            cachedKeys = nil
+            tokenCheck(for: registration, now: now, verify)
         }
         post(Self.fields(code, request), to: registration, read)
     }
 
-    /// Uses a refresh token. The result is its replacement, if the provider issued one. A failure
-    /// is `refused` only if the provider accepts the client but not the token.
+    /// Uses a refresh token. A failure is `refused` only if the provider accepts the client but not
+    /// the token.
     package func refresh(
         _ token: String, at registration: Registration, redirectURI: String,
-        _ completion: @escaping Completion<String?>
+        _ completion: @escaping Completion<TokenResponse>
     ) {
         let read = step(completion) { [self] (tokens: TokenResponse) throws(OpenIDFailure) in
-            guard let failure = tokens.failure else {
-                let new = tokens.token("refresh_token")
-                return completion(.success(new == token ? nil : new))
-            }
+            guard let failure = tokens.failure else { return completion(.success(tokens)) }
             guard tokens.isAmbiguous else { throw failure }
             // Some providers reject a wrong secret and a revoked token alike. Their response to a
             // made-up code shows whether they accept the client.
@@ -113,26 +117,88 @@ package final class OpenIDClient {
                 throw probe.failure?.kind == .refused
                     ? OpenIDFailure(.refused, tokens.summary) : failure
             }
-            let request = CodeRequest(redirectURI: redirectURI, seed: SecureRandom.bytes(16))
-            let code = Base64URL.string(SecureRandom.bytes(24))
-            post(Self.fields(code, request), to: registration, compare)
+            postMadeUpCode(to: registration, redirectURI, compare)
         }
         post([("grant_type", "refresh_token"), ("refresh_token", token)], to: registration, read)
     }
 
-    private func addUserInfo(
-        to person: Person, from url: HookURL, _ accessToken: String,
-        _ completion: @escaping Completion<Person>
+    /// Finds out whether the token endpoint's responses arrive, without risking anybody's token.
+    package func probe(
+        _ registration: Registration, redirectURI: String,
+        _ completion: @escaping Completion<Registration>
     ) {
-        let read = step(completion) { (info: JSONValue) throws(OpenIDFailure) in
-            guard info["sub"]?.text == person.claims.subject else {
-                throw OpenIDFailure(.invalidToken, "the user information is about another subject")
-            }
-            var person = person
-            person.claims.add(info)
-            completion(.success(person))
+        let read = step(completion) { (response: TokenResponse) throws(OpenIDFailure) in
+            if response.isGatewayError { throw OpenIDFailure(.unreachable, response.summary) }
+            completion(.success(registration))
         }
-        get(url, "the user information", headers: ["Authorization": "Bearer \(accessToken)"], read)
+        postMadeUpCode(to: registration, redirectURI, read)
+    }
+
+    /// Reads a person's claims with the result of `refresh`. The UserInfo endpoint takes precedence,
+    /// because some providers copy the claims of the first ID token into later ones.
+    package func currentClaims(
+        of subject: Text, _ tokens: TokenResponse, at registration: Registration, now: Double,
+        _ completion: @escaping (CurrentClaims) -> Void
+    ) {
+        let finish: Completion<CurrentClaims> = { result in
+            switch result {
+            case .success(let current): completion(current)
+            case .failure(let failure): completion(CurrentClaims(failure: failure))
+            }
+        }
+        let read = step(finish) { [self] (check: IDTokenCheck) in
+            userInfo(about: subject, tokens, at: registration, check) { result in
+                var current = CurrentClaims()
+                switch result {
+                case .success(let info): current.claims.add(info)
+                // A stale ID token must not bring back a group during an outage.
+                case .failure(let failure) where failure.kind == .unreachable:
+                    return finish(.failure(failure))
+                case .failure(let failure):
+                    if failure.kind == .invalidToken { current.failure = failure }
+                }
+                guard let token = tokens.token("id_token") else { return completion(current) }
+                do throws(OpenIDFailure) {
+                    let payload = try check.payload(of: token, nonce: nil)
+                    guard payload["sub"]?.text == subject else {
+                        throw OpenIDFailure(.invalidToken, "the ID token is about another subject")
+                    }
+                    current.claims.add(payload)
+                } catch {
+                    current.failure = error
+                }
+                completion(current)
+            }
+        }
+        tokenCheck(for: registration, now: now, read)
+    }
+
+    private func tokenCheck(
+        for registration: Registration, now: Double,
+        _ completion: @escaping Completion<IDTokenCheck>
+    ) {
+        let provider = registration.provider
+        let read = step(completion) { [self] (keys: JSONValue) in
+            cachedKeys = (provider.keys, keys)
+            let check = IDTokenCheck(
+                issuer: provider.issuer, clientID: registration.clientID, keySet: keys, now: now)
+            completion(.success(check))
+        }
+        if let known = cachedKeys, known.url == provider.keys { return read(.success(known.keys)) }
+        getObject(provider.keys, "the key set", read)
+    }
+
+    /// The result is null if the provider has no UserInfo endpoint.
+    private func userInfo(
+        about subject: Text, _ tokens: TokenResponse, at registration: Registration,
+        _ check: IDTokenCheck, _ completion: @escaping Completion<JSONValue>
+    ) {
+        guard let url = registration.provider.userInfo, let access = tokens.token("access_token")
+        else { return completion(.success(.null)) }
+        let read = step(completion) { (body: [UInt8]) throws(OpenIDFailure) in
+            completion(.success(try check.userInfo(body, about: subject)))
+        }
+        get(url, "the user information", headers: ["Authorization": "Bearer \(access)"], read)
     }
 
     // MARK: Requests
@@ -154,6 +220,15 @@ package final class OpenIDClient {
             ("grant_type", "authorization_code"), ("code", code),
             ("redirect_uri", request.redirectURI), ("code_verifier", request.verifier),
         ]
+    }
+
+    private func postMadeUpCode(
+        to registration: Registration, _ redirectURI: String,
+        _ completion: @escaping Completion<TokenResponse>
+    ) {
+        let request = CodeRequest(redirectURI: redirectURI, seed: SecureRandom.bytes(16))
+        let code = Base64URL.string(SecureRandom.bytes(24))
+        post(Self.fields(code, request), to: registration, completion)
     }
 
     private func post(
@@ -178,7 +253,7 @@ package final class OpenIDClient {
 
     private func get(
         _ url: HookURL, _ name: String, headers: HTTPHeaders = [:],
-        _ completion: @escaping Completion<JSONValue>
+        _ completion: @escaping Completion<[UInt8]>
     ) {
         let read = step(completion) { (response: HTTPResponse) throws(OpenIDFailure) in
             let (status, place) = (response.status, url.service.webOrigin + url.target)
@@ -187,13 +262,23 @@ package final class OpenIDClient {
                     status >= 500 || status == 429 ? .unreachable : .misconfigured,
                     "the request for \(name) at \(place) got HTTP \(status)")
             }
+            completion(.success(response.body))
+        }
+        send(.get, url, headers, body: "", read)
+    }
+
+    private func getObject(
+        _ url: HookURL, _ name: String, _ completion: @escaping Completion<JSONValue>
+    ) {
+        let read = step(completion) { (body: [UInt8]) throws(OpenIDFailure) in
             // Where the JSON is malformed is of no use to anybody.
-            guard let object = try? JSONValue.parse(response.body), object.members != nil else {
+            guard let object = try? JSONValue.parse(body), object.members != nil else {
+                let place = url.service.webOrigin + url.target
                 throw OpenIDFailure(.misconfigured, "\(name) at \(place) is not a JSON object")
             }
             completion(.success(object))
         }
-        send(.get, url, headers, body: "", read)
+        get(url, name, read)
     }
 
     /// Each request has its own connection. A code or a rotating token works once, so it must not
@@ -203,7 +288,8 @@ package final class OpenIDClient {
         _ completion: @escaping Completion<HTTPResponse>
     ) {
         var all: HTTPHeaders = [
-            "Host": url.service.authority, "User-Agent": "Roundhouse", "Accept": "application/json",
+            "Host": url.service.authority, "User-Agent": "Roundhouse",
+            "Accept": "application/json, application/jwt;q=0.9",
         ]
         all.append(contentsOf: headers)
         var limits = ServiceClient.Limits(connections: 1)

@@ -9,6 +9,8 @@ package struct OpenIDFailure: Error, Equatable {
         case refused
         /// The ID token failed a check.
         case invalidToken
+        /// The person did not sign in as recently or as strongly as the request demanded.
+        case weakSignIn
     }
 
     private static let maxQuotedCharacters = 200

@@ -25,9 +25,12 @@ package struct ProviderMetadata {
     /// Whether the client secret goes into the body, because HTTP Basic is not supported.
     let wantsSecretInBody: Bool
 
-    /// Where an issuer's document is; nil if the text is no issuer.
-    package static func discoveryURL(of issuer: String) -> HookURL? {
-        base(of: issuer).flatMap { secureURL($0 + discoveryPath) }
+    /// Where an issuer's document is; nil if the text is no issuer. With the parameter `appid`,
+    /// Entra ID's document leads to the application's own signing keys.
+    package static func discoveryURL(of issuer: String, parameters: Text) -> HookURL? {
+        let application = URLEncoding.items(parameters.utf8).last { $0.name == "appid" }
+        let query = application.map { "?" + formEncoded([("appid", $0.value.string)]) } ?? ""
+        return base(of: issuer).flatMap { secureURL($0 + discoveryPath + query) }
     }
 
     /// People paste an issuer with or without its last slash, or paste the document's URL.
@@ -72,17 +75,26 @@ package struct ProviderMetadata {
             methods.contains("client_secret_post") && !methods.contains("client_secret_basic")
     }
 
-    /// The provider's page to which the browser goes. `parameters` is a query string.
+    /// The provider's page to which the browser goes. `parameters` is a query string. If the sign-in
+    /// `isFresh`, the provider is asked not to reuse its session.
     package func authorizationURL(
-        clientID: String, scopes: String, parameters: Text, state: String, _ request: CodeRequest
+        clientID: String, scopes: String, parameters: Text, state: String, isFresh: Bool,
+        _ request: CodeRequest
     ) -> String {
+        var extra = URLEncoding.items(parameters.utf8).map { ($0.name.string, $0.value.string) }
+        if isFresh {
+            // Some providers take one value only, but others issue no refresh token without consent.
+            let asksConsent = extra.contains { $0 == "prompt" && $1.contains("consent") }
+            extra.removeAll { name, _ in name == "prompt" }
+            extra.append(("prompt", asksConsent ? "login consent" : "login"))
+        }
         let query = formEncoded(
             [
                 ("response_type", "code"), ("client_id", clientID),
                 ("redirect_uri", request.redirectURI), ("scope", scopes), ("state", state),
                 ("nonce", request.nonce), ("code_challenge_method", "S256"),
                 ("code_challenge", Base64URL.string(SHA256.hash(Array(request.verifier.utf8)))),
-            ] + URLEncoding.items(parameters.utf8).map { ($0.name.string, $0.value.string) })
+            ] + extra)
         let separator = authorization.target.contains("?") ? "&" : "?"
         return authorization.service.webOrigin + authorization.target + separator + query
     }

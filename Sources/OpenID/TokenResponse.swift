@@ -2,7 +2,7 @@ import HTTP
 import Wire
 
 /// A response of the token endpoint.
-struct TokenResponse {
+package struct TokenResponse {
     /// Errors about the person or their code or token. Glewlwyd says `invalid_code`.
     private static let refusals: Set<String> = [
         "invalid_grant", "invalid_code", "interaction_required", "login_required",
@@ -24,6 +24,11 @@ struct TokenResponse {
         // `failure` reports a body that is not JSON.
         body = (try? JSONValue.parse(response.body)) ?? .null
     }
+
+    package var refreshToken: String? { token("refresh_token") }
+
+    /// Whether a proxy has probably responded in the provider's place.
+    var isGatewayError: Bool { status > 501 || status == 408 }
 
     /// Nil unless the field has a token that can go into a header.
     func token(_ name: String) -> String? {

@@ -15,6 +15,8 @@ extension Replica {
         public var rows: [RowChange] = []
         /// What consoles and the sender should look at, with the entry that did it.
         public var events: [(index: LogIndex, event: Event)] = []
+        /// The changes of membership that were applied now.
+        public var memberChanges: [(index: LogIndex, old: Configuration, new: Configuration)] = []
         /// How many commands were applied now.
         public var commandCount = 0
         /// How far the state is applied now; nil if nothing was applied.

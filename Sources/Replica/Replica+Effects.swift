@@ -114,6 +114,8 @@ extension Replica {
                         index: entry.index, "invalid membership configuration")
                     break
                 }
+                effects.memberChanges.append(
+                    (entry.index, appliedConfiguration.configuration, configuration))
                 appliedConfiguration = .init(index: entry.index, configuration: configuration)
             }
             mark.index = entry.index

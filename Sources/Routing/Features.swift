@@ -513,6 +513,13 @@ extension RoutingState {
 extension RoutingState {
     func acceptsPassword(of agent: AgentID) -> Bool { mayUsePassword(agent) }
 
+    func isEmergencyAdmin(_ agent: AgentID) -> Bool { ssoSettings.emergencyAdmins.contains(agent) }
+
+    /// A manager changed a project's members, which were `before`.
+    mutating func didEditMembers(of project: ProjectID, before: [Member]) {
+        releaseGrants(in: project, editedFrom: before)
+    }
+
     /// Whether somebody may be able to sign in to an account without its password.
     func hasExternalIdentity(_ agent: AgentID) -> Bool { isLinkedToAnyIssuer(agent) }
 

@@ -81,10 +81,11 @@ package final class APIServer: NodeDelegate {
             LiveHandlers(context: context, live: services.live),
             account, signIns, agents, projects, intake, segments, links, profiles, monitoring,
             MoveHandlers(context: context, signIns: signIns),
-            OwnSignInHandlers(context: context),
+            SignInListHandlers(context: context),
             passwordLinks, twoFactor, ssoSettings,
             SSOSignInHandlers(
-                context: context, flow: ssoFlow, settings: ssoSettings, signIns: signIns,
+                context: context, flow: ssoFlow,
+                accounts: SSOAccounts(context: context, passwords: passwords), signIns: signIns,
                 links: passwordLinks, twoFactor: twoFactor),
             TokenHandlers(context: context),
             StaffHandlers(context: context),

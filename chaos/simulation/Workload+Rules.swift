@@ -77,7 +77,9 @@ extension Workload {
             // Who bars has seen the session, who lets in again looks at none.
             let seen = view.state.latestSession(project: project, user: user)
                 .flatMap { isBarred ? view.state.session($0)?.version : nil }
-            try submit(.bar(user, of: project, by: agents[0], isBarred, version: seen))
+            let owner = view.state.latestSession(project: project, user: user)
+                .flatMap { view.state.level >= .sixth ? view.state.session($0)?.owner : nil }
+            try submit(.bar(user, of: project, by: owner ?? agents[0], isBarred, version: seen))
         }
     }
 

@@ -18,10 +18,13 @@ extension Workload {
     /// have accounts of their own, so the other agents stay able to serve the customers.
     func useCompanySignIn(_ project: ProjectID) throws {
         guard let state = view?.state, state.level >= .fifth else { return }
-        let choice = cluster.chance.number(0...11)
+        let choice = cluster.chance.number(0...(state.level >= .sixth ? 16 : 11))
         guard state.ssoSettings.provider != nil, choice > 0 else {
             var settings = SSOSettings()
             settings.provider = state.ssoSettings.provider == nil ? Self.provider : nil
+            if state.level >= .sixth, settings.provider != nil {
+                settings.rules = [SSORule(value: "v", grant: SSOGrant(.view, in: project))]
+            }
             return try submit(.sso(.configure(settings, by: agents[0])))
         }
         let subject = Text("\(cluster.chance.number(1...2))")
@@ -42,6 +45,16 @@ extension Workload {
         case 3...5: try submit(.sso(.suspend(id, generation: identity.generation)))
         case 6: try submit(.sso(.reportChecks(failure: state.ssoCheckFailure == nil ? "down" : "")))
         case 7: try submit(.sso(.unlink(id, by: agents[0])))
+        case 12, 13:
+            let grants = choice == 12 ? [] : state.ssoSettings.rules.map(\.grant)
+            try submit(.sso(.applyRules(id, generation: identity.generation, grants)))
+        case 14:
+            let cookie = Text(state.signIns(of: id).first?.tokenHash ?? [])
+            try submit(.security(.revokeSignIn(id, tokenHash: cookie, by: agents[0])))
+        case 15:
+            try submit(.security(.recordFailures(node: 1, count: 5, logins: "", addresses: "a")))
+        case 16:
+            try submit(.security(.recordMember(4, index: id.rawValue, before: "", after: "voter")))
         default:
             // One attempt ends at two nodes.
             let attempt = sso.counter

@@ -62,6 +62,7 @@ package struct Secrets: Sendable {
         case refreshToken = "refresh token"
         case ssoAttempt = "company sign-in attempt"
         case ssoProof = "company sign-in test"
+        case ssoConfirmation = "company sign-in confirmation"
     }
 
     /// Encrypts a secret before it enters the log.

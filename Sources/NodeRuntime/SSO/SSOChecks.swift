@@ -5,11 +5,12 @@ import Replica
 import Routing
 import Wire
 
-/// On the leader, uses each linked account's refresh token regularly, and suspends the accounts
-/// whose token the provider refuses. No other failure suspends an account.
+/// On the leader, uses each linked account's refresh token regularly. It applies the rules to the
+/// person's current claims, and suspends an account only if the provider refuses its token.
 ///
 /// Many providers replace a refresh token when it is used, and refuse the old one from then on. A
-/// lost response would thus look like a disabled person, so few tokens are ever in flight.
+/// lost response would thus look like a disabled person, so few tokens are ever in flight, and a
+/// pass ends at the first failure.
 final class SSOChecks: Job {
     private static let intervalMilliseconds: Int64 = 5 * 60_000
     private static let retryMilliseconds: Int64 = 60_000
@@ -33,6 +34,8 @@ final class SSOChecks: Job {
     /// The accounts of the present pass, the next one last.
     private var waiting: [AgentID] = []
     private var running = 0
+    /// Why the latest pass ended early.
+    private var interruption: String?
     private var isPassRunning = false
     private var isFinishing = false
 
@@ -41,7 +44,7 @@ final class SSOChecks: Job {
     func start() { node.every(Self.tick) { [unowned self] in beginPass() } }
 
     func leadershipChanged() {
-        (checks, waiting) = ([:], [])
+        (checks, waiting, interruption) = ([:], [], nil)
         pause = (node.logTime, Self.takeOverMilliseconds)
     }
 
@@ -74,21 +77,37 @@ final class SSOChecks: Job {
             return hasPassed(delay, since: last.at)
         }
         pause = (node.logTime, Self.pauseMilliseconds)
+        interruption = nil
         guard !due.isEmpty else { return endPass() }
-        // Shuffled, so that leaders with short terms do not all check the same accounts.
-        waiting = due.shuffled().sorted {
-            checks[$0]?.at.milliseconds ?? 0 > checks[$1]?.at.milliseconds ?? 0
+        // Shuffled, so that leaders with short terms do not all check the same accounts. Failed
+        // ones come last, so that they cannot end every pass before the others' turn.
+        func rank(_ id: AgentID) -> (Int, Int64) {
+            (checks[id]?.failure == nil ? 0 : 1, checks[id]?.at.milliseconds ?? 0)
         }
+        waiting = due.shuffled().sorted { rank($0) > rank($1) }
         isPassRunning = true
-        // The fresh request shows that the provider responds before any token is risked.
-        provider.resolve(with: client, node.secrets, isFresh: true) { [self] result in
+        let begin: OpenIDClient.Completion<OpenIDClient.Registration> = { [self] result in
             switch result {
             case .success(let registration): advance(provider, registration, limit: 1)
             case .failure(let failure):
-                for id in waiting { checks[id] = Check(at: node.logTime, failure: failure.detail) }
+                interrupt(failure.detail)
                 endPass()
             }
         }
+        // These requests show that the provider responds before any token is risked.
+        provider.resolve(with: client, node.secrets, isFresh: true) { [self] result in
+            guard node.state.ssoCheckFailure != nil, case .success(let registration) = result
+            else { return begin(result) }
+            client.probe(registration, redirectURI: redirectURI, begin)
+        }
+    }
+
+    private var redirectURI: String {
+        SSOProvider.redirectURI(at: node.configuration.publicListener.baseURL)
+    }
+
+    private func interrupt(_ reason: String) {
+        (waiting, interruption, pause) = ([], reason, (node.logTime, Self.retryMilliseconds))
     }
 
     /// Runs up to `limit` checks. That is one until the provider has given a usable response.
@@ -104,7 +123,7 @@ final class SSOChecks: Job {
                 checks[id] = Check(at: node.logTime, failure: failure)
                 node.after(.zero) { [self] in
                     running -= 1
-                    advance(provider, registration, limit: failure == nil ? Self.concurrency : 1)
+                    advance(provider, registration, limit: Self.concurrency)
                 }
             }
         }
@@ -115,7 +134,7 @@ final class SSOChecks: Job {
         _ id: AgentID, _ identity: SSOIdentity, _ registration: OpenIDClient.Registration,
         _ completion: @escaping (_ failure: String?) -> Void
     ) {
-        let (generation, login) = (identity.generation, node.state.agent(id)?.login.string ?? "")
+        let (generation, login) = (identity.generation, login(of: id))
         guard let token = node.secrets.open(identity.sealedToken, for: .refreshToken) else {
             // This node has just decrypted the client secret, so the token's key was lost. Without
             // the token, the account is shown as unchecked until its next sign-in.
@@ -123,34 +142,65 @@ final class SSOChecks: Job {
                 "discarding a refresh token that has a lost cluster key", ["login": .text(login)])
             return store(.renew(id, generation: generation, sealedToken: [])) { completion(nil) }
         }
-        let uri = SSOProvider.redirectURI(at: node.configuration.publicListener.baseURL)
-        client.refresh(token.string, at: registration, redirectURI: uri) { [self] result in
+        client.refresh(token.string, at: registration, redirectURI: redirectURI) { [self] result in
             switch result {
-            case .success(nil): completion(nil)
-            case .success(let new):
-                let sealed = node.secrets.seal(refreshToken: new)
-                store(.renew(id, generation: generation, sealedToken: sealed)) { completion(nil) }
+            case .success(let tokens):
+                guard let new = tokens.refreshToken, new != token.string else {
+                    return applyRules(to: id, identity, tokens, registration, completion)
+                }
+                // The new token is stored first, because the old one may already be invalid.
+                let sealed = node.secrets.seal(refreshToken: new, of: login, node.log)
+                store(.renew(id, generation: generation, sealedToken: sealed)) { [self] in
+                    guard let renewed = node.state.ssoIdentity(of: id),
+                        renewed.sealedToken == sealed
+                    else { return completion(nil) }
+                    applyRules(to: id, renewed, tokens, registration, completion)
+                }
             case .failure(let failure) where failure.kind == .refused:
                 node.log.info(
                     "the sign-in provider refused an account's refresh token",
                     ["login": .text(login), "reason": .text(failure.detail)])
                 store(.suspend(id, generation: generation)) { completion(nil) }
-            case .failure(let failure): completion("account \(login): \(failure.detail)")
+            case .failure(let failure):
+                interrupt("account \(login): \(failure.detail)")
+                completion(interruption)
             }
         }
     }
 
-    /// Repeats a command until it is applied or the node stops, even if it has ceased to lead.
-    private func store(_ command: SSOCommand, then proceed: @escaping () -> Void) {
-        node.submit(.sso(command)) { [self] answer in
-            if case .applied = answer { return proceed() }
-            node.after(Self.tick) { [self] in store(command, then: proceed) }
+    private func applyRules(
+        to id: AgentID, _ identity: SSOIdentity, _ tokens: TokenResponse,
+        _ registration: OpenIDClient.Registration, _ completion: @escaping (String?) -> Void
+    ) {
+        guard node.state.level >= .sixth, mayCheck else { return completion(nil) }
+        let apply = { [self] (current: OpenIDClient.CurrentClaims?) in
+            let (settings, login) = (node.state.ssoSettings, login(of: id))
+            let values = current?.claims.ruleValues(settings, of: login, node.log)
+            guard let grants = settings.grants(for: values) else {
+                return completion(current?.failure.map { "account \(login): \($0.detail)" })
+            }
+            guard node.state.permissionsDiffer(of: id, from: grants) else { return completion(nil) }
+            // The next check repeats a change that is lost.
+            node.submit(.sso(.applyRules(id, generation: identity.generation, grants))) { _ in
+                completion(nil)
+            }
         }
+        guard !node.state.ssoSettings.rules.isEmpty else { return apply(nil) }
+        client.currentClaims(
+            of: identity.person.subject, tokens, at: registration,
+            now: Double(node.clusterTime.milliseconds) / 1000, apply)
+    }
+
+    private func login(of id: AgentID) -> String { node.state.agent(id)?.login.string ?? "" }
+
+    /// The result is stored even if this node has ceased to lead.
+    private func store(_ command: SSOCommand, then proceed: @escaping () -> Void) {
+        node.submitUntilApplied(.sso(command), then: proceed)
     }
 
     private func endPass() {
         (isPassRunning, waiting) = (false, [])
-        let failure = Text(checks.values.compactMap(\.failure).min() ?? "")
+        let failure = Text(interruption ?? checks.values.compactMap(\.failure).min() ?? "")
             .characterPrefix(bytes: SSOSettings.Limits.text)
         guard mayCheck, failure != node.state.ssoCheckFailure?.detail ?? "" else { return }
         if !failure.isEmpty {

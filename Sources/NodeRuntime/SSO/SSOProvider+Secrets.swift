@@ -22,7 +22,7 @@ extension SSOProvider {
             let detail = "the client secret was encrypted with another cluster key; enter it again"
             return completion(.failure(OpenIDFailure(.misconfigured, detail)))
         }
-        client.discover(issuer.string, isFresh: isFresh) { result in
+        client.discover(issuer, parameters: parameters, isFresh: isFresh) { result in
             completion(
                 result.map { .init(provider: $0, clientID: clientID.string, secret: secret.string) }
             )
@@ -32,8 +32,25 @@ extension SSOProvider {
 
 extension Keyring {
     /// Encrypts a refresh token; empty if there is none, or if it is too long to store.
-    package func seal(refreshToken: String?) -> [UInt8] {
+    package func seal(refreshToken: String?, of account: String, _ log: Log) -> [UInt8] {
         let sealed = refreshToken.map { seal(Text($0), for: .refreshToken) } ?? []
-        return sealed.count <= FieldLimits.secret ? sealed : []
+        guard sealed.count > FieldLimits.secret else { return sealed }
+        log.warning(
+            "a refresh token is too long to keep, so its account cannot be checked",
+            ["account": .text(account), "bytes": .count(refreshToken?.utf8.count ?? 0)])
+        return []
+    }
+}
+
+extension Claims {
+    /// The values of the claim that the rules compare; nil if it is absent. Logs an overage.
+    package func ruleValues(_ settings: SSOSettings, of account: String, _ log: Log) -> [Text]? {
+        let name = settings.claim.string
+        if isOmitted(name) {
+            log.warning(
+                "the sign-in provider left out a claim (group overage), so permissions stay",
+                ["account": .text(account), "claim": .text(name)])
+        }
+        return values(of: name)?.map { Text($0) }
     }
 }

@@ -29,6 +29,14 @@ public struct AuditLine: Hashable, Sendable {
         case changedSSOAccount = 171
         /// The sign-in provider refused an account's refresh token.
         case suspendedAgent = 172
+        /// An account signed in.
+        case signedIn = 173
+        /// An account signed out, or somebody ended its sign-ins.
+        case signedOut = 174
+        /// A node refused a burst of sign-ins.
+        case failedSignIns = 175
+        /// A node was added, promoted, moved or removed. The subject is the change's log index.
+        case changedClusterMembers = 176
         /// An account added, changed or removed a device for push notifications.
         case changedPushDevices = 140
         /// An agent's Telegram account was linked or unlinked.

@@ -212,4 +212,6 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case ssoCheckFailure = 242
     /// Pages of evicted sessions by the time of their last change: (project, first time).
     case evictedByChange = 243
+    /// An `AuditLine` about a sign-in, a sign-out or failed sign-ins: (log index).
+    case signInAudit = 244
 }

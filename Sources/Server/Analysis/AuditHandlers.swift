@@ -5,7 +5,7 @@ import Reports
 import Routing
 import Storage
 
-/// The audit log: who changed what of the configuration, newest first.
+/// The audit log: who changed what of the configuration, and who signed in, newest first.
 struct AuditHandlers: Handlers {
     let context: APIContext
 
@@ -18,6 +18,8 @@ struct AuditHandlers: Handlers {
 
     private func listAudit(_ call: APICall) throws(Problem) {
         guard call.managesAnything else { throw .forbidden }
+        let log = try call.choice("log", of: AuditLog.allCases, \.rawValue) ?? .changes
+        guard log == .changes || call.caller.isAdmin else { throw .forbidden }
         let (csv, zone) = (try call.csv, try call.zone)
         let limit =
             csv != nil ? .max - 1 : try call.number("limit", default: 100, in: 1...Self.maxLines)
@@ -32,7 +34,8 @@ struct AuditHandlers: Handlers {
         }
         let managed = Set(state.projects.map(\.id).filter { call.mayManage($0) })
         // One more than a page holds tells that there is a next one.
-        let found = state.auditLines(before: before, actor: actor, limit: limit + 1) { of in
+        let found = state.auditLines(in: log, before: before, actor: actor, limit: limit + 1) {
+            of in
             if let project { return of == project }
             guard let of else { return call.caller.isAdmin }
             return managed.contains(of)
@@ -41,15 +44,16 @@ struct AuditHandlers: Handlers {
         let page = API.Page<String>(index: "\(appliedIndex)", items: [], next: next.map { "\($0)" })
         try call.reserve(bytes: found.count * MemoryLayout<Int64>.size)
         let format: AuditFormat = csv.map { .csv(start: $0) } ?? .json(JSONList(page))
-        stream(found.prefix(limit), as: format, in: zone, call)
+        stream(found.prefix(limit), of: log, as: format, in: zone, call)
     }
 
     /// Sends lines a part at a time. The query thread reads and encodes them; the loop adds names.
     private func stream(
-        _ wanted: ArraySlice<Int64>, as format: AuditFormat, in zone: Zone, _ call: APICall
+        _ wanted: ArraySlice<Int64>, of log: AuditLog, as format: AuditFormat, in zone: Zone,
+        _ call: APICall
     ) {
         call.read { reader throws(StorageError) in
-            try reader.auditLines(wanted)
+            try reader.auditLines(wanted, of: log)
         } completion: { lines, rest in
             let views = lines.map { API.AuditView($0.index, $0.line, in: state, zone: zone) }
                 .map { call.caller.seesURLSecrets ? $0 : $0.withoutURLSecrets }
@@ -60,7 +64,8 @@ struct AuditHandlers: Handlers {
             } completion: { part, format in
                 call.respond(
                     part: part, contentType: format.contentType,
-                    then: rest.isEmpty ? nil : { stream(rest, as: format, in: zone, call) })
+                    then: rest.isEmpty ? nil : { stream(rest, of: log, as: format, in: zone, call) }
+                )
             }
         }
     }
@@ -97,14 +102,14 @@ private enum AuditFormat: Sendable {
 extension StateReader {
     /// Reads the first of these lines, enough for one part of a response.
     fileprivate func auditLines(
-        _ wanted: ArraySlice<Int64>
+        _ wanted: ArraySlice<Int64>, of log: AuditLog
     ) throws(StorageError) -> (lines: [(index: Int64, line: AuditLine)], rest: ArraySlice<Int64>) {
         var lines: [(index: Int64, line: AuditLine)] = []
         var rest = wanted
         var size = AnswerSize(most: HTTPFront.partBytes)
         while !size.isFull, let index = rest.popFirst() {
             // A line that was evicted meanwhile, or is from a newer release, is skipped.
-            let value = try row(.audit, major: index) ?? []
+            let value = try row(log.table, major: index) ?? []
             size.add(value)
             if let line = try? AuditLine(value: value) { lines.append((index, line)) }
         }

@@ -22,6 +22,7 @@ final class APIContext {
     let repair: Repair
     let usesTLS: Bool
     let quotas = Quotas()
+    let failedSignIns: FailedSignIns
     /// Makes fingerprints of requests.
     private(set) var requestKey = HMACKey([])
     /// Replaces `state` while a handler is called for a dry run.
@@ -32,6 +33,7 @@ final class APIContext {
     init(node: NodeHandle, services: NodeServices) {
         self.node = node
         configuration = services.configuration
+        failedSignIns = FailedSignIns(node: node, services: services)
         (loop, log, usesTLS) = (services.loop, services.log, services.usesTLS)
         (stores, workers, repair) = (services.stores, services.workers, services.repair)
     }

@@ -42,6 +42,57 @@ import Wire
         .sso(.suspend(id, generation: world.state.ssoIdentity(of: id)!.generation))
     }
 
+    private func permissions(in project: ProjectID) -> Permissions {
+        world.state.permissions(of: ana, in: project)
+    }
+
+    /// A second project, in which a rule has given Ana two permissions.
+    private mutating func projectByRules() -> ProjectID {
+        let other = world.project([])
+        let grants = [SSOGrant(.view, in: other), SSOGrant(.reply, in: other)]
+        configure { $0.rules = grants.map { SSORule(value: "v", grant: $0) } }
+        signIn(grants: grants)
+        #expect(permissions(in: other) == [.view, .reply])
+        return other
+    }
+
+    private func check(giving grants: [SSOGrant]) -> Command {
+        .sso(.applyRules(ana, generation: world.state.ssoIdentity(of: ana)!.generation, grants))
+    }
+
+    @Test mutating func `A check applies the rules, unless a sign-in has overtaken it`() {
+        let other = projectByRules()
+        let kept = [SSOGrant(.view, in: other)]
+        let late = check(giving: kept)
+        signIn()
+        #expect(world.apply(late) == .duplicate)
+        #expect(world.state.permissionsDiffer(of: ana, from: kept))
+        world.done(check(giving: kept))
+        #expect(permissions(in: other) == .view)
+        #expect(!world.state.permissionsDiffer(of: ana, from: kept))
+    }
+
+    @Test mutating func `A deleted rule's permissions go at once, and stay away`() throws {
+        let (other, byHand) = (projectByRules(), permissions(in: project))
+        configure { $0.rules.removeLast() }
+        #expect(permissions(in: other) == .view)
+        configure { $0.rules = [] }
+        #expect(world.apply(check(giving: [SSOGrant(.view, in: other)])) == .duplicate)
+        #expect(world.state.project(other)!.members.isEmpty && permissions(in: project) == byHand)
+        #expect(try world.rebuilt() == world.state)
+    }
+
+    @Test mutating func `A permission is a manager's once they add it, not when they save a list`()
+    {
+        let other = projectByRules()
+        for permissions in [Permissions.reply, [.reply, .view]] {
+            let member = Member(agent: ana, permissions: permissions, isInScope: true)
+            world.done(.setMembers(other, by: admin, [member]))
+        }
+        signIn(grants: [])
+        #expect(permissions(in: other) == .view)
+    }
+
     @Test mutating func `A suspension frees the sessions, and lasts until the next sign-in`() {
         let session = world.write(project, user: 1)
         #expect(world.owner(session) == ana)

@@ -270,6 +270,7 @@ import Wire
             .correctedOutcome, .changedPushDevices, .changedSpend,
             .changedTelegramAccount, .changedColleagues, .changedChatTags,
             .changedSSO, .changedSSOAccount, .suspendedAgent,
+            .signedIn, .signedOut, .failedSignIns, .changedClusterMembers,
             .createdBroadcast, .changedBroadcast, .removedBroadcast, .startedBroadcast,
             .pausedBroadcast, .resumedBroadcast, .cancelledBroadcast, .sentBroadcastTrial,
             .changedMenuDraft, .publishedMenu, .unpublishedMenu,

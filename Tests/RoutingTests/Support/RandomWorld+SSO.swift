@@ -33,6 +33,9 @@ extension RandomWorld {
             if dice.once(in: 8) { settings.provider?.issuer = "another" }
             settings.allowsPasswords = !dice.once(in: 5)
             settings.emergencyAdmins = dice.once(in: 2) ? [agents[0]] : []
+            if state.level >= .sixth, !dice.once(in: 3) {
+                settings.rules = [SSORule(value: "v", grant: SSOGrant(.reply, in: projects[0]))]
+            }
             return .sso(.configure(settings, by: agents[0]))
         }
         let subject = Text("\(dice.roll(1...4))")
@@ -43,6 +46,9 @@ extension RandomWorld {
         case 1: return .sso(.unlink(linked, by: dice.pick(agents)))
         case 2: return .sso(.renew(linked, generation: generation, sealedToken: [2]))
         case 3, 4: return .sso(.suspend(linked, generation: generation))
+        case 5 where state.level >= .sixth && dice.once(in: 2):
+            let grants = dice.once(in: 2) ? [] : state.ssoSettings.rules.map(\.grant)
+            return .sso(.applyRules(linked, generation: generation, grants))
         case 5: return .sso(.reportChecks(failure: dice.pick(["", "down"])))
         case 6: account = .new(login: subject, name: "N", passwordHash: "x", loginKey: nil)
         case 7, 8: account = .own(agent, tokenHash: Text(world.cookie(agent)))

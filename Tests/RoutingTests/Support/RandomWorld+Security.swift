@@ -19,6 +19,12 @@ extension RandomWorld {
         case 5, 6: command = .tryCode(agent, step: dice.once(in: 2) ? nil : Int64(dice.roll(1...9)))
         case 7: command = .useRecoveryCode(agent, hash)
         case 8: command = .requireTwoFactor(dice.once(in: 2), by: agent)
+        case 9 where world.state.level >= .sixth && dice.once(in: 2):
+            command = dice.pick([
+                .revokeSignIn(agent, tokenHash: cookie, by: agents[0]),
+                .recordFailures(node: 1, count: 5, logins: "", addresses: "a"),
+                .recordMember(4, index: 1, before: "", after: "learner"),
+            ])
         case 9: command = .endSignIn(agent, tokenHash: cookie)
         default: command = .endOtherSignIns(agent, tokenHash: cookie)
         }

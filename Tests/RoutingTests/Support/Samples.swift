@@ -321,7 +321,7 @@ enum Samples {
         let commands: [SSOCommand] = [
             .configure(settings, by: ana), .unlink(ana, by: ana),
             .renew(ana, generation: 3, sealedToken: [7]), .suspend(ana, generation: 3),
-            .reportChecks(failure: "f"),
+            .reportChecks(failure: "f"), .applyRules(ana, generation: 3, [grant]),
         ]
         return (commands + requests.map(SSOCommand.signIn)).map { .sso($0) }
     }()
@@ -334,6 +334,9 @@ enum Samples {
             .removeTwoFactor(ana, by: nil), .replaceRecoveryCodes(ana, ["a"]),
             .tryCode(ana, step: 3), .useRecoveryCode(ana, "a"), .requireTwoFactor(true, by: ana),
             .endSignIn(ana, tokenHash: "b"), .endOtherSignIns(ana, tokenHash: "b"),
+            .revokeSignIn(ana, tokenHash: "b", by: AgentID(1)),
+            .recordFailures(node: 1, count: 5, logins: "l", addresses: "a"),
+            .recordMember(4, index: 9, before: "learner", after: "voter"),
         ]
         return commands.map { .security($0) }
     }()

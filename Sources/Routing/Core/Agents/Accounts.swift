@@ -131,6 +131,11 @@ extension RoutingState {
         }
         if let details { desks[desk].account.networks.add(details.network) }
         addSignIn(desk, tokenHash, idle: idle, absolute: absolute, client: details?.client)
+        let isEmergency = isEmergencyAdmin(id)
+        auditSignIn(tokenHash, method: details?.method ?? .password) { facts in
+            facts.add("twoFactor", details?.hasSecondFactor == true)
+            if isEmergency { facts.add("emergencyAdmin", true) }
+        }
         return .done(id: now.index)
     }
 
@@ -183,6 +188,12 @@ extension RoutingState {
         return .done(id: id.rawValue)
     }
 
+    /// The owner or an administrator ends one sign-in.
+    mutating func signOut(_ id: AgentID, _ tokenHash: Text, by: AgentID) -> Outcome {
+        guard by == id || isAdministrator(by) else { return .refused(.forbidden) }
+        return auditSignOuts(of: id, by: by) { $0.signOut(id, tokenHash) }
+    }
+
     /// Ends an account's sign-ins except the given one, which must still exist.
     mutating func signOutOthers(_ id: AgentID, _ tokenHash: Text) -> Outcome {
         guard signIns[tokenHash]?.agent == id, let desk = deskSlots[id] else {
@@ -196,8 +207,10 @@ extension RoutingState {
     mutating func forceOffline(_ id: AgentID, by: AgentID?) -> Outcome {
         guard isAdministrator(by) else { return .refused(.forbidden) }
         guard let desk = deskSlots[id] else { return .refused(.notFound) }
-        signOutEverywhere(desk)
-        return .done(id: id.rawValue)
+        return auditSignOuts(of: id, by: by) { state in
+            state.signOutEverywhere(desk)
+            return .done(id: id.rawValue)
+        }
     }
 
     /// Ends an agent's sign-ins, all but one where it is named. Their pages are gone with the last;

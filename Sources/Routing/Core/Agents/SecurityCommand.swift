@@ -1,6 +1,6 @@
 import Wire
 
-/// The commands for second factors and an account's own sign-ins, from level 3 on. A `tokenHash`
+/// The commands for second factors and sign-ins, and security events, from level 3 on. A `tokenHash`
 /// is the SHA-256 of a sign-in's cookie.
 public enum SecurityCommand: Hashable, Sendable {
     /// Enrols a second factor from a sign-in, and ends the account's other sign-ins. Refused as
@@ -22,6 +22,12 @@ public enum SecurityCommand: Hashable, Sendable {
     case endSignIn(AgentID, tokenHash: Text)
     /// The owner ends all sign-ins except this one.
     case endOtherSignIns(AgentID, tokenHash: Text)
+    /// An administrator ends one sign-in of an account.
+    case revokeSignIn(AgentID, tokenHash: Text, by: AgentID)
+    /// Adds a node's burst of failed sign-ins to the audit log.
+    case recordFailures(node: UInt64, count: UInt64, logins: Text, addresses: Text)
+    /// Adds the change of cluster membership in the log entry `index` to the audit log, once.
+    case recordMember(UInt64, index: Int64, before: Text, after: Text)
 }
 
 extension Command {
@@ -45,6 +51,10 @@ extension SecurityCommand: CommandFamily {
         case .endSignIn(let id, _), .endOtherSignIns(let id, _):
             CommandTraits(.third, by: id, audit: (.endedSignIns, .agent(id)))
         case .tryCode(let id, _): CommandTraits(.third, by: id)
+        case .revokeSignIn(let id, _, let by):
+            CommandTraits(.sixth, by: by, audit: (.endedSignIns, .agent(id)))
+        case .recordFailures: CommandTraits(.sixth)
+        case .recordMember: CommandTraits(.sixth, isIdempotent: true)
         }
     }
 
@@ -64,7 +74,10 @@ extension SecurityCommand: CommandFamily {
         case .endSignIn(let id, let hash): .signOut(id, tokenHash: hash.utf8.maskedHash)
         case .endOtherSignIns(let id, let hash):
             .security(.endOtherSignIns(id, tokenHash: Text(hash.utf8.maskedHash)))
-        case .replaceRecoveryCodes, .tryCode, .useRecoveryCode: .advance
+        case .revokeSignIn(let id, let hash, let by):
+            .security(.revokeSignIn(id, tokenHash: Text(hash.utf8.maskedHash), by: by))
+        case .replaceRecoveryCodes, .tryCode, .useRecoveryCode, .recordFailures, .recordMember:
+            .advance
         }
     }
 
@@ -80,8 +93,14 @@ extension SecurityCommand: CommandFamily {
         case .tryCode(let id, let step): state.tryCode(of: id, step: step)
         case .useRecoveryCode(let id, let hash): state.useRecoveryCode(of: id, hash)
         case .requireTwoFactor(let isRequired, let by): state.requireTwoFactor(isRequired, by: by)
-        case .endSignIn(let id, let tokenHash): state.signOut(id, tokenHash)
-        case .endOtherSignIns(let id, let tokenHash): state.signOutOthers(id, tokenHash)
+        case .endSignIn(let id, let tokenHash): state.signOut(id, tokenHash, by: id)
+        case .endOtherSignIns(let id, let tokenHash):
+            state.auditSignOuts(of: id, by: id) { $0.signOutOthers(id, tokenHash) }
+        case .revokeSignIn(let id, let tokenHash, let by): state.signOut(id, tokenHash, by: by)
+        case .recordFailures(let node, let count, let logins, let addresses):
+            state.auditFailures(node: node, count: count, logins, addresses)
+        case .recordMember(let node, let index, let before, let after):
+            state.auditMember(node, at: index, before, after)
         }
     }
 
@@ -97,6 +116,9 @@ extension SecurityCommand: CommandFamily {
         case requireTwoFactor = 6
         case endSignIn = 7
         case endOtherSignIns = 8
+        case revokeSignIn = 9
+        case recordFailures = 10
+        case recordMember = 11
     }
 
     func encode(into writer: inout ByteWriter) {
@@ -113,6 +135,11 @@ extension SecurityCommand: CommandFamily {
         case .requireTwoFactor(let isRequired, let by): put(.requireTwoFactor, isRequired, by)
         case .endSignIn(let id, let hash): put(.endSignIn, id, hash)
         case .endOtherSignIns(let id, let hash): put(.endOtherSignIns, id, hash)
+        case .revokeSignIn(let id, let hash, let by): put(.revokeSignIn, id, hash, by)
+        case .recordFailures(let node, let count, let logins, let addresses):
+            put(.recordFailures, node, count, logins, addresses)
+        case .recordMember(let node, let index, let before, let after):
+            put(.recordMember, node, index, before, after)
         }
     }
 
@@ -129,6 +156,15 @@ extension SecurityCommand: CommandFamily {
         case .requireTwoFactor: self = .requireTwoFactor(try r.take(), by: try r.take())
         case .endSignIn: self = .endSignIn(try r.take(), tokenHash: try r.take())
         case .endOtherSignIns: self = .endOtherSignIns(try r.take(), tokenHash: try r.take())
+        case .revokeSignIn:
+            self = .revokeSignIn(try r.take(), tokenHash: try r.take(), by: try r.take())
+        case .recordFailures:
+            self = .recordFailures(
+                node: try r.take(), count: try r.take(), logins: try r.take(),
+                addresses: try r.take())
+        case .recordMember:
+            self = .recordMember(
+                try r.take(), index: try r.take(), before: try r.take(), after: try r.take())
         }
     }
 }

@@ -78,7 +78,7 @@ extension Command {
 
 extension RoutingState {
     /// Does a command, and writes a line into the audit log if the configuration is otherwise
-    /// since. The only place that does.
+    /// since.
     mutating func performAudited(_ command: Command) -> Outcome {
         // An update is never audited, and its traits take a copy of its message.
         if case .update = command { return perform(command) }
@@ -101,10 +101,7 @@ extension RoutingState {
             subject: subject.number, project: project,
             changes: Array(changes.prefix(AuditLine.Limits.changes)),
             more: UInt32(max(0, changes.count - AuditLine.Limits.changes)))
-        draft.applied.write(.audit, now.index, as: line.encoded())
-        for old in trail.add(AuditTrail.Mark(line, index: now.index), at: level) {
-            draft.applied.write(.audit, old, as: nil)
-        }
+        append(line, to: .changes)
         return outcome
     }
 

@@ -10,19 +10,20 @@ struct AuditTrail: Equatable, Sendable {
         var actor: AgentID?
         var project: ProjectID?
         var kind = Kind.direct
+        var subject: Int64 = 0
 
         var share: Share { Share(actor: actor, kind: kind) }
     }
     /// How an actor made a change. Each kind has its own limit, so a loop of renames or a faulty
     /// integration does not evict the actor's other lines either.
     enum Kind: Hashable, Sendable {
-        case direct, throughToken, ownAccount
+        case direct, throughToken, ownAccount, signIn, clusterMembers
 
         /// Lines of this kind that are kept for each actor.
         var limit: Int {
             switch self {
             case .direct, .throughToken: AuditTrail.limit
-            case .ownAccount: 1_000
+            case .ownAccount, .signIn, .clusterMembers: 1_000
             }
         }
     }
@@ -84,7 +85,12 @@ struct AuditTrail: Equatable, Sendable {
 extension AuditTrail.Mark {
     init(_ line: AuditLine, index: Int64) {
         self.init(index: index, at: line.at, actor: line.actor, project: line.project)
-        if line.token != nil {
+        subject = line.subject
+        if [.signedIn, .signedOut, .failedSignIns].contains(line.act) {
+            kind = .signIn
+        } else if line.act == .changedClusterMembers {
+            kind = .clusterMembers
+        } else if line.token != nil {
             kind = .throughToken
         } else if [.changedAgent, .changedPushDevices, .changedTelegramAccount].contains(line.act)
             || line.act.isAboutSignIn,
@@ -106,10 +112,11 @@ extension RoutingState {
     /// The rows of audit lines, newest first, from the end or from before one: those of one actor
     /// or of all, of the projects that `isShown` says (nil: what belongs to none).
     public func auditLines(
-        before: Int64?, actor: AgentID?, limit: Int, isShown: (ProjectID?) -> Bool
+        in log: AuditLog = .changes, before: Int64?, actor: AgentID?, limit: Int,
+        isShown: (ProjectID?) -> Bool
     ) -> [Int64] {
         var found: [Int64] = []
-        for mark in trail.marks.reversed() {
+        for mark in self[log].marks.reversed() {
             if found.count == limit { break }
             if let before, mark.index >= before { continue }
             if let actor, mark.actor != actor { continue }

@@ -36,7 +36,7 @@ extension Command {
             Traits(.first, by: by, on: .session(id))
         case .takeOver(let id, let by, _): Traits(.second, by: by, on: .session(id))
         case .signOut(let by, _), .setAway(let by, _), .resend(_, let by): Traits(.first, by: by)
-        case .signIn(let by, _, _, _, let details): Traits(details == nil ? .first : .third, by: by)
+        case .signIn(let by, _, _, _, let details): Traits(details?.level ?? .first, by: by)
         case .bar(_, _, let by, _, _), .addNote(_, let by, _), .addRemark(_, let by, _),
             .setTags(_, let by, _, _):
             Traits(.second, by: by)

@@ -153,6 +153,10 @@ extension RowTable {
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
                 try state.trail.load(row.major, row.value)
             }
+        case .signInAudit:
+            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+                try state.records.signInTrail.load(row.major, row.value)
+            }
         case .commandLists:
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
                 let lists = try CommandLists(alone: row.value)

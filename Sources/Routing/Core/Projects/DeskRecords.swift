@@ -9,6 +9,7 @@ struct DeskRecords: Equatable, Sendable {
     var keyRotation: KeyRotation?
     /// The commands that are registered with Telegram, for the projects that have some.
     var commandLists: [ProjectID: CommandLists] = [:]
+    var signInTrail = AuditTrail()
     var mentions = UnreadMentions()
     var staff = StaffAccounts()
     /// Descriptions of the stored files, for the projects that have some.

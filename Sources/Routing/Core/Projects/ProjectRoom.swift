@@ -45,6 +45,8 @@ struct ProjectRoom: Equatable, Sendable {
     var unanswered = UnansweredSessions()
     /// Customers whom the desk has barred.
     var barred = OrderedSet<TelegramID>()
+    /// The agents whose blocks those are. A block without an entry counts as a manager's.
+    var blockOwners: [TelegramID: AgentID] = [:]
     /// Agents who went while they had sessions.
     var gone: GoneWatch?
     /// Every session.

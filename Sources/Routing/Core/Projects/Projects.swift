@@ -84,8 +84,10 @@ extension RoutingState {
             guard permissions.contains(.reply) else { return .refused(.invalid("handOver")) }
         }
         for key in rooms[slot].keepTurn(for: members) { draft.note(key, in: slot) }
+        let earlier = rooms[slot].project.members
         rooms[slot].project.members = members
         changed(slot)
+        if by != nil { didEditMembers(of: id, before: earlier) }
         for place in before where rooms[slot].positions[place.agent] == nil {
             desks[place.desk].rooms.removeAll { $0 == slot }
             leave(place.agent, id, as: .left, to: handOver)

@@ -3,7 +3,7 @@ import Wire
 // Blocks by the team. A person's block covers their private chat, their Business chats and what
 // they write in groups. A group's block covers its topics.
 extension RoutingState {
-    /// The value of a barred customer's row.
+    /// The value of a barred customer's row. In an agent's block, that agent's ID follows it.
     private static let barredMark: UInt8 = 1
 
     /// A manager, or the agent who has the session, bars a customer or lets them in again. What a
@@ -27,15 +27,22 @@ extension RoutingState {
         {
             return .refused(conflict)
         }
+        let owner = level < .sixth || isManager(agent, of: project) ? nil : agent
+        let blocks = blockHolders(of: chat).filter(rooms[slot].barred.contains)
+        if isBarred, owner == nil {
+            // A manager who repeats an agent's block takes it over.
+            for holder in blocks { setBlock(true, of: holder, in: slot) }
+        } else if !isBarred, let owner, !blocks.allSatisfy({ rooms[slot].blockOwners[$0] == owner })
+        {
+            return .refused(.forbidden)
+        }
         guard self.isBarred(user, of: project) != isBarred else { return .done(id: 0) }
         guard !isBarred || !isUnknownCustomerNumber(chat) else { return .refused(.notFound) }
         let told = customersTold(ofBlock: chat)
-        let holders =
-            isBarred
-            ? [person(behind: chat)] : blockHolders(of: chat).filter(rooms[slot].barred.contains)
+        let holders = isBarred ? [person(behind: chat)] : blocks
         let covered = Set(holders.flatMap { coveredCustomers(of: $0, in: project) }).sorted()
             .filter { self.isBarred($0, of: project) != isBarred }
-        for holder in holders { setBlock(isBarred, of: holder, in: slot) }
+        for holder in holders { setBlock(isBarred, of: holder, by: owner, in: slot) }
         for user in covered where self.isBarred(user, of: project) == isBarred {
             let chat = Chat(project: project, user: user)
             didSetBarred(isBarred, chat)
@@ -58,17 +65,27 @@ extension RoutingState {
     }
 
     /// Adds or removes one entry of a project's blocks.
-    mutating func setBlock(_ isBarred: Bool, of user: TelegramID, in slot: Int) {
-        guard rooms[slot].barred.contains(user) != isBarred else { return }
-        if isBarred { rooms[slot].barred.insert(user) } else { rooms[slot].barred.remove(user) }
+    mutating func setBlock(
+        _ isBarred: Bool, of user: TelegramID, by owner: AgentID? = nil, in slot: Int
+    ) {
+        let (wasBarred, owner) = (rooms[slot].barred.contains(user), isBarred ? owner : nil)
+        guard wasBarred != isBarred || rooms[slot].blockOwners[user] != owner else { return }
+        if !isBarred { rooms[slot].barred.remove(user) }
+        if !wasBarred { rooms[slot].barred.insert(user) }
+        rooms[slot].blockOwners[user] = owner
         draft.applied.write(
             .customer, rooms[slot].project.id.rawValue, user.rawValue,
-            as: isBarred ? [Self.barredMark] : nil)
+            as: isBarred ? [Self.barredMark] + (owner?.encodedAlone() ?? []) : nil)
     }
 
     /// Takes back a stored customer.
     mutating func loadCustomer(_ slot: Int, _ user: TelegramID, value: [UInt8]) throws(WireError) {
-        guard value == [Self.barredMark] else { throw WireError(.badValue("customer"), offset: 0) }
+        guard value.first == Self.barredMark else {
+            throw WireError(.badValue("customer"), offset: 0)
+        }
+        if value.count > 1 {
+            rooms[slot].blockOwners[user] = try AgentID(alone: Array(value.dropFirst()))
+        }
         rooms[slot].barred.insert(user)
     }
 

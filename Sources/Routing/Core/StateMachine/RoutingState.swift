@@ -174,7 +174,7 @@ public struct RoutingState: Sendable {
         case .updateAgent(let id, let by, let change): updateAgent(id, by: by, change)
         case .signIn(let id, let hash, let idle, let absolute, let details):
             signIn(id, Text(hash), idle: idle, absolute: absolute, details: details)
-        case .signOut(let id, let hash): signOut(id, Text(hash))
+        case .signOut(let id, let hash): signOut(id, Text(hash), by: id)
         case .moveSignIn(let old, let new): moveSignIn(from: Text(old), to: Text(new))
         case .createProject(let by, let settings): createProject(by: by, settings)
         case .updateProject(let id, let by, let new): updateProject(id, by: by, new)

@@ -1,6 +1,6 @@
 import Wire
 
-// Links or creates the account of a company sign-in, and gives it the permissions of the rules.
+// Links or creates the account of a company sign-in.
 extension RoutingState {
     /// Applies `SSOCommand.signIn`.
     mutating func signInWithSSO(_ request: SSOSignIn) -> Outcome {
@@ -27,6 +27,7 @@ extension RoutingState {
         addSignIn(
             deskSlots[id]!, request.tokenHash, idle: request.idleMilliseconds,
             absolute: request.absoluteMilliseconds, client: request.client)
+        auditSignIn(request.tokenHash, method: .company)
         (identity.label, identity.isSuspended) = (request.label, false)
         if !request.sealedToken.isEmpty {
             (identity.sealedToken, identity.generation) = (request.sealedToken, now.index)
@@ -69,46 +70,5 @@ extension RoutingState {
         let outcome = perform(command)
         if outcome.isDone { noteChange(by: command) }
         return outcome
-    }
-
-    func acceptsGrants(_ project: ProjectID) -> Bool {
-        lifecycle(of: .project(project)) ?? .deleted != .deleted
-    }
-
-    /// Returns the permissions that the account now has only because of the rules.
-    private mutating func grant(_ wanted: [SSOGrant], to id: AgentID, replacing old: [SSOGrant])
-        -> [SSOGrant]
-    {
-        var added: [SSOGrant] = []
-        for project in Set((wanted + old).map(\.project)).sorted() where acceptsGrants(project) {
-            func sum(_ grants: [SSOGrant]) -> Permissions {
-                Permissions(grants.filter { $0.project == project }.map(\.permissions))
-            }
-            let present = self.project(project)!.member(id)?.permissions ?? []
-            let byHand = present.subtracting(sum(old))
-            let new = byHand.union(sum(wanted))
-            let isSet = new == present || setPermissions(new, of: id, in: project)
-            let byRules = (isSet ? new : present).subtracting(byHand)
-            if !byRules.isEmpty { added.append(SSOGrant(byRules, in: project)) }
-        }
-        return added
-    }
-
-    /// False if the project is full.
-    private mutating func setPermissions(_ new: Permissions, of id: AgentID, in project: ProjectID)
-        -> Bool
-    {
-        let before = self.project(project)!
-        var members = before.members.filter { lifecycle(of: .agent($0.agent)) != .deleted }
-        if new.isEmpty {
-            members.removeAll { $0.agent == id }
-        } else if let place = members.firstIndex(where: { $0.agent == id }) {
-            members[place].permissions = new
-        } else {
-            // Where a manager has picked the agents who get customers, a rule adds none.
-            let isInScope = before.settings.scope == .allAgents
-            members.append(Member(agent: id, permissions: new, isInScope: isInScope))
-        }
-        return performCounted(.setMembers(project, by: nil, members)).isDone
     }
 }

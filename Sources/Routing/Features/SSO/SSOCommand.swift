@@ -15,6 +15,8 @@ public enum SSOCommand: Hashable, Sendable {
     case suspend(AgentID, generation: Int64)
     /// Records why checks fail; an empty text means that they work.
     case reportChecks(failure: Text)
+    /// Replaces the permissions that rules gave, after a check of this generation's token.
+    case applyRules(AgentID, generation: Int64, [SSOGrant])
 
     /// The person or the account has another link.
     public static let alreadyLinked = Refusal.invalid("already linked")
@@ -44,6 +46,8 @@ extension SSOCommand: CommandFamily {
             CommandTraits(.fifth, by: by, audit: (.changedSSOAccount, .ssoAccount(id)))
         case .suspend(let id, _):
             CommandTraits(.fifth, audit: (.suspendedAgent, .agent(id)), isIdempotent: true)
+        case .applyRules(let id, _, _):
+            CommandTraits(.sixth, audit: (.changedSSOAccount, .ssoAccount(id)))
         case .renew, .reportChecks: CommandTraits(.fifth, isIdempotent: true)
         }
     }
@@ -59,7 +63,7 @@ extension SSOCommand: CommandFamily {
             sealed.count <= FieldLimits.secret
                 ? .sso(.renew(id, generation: generation, sealedToken: sealed.isEmpty ? [] : [0]))
                 : .advance
-        case .unlink, .suspend: .sso(self)
+        case .unlink, .suspend, .applyRules: .sso(self)
         case .reportChecks: .advance
         }
     }
@@ -73,7 +77,7 @@ extension SSOCommand: CommandFamily {
             case .own, .invited: return [.removedAgentData]
             case .linked, .new: return []
             }
-        case .configure, .renew, .suspend, .reportChecks: return []
+        case .configure, .renew, .suspend, .reportChecks, .applyRules: return []
         }
     }
 
@@ -88,6 +92,8 @@ extension SSOCommand: CommandFamily {
         case .renew(let id, let generation, let sealed): state.renewSSO(of: id, generation, sealed)
         case .suspend(let id, let generation): state.suspendSSO(of: id, generation)
         case .reportChecks(let failure): state.reportSSOChecks(failure: failure)
+        case .applyRules(let id, let generation, let grants):
+            state.applyRules(to: id, generation, grants)
         }
     }
 
@@ -98,6 +104,7 @@ extension SSOCommand: CommandFamily {
         case renew = 242
         case suspend = 243
         case reportChecks = 244
+        case applyRules = 253
     }
 
     func encode(into writer: inout ByteWriter) {
@@ -109,6 +116,8 @@ extension SSOCommand: CommandFamily {
             put(.renew, id, generation, Text(sealed), into: &writer)
         case .suspend(let id, let generation): put(.suspend, id, generation, into: &writer)
         case .reportChecks(let failure): put(.reportChecks, failure, into: &writer)
+        case .applyRules(let id, let generation, let grants):
+            put(.applyRules, id, generation, grants, into: &writer)
         }
     }
 
@@ -121,6 +130,7 @@ extension SSOCommand: CommandFamily {
             self = .renew(try r.take(), generation: try r.take(), sealedToken: try r.blob())
         case .suspend: self = .suspend(try r.take(), generation: try r.take())
         case .reportChecks: self = .reportChecks(failure: try r.take())
+        case .applyRules: self = .applyRules(try r.take(), generation: try r.take(), try r.take())
         }
     }
 }

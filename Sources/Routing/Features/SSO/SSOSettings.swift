@@ -68,13 +68,19 @@ public struct SSOSettings: Hashable, Sendable {
     public var allowsPasswords = true
     /// Active administrators who keep their passwords and are never suspended.
     public var emergencyAdmins: [AgentID] = []
-    /// The claim that `rules` compare. While it is empty, a sign-in changes no permissions.
+    /// The claim that `rules` compare.
     public var claim: Text = ""
     /// The rules.
     public var rules: [SSORule] = []
 
     /// Company sign-in is off.
     public init() {}
+
+    /// The grants of the rules that match a claim's values; nil if they depend on an unknown claim.
+    public func grants(for values: [Text]?) -> [SSOGrant]? {
+        guard let present = values.map({ Set($0) }) else { return rules.isEmpty ? [] : nil }
+        return rules.filter { present.contains($0.value) }.map(\.grant)
+    }
 
     var isWithinLimits: Bool {
         let ofProvider = provider.map { [$0.issuer, $0.clientID, $0.scopes, $0.parameters] } ?? []

@@ -98,7 +98,7 @@ struct PasswordLinkHandlers: Handlers {
             guard passwords.passesGate(attempt, exchange) else { return }
             guard let link = link(of: token) else {
                 passwords.gate.end(attempt, isRight: false, now: loop.now)
-                node.metrics.count(.signInsRefused)
+                context.failedSignIns.count(exchange)
                 throw Self.invalidLink
             }
             try proceed(link)
@@ -171,7 +171,7 @@ struct PasswordLinkHandlers: Handlers {
                 let attempt = PasswordGate.Attempt(
                     login: login, network: ClientNetwork(exchange.clientAddress))
                 signIns.admit(
-                    agent, from: passwords.networkHash(of: attempt),
+                    agent, by: .link, from: passwords.networkHash(of: attempt),
                     hasSecondFactor: hasSecondFactor, exchange)
             case .applied:
                 store(

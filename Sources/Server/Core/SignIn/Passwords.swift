@@ -145,7 +145,7 @@ final class Passwords: ContextUser {
     /// Whether this login and address may try; who may not is answered here.
     func passesGate(_ attempt: PasswordGate.Attempt, _ exchange: Exchange) -> Bool {
         if gate.verdict(on: attempt, now: loop.now) != .refused { return true }
-        node.metrics.count(.signInsRefused)
+        context.failedSignIns.count(exchange, login: state.agent(login: attempt.login)?.login)
         refuse(exchange, Self.tooManySignIns)
         return false
     }
@@ -179,7 +179,7 @@ final class Passwords: ContextUser {
             else {
                 gate.end(attempt, isRight: false, now: loop.now)
                 // An unknown login may be a password that was typed into the wrong field.
-                let login = account(typed: claim.login) == nil ? "" : claim.login
+                let login = account(typed: claim.login)?.login.string ?? ""
                 return context.reject(exchange, of: login, "sign-in rejected", claim.refusal)
             }
             gate.end(attempt, isRight: true, now: loop.now)
@@ -208,7 +208,7 @@ final class Passwords: ContextUser {
 extension APIContext {
     /// Counts, logs and refuses an attempt with a wrong password or code.
     func reject(_ exchange: Exchange, of login: String, _ message: String, _ problem: Problem) {
-        node.metrics.count(.signInsRefused)
+        failedSignIns.count(exchange, login: login.isEmpty ? nil : Text(login))
         log.info(message, ["login": .text(login), "address": .text(exchange.clientAddress.string)])
         refuse(exchange, problem)
     }

@@ -1,4 +1,5 @@
 import APIModels
+import Base
 import Crypto
 import HTTP
 import HTTPService
@@ -26,7 +27,7 @@ struct SignInHandlers: Handlers {
         try context.refuseCrossSite(exchange)
         let body = try exchange.body(API.SignIn.self)
         guard body.login.utf8.count <= Passwords.maxLoginBytes else {
-            node.metrics.count(.signInsRefused)
+            context.failedSignIns.count(exchange)
             throw wrongPassword
         }
         // The account, its password or its known networks may be news from another node.
@@ -43,13 +44,16 @@ struct SignInHandlers: Handlers {
                 password: body.password, refusal: wrongPassword)
             passwords.verify(claim, exchange) { agent, network in
                 codeCheck.verify(code: body.code, of: agent, exchange) {
-                    admit(agent, from: network, hasSecondFactor: $0, exchange)
+                    admit(agent, by: .password, from: network, hasSecondFactor: $0, exchange)
                 }
             }
         }
     }
 
-    func admit(_ agent: Agent, from network: UInt64, hasSecondFactor: Bool, _ exchange: Exchange) {
+    func admit(
+        _ agent: Agent, by method: SignInMethod, from network: UInt64, hasSecondFactor: Bool,
+        _ exchange: Exchange
+    ) {
         if let refusal = node.refusalOfChanges { return refuse(exchange, refusal) }
         // The password may have changed while the code was checked.
         guard state.agent(agent.id)?.passwordHash == agent.passwordHash else {
@@ -58,8 +62,9 @@ struct SignInHandlers: Handlers {
         let isReplicated = node.level >= .third
         if !isReplicated { passwords.gate.localNetworks[agent.id, default: .init()].add(network) }
         let token = SecureRandom.bytes(32)
-        let details = SignInDetails(
+        var details = SignInDetails(
             network: network, client: exchange.signInClient, hasSecondFactor: hasSecondFactor)
+        details.isByLink = method == .link && node.level >= .sixth
         let command = Command.signIn(
             agent.id, tokenHash: SHA256.hash(token), idleMilliseconds: Self.signInIdle,
             absoluteMilliseconds: Self.signInAbsolute, details: isReplicated ? details : nil)
@@ -67,6 +72,7 @@ struct SignInHandlers: Handlers {
             switch answer {
             // The password may also have changed just before the sign-in was applied.
             case .applied(_, .done) where state.agent(agent.id)?.passwordHash == agent.passwordHash:
+                logSignIn(of: agent.id, method: method, exchange)
                 respondSignedIn(agent.id, token, exchange)
             // The account enrolled a second factor a moment ago.
             case .applied(_, .refused(.wrongState)): refuse(exchange, .codeRequired)
@@ -77,6 +83,15 @@ struct SignInHandlers: Handlers {
             case .refused, .unknown, .readable: refuse(exchange, .noQuorum)
             }
         }
+    }
+
+    func logSignIn(of agent: AgentID, method: SignInMethod, _ exchange: Exchange) {
+        log.info(
+            "signed in",
+            [
+                "login": .text(state.agent(agent)?.login.string ?? ""),
+                "method": .text(method.rawValue), "address": .text(exchange.clientAddress.string),
+            ])
     }
 
     /// Tells a browser as whom it is signed in, and gives it its cookie unless it has it.
@@ -101,7 +116,8 @@ struct SignInHandlers: Handlers {
 
     private func signOut(_ call: APICall) throws(Problem) {
         try call.requireSignIn()
-        call.perform(.signOut(call.caller.agent, tokenHash: call.caller.tokenHash))
+        let own = call.caller.agent
+        call.signOut(own, with: .signOut(own, tokenHash: call.caller.tokenHash))
     }
 
     private var wrongPassword: Problem {

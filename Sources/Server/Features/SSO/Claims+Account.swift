@@ -27,13 +27,4 @@ extension Claims {
         let name = names.map { $0.prefix { $0 != "@" }.unpadded }.first { !$0.isEmpty }
         return Text(name ?? login.string).characterPrefix(bytes: Self.maxNameBytes)
     }
-
-    /// The grants of the rules that match; nil if there is no claim to compare.
-    func grants(by settings: SSOSettings) -> [SSOGrant]? {
-        guard !settings.claim.isEmpty, let values = values(of: settings.claim.string) else {
-            return nil
-        }
-        let present = Set(values.map { Text($0) })
-        return settings.rules.filter { present.contains($0.value) }.map(\.grant)
-    }
 }

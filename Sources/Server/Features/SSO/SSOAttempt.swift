@@ -55,6 +55,10 @@ struct SSOAttempt: SSOEnvelope {
     var origin: Text
     /// The console's page to open afterwards.
     var returnTo: Text
+    /// The cluster's wall clock at the start.
+    var startedAt: LogTime?
+    /// Whether a link waits until the person has seen whose it is.
+    var needsConfirmation = false
 
     var codeRequest: CodeRequest {
         CodeRequest(redirectURI: SSOProvider.redirectURI(at: origin.string), seed: seed)
@@ -86,6 +90,8 @@ extension SSOAttempt {
         case .test(let tested): put(.test, tested)
         }
         for text in [Text(seed), Text(binding), origin, returnTo] { writer.put(text) }
+        writer.put(startedAt)
+        writer.put(needsConfirmation)
     }
 
     init(from reader: inout ByteReader) throws(WireError) {
@@ -97,6 +103,9 @@ extension SSOAttempt {
         }
         (seed, binding) = (try reader.blob(), try reader.blob())
         (origin, returnTo) = (try reader.take(), try reader.take())
+        // An attempt that a node of 0.4.0 began ends here.
+        guard reader.remaining > 0 else { return }
+        (startedAt, needsConfirmation) = (try reader.take(), try reader.take())
     }
 }
 

@@ -62,11 +62,12 @@ final class SSOFlow: ContextUser {
         do {
             try step()
         } catch {
-            node.metrics.count(.signInsRefused)
+            context.failedSignIns.count(exchange)
             log.info(
                 "company sign-in refused",
                 [
                     "problem": .text(error.code), "reason": .text(error.detail),
+                    "account": .text(error.account ?? ""),
                     "address": .text(exchange.clientAddress.string),
                 ])
             refuse(exchange, error)
@@ -87,12 +88,17 @@ final class SSOFlow: ContextUser {
 
     // MARK: To the provider
 
-    /// Responds with the URL of the provider's page.
-    func start(_ goal: SSOAttempt.Goal, returnTo: String?, _ exchange: Exchange) throws(Problem) {
+    /// Responds with the URL of the provider's page. If the sign-in `isFresh`, the provider is asked
+    /// not to reuse its session.
+    func start(
+        _ goal: SSOAttempt.Goal, returnTo: String?, isFresh: Bool, needsConfirmation: Bool = false,
+        _ exchange: Exchange
+    ) throws(Problem) {
         let provider = try provider(for: goal)
         var attempt = SSOAttempt(
             goal: goal, seed: SecureRandom.bytes(Self.secretBytes), origin: try origin(exchange),
-            returnTo: try Self.page(returnTo ?? "#/"))
+            returnTo: try Self.page(returnTo ?? "#/"), startedAt: node.clusterTime,
+            needsConfirmation: needsConfirmation)
         // An existing cookie stays, so that the attempts of several tabs all work.
         let secret = cookie(of: attempt, exchange) ?? SecureRandom.bytes(Self.secretBytes)
         attempt.binding = Self.binding(of: attempt, to: secret, provider)
@@ -100,7 +106,7 @@ final class SSOFlow: ContextUser {
             let url = metadata.authorizationURL(
                 clientID: provider.clientID.string, scopes: provider.scopes.string,
                 parameters: provider.parameters, state: attempt.sealed(with: secrets, at: logTime),
-                attempt.codeRequest)
+                isFresh: isFresh, attempt.codeRequest)
             var response = HTTPResponse.json(Started(url: url))
             response.headers.append(
                 "Set-Cookie",
@@ -109,7 +115,7 @@ final class SSOFlow: ContextUser {
                     + (attempt.isSecure ? "; Secure" : ""))
             context.send(response, to: exchange)
         }
-        client.discover(provider.issuer.string, isFresh: false, respond)
+        client.discover(provider.issuer, parameters: provider.parameters, isFresh: false, respond)
     }
 
     /// The sender chooses `Host` and `Origin`, so only a configured address becomes a redirect URI.
@@ -153,15 +159,24 @@ final class SSOFlow: ContextUser {
 
     // MARK: Back from the provider
 
+    /// Throws unless this browser began the attempt, with the provider that is now in effect.
+    func provider(of attempt: SSOAttempt, _ exchange: Exchange) throws(Problem) -> SSOProvider {
+        let provider = try provider(for: attempt.goal)
+        guard let secret = cookie(of: attempt, exchange),
+            constantTimeEqual(attempt.binding, Self.binding(of: attempt, to: secret, provider))
+        else { throw .ssoExpired }
+        return provider
+    }
+
+    /// The cluster's wall clock, in seconds since 1970.
+    var now: Double { Double(node.clusterTime.milliseconds) / 1000 }
+
     /// Calls `proceed` if this browser began the attempt and the provider confirms the person.
     func finish(
         _ body: Return, _ exchange: Exchange, _ proceed: @escaping (Visit) throws(Problem) -> Void
     ) throws(Problem) {
         let attempt = try SSOAttempt(sealed: body.state, with: secrets, at: logTime)
-        let provider = try provider(for: attempt.goal)
-        guard let secret = cookie(of: attempt, exchange),
-            constantTimeEqual(attempt.binding, Self.binding(of: attempt, to: secret, provider))
-        else { throw .ssoExpired }
+        let provider = try provider(of: attempt, exchange)
         guard Text(body.iss ?? provider.issuer.string) == provider.issuer else {
             throw Problem(OpenIDFailure(.invalidToken, "the response came from another issuer"))
         }
@@ -177,31 +192,26 @@ final class SSOFlow: ContextUser {
         let redeem = try step(exchange) {
             [self] (registration: OpenIDClient.Registration) throws(Problem) in
             let next = try step(exchange) { (person: OpenIDClient.Person) throws(Problem) in
+                if let shortfall = person.shortfall {
+                    throw Problem(shortfall).naming(person.claims.account)
+                }
                 try proceed(
                     Visit(
                         attempt: attempt, provider: provider, registration: registration,
                         person: person))
             }
-            client.redeem(
-                code, attempt.codeRequest, at: registration,
-                now: Double(node.clusterTime.milliseconds) / 1000,
-                userInfo: { [self] in userInfoNeed($0, for: attempt.goal) },
-                { [self] result in
-                    if case .failure(let failure) = result, failure.kind == .refused {
-                        gate.end(guess, isRight: false, now: loop.now)
-                    }
-                    next(result)
-                })
+            let demands = SignInDemands(
+                parameters: provider.parameters,
+                startedAt: attempt.startedAt.map { Double($0.milliseconds) / 1000 } ?? now)
+            client.redeem(code, attempt.codeRequest, demands, at: registration, now: now) {
+                [self] result in
+                if case .failure(let failure) = result, failure.kind == .refused {
+                    gate.end(guess, isRight: false, now: loop.now)
+                }
+                next(result)
+            }
         }
         provider.resolve(with: client, secrets, isFresh: false, redeem)
-    }
-
-    private func userInfoNeed(_ claims: Claims, for goal: SSOAttempt.Goal) -> OpenIDClient.Need {
-        if case .test = goal { return .optional }
-        let claim = state.ssoSettings.claim
-        // Without the claim, the person would lose their permissions.
-        if !claim.isEmpty, claims.values(of: claim.string) == [] { return .required }
-        return claims.label.isEmpty ? .optional : .unnecessary
     }
 }
 

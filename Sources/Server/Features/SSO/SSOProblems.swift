@@ -26,6 +26,11 @@ extension Problem {
                 Problem(
                     403, "sso_invalid_token", "Provider's response not valid", detail: detail,
                     hint: askAdministrator)
+            case .weakSignIn:
+                Problem(
+                    403, "sso_weak_sign_in", "Stronger sign-in required", detail: detail,
+                    hint: "Sign in at the provider again, with your second factor. If that does "
+                        + "not help, an administrator must check acr_values and max_age.")
             }
     }
 
@@ -64,39 +69,60 @@ extension Problem {
             hint: "Try again, or ask your IT team for access to this application.")
     }
 
-    static func ssoNoAccount(_ claims: Claims) -> Problem {
-        Problem(
-            403, "sso_no_account", "No account for this person",
-            detail: "No account is linked to \(claims.quoted), and no rule creates one.",
-            hint: linkingHint)
+    /// The problem with the company account that it is about.
+    func naming(_ account: String) -> Problem {
+        var problem = self
+        problem.account = String(OpenIDFailure.quote(account).dropFirst().dropLast())
+        return problem
     }
 
-    static func ssoLoginTaken(_ login: Text) -> Problem {
+    static func ssoNoAccount(_ account: String) -> Problem {
+        Problem(
+            403, "sso_no_account", "No account for this person",
+            detail: "No account is linked to \(OpenIDFailure.quote(account)), and no rule creates "
+                + "one.", hint: linkingHint
+        ).naming(account)
+    }
+
+    static func ssoOverage(_ account: String, claim: String) -> Problem {
+        var problem = ssoNoAccount(account)
+        problem.detail += " " + overage(of: claim)
+        problem.omittedClaim = claim
+        return problem
+    }
+
+    static func overage(of claim: String) -> String {
+        "The provider left out the claim \(OpenIDFailure.quote(claim)), because it has too many "
+            + "values (group overage). Have it send only the groups that are assigned to the "
+            + "application, or use app roles."
+    }
+
+    static func ssoLoginTaken(_ login: Text, _ account: String) -> Problem {
         Problem(
             409, "sso_login_taken", "Account not linked",
             detail: "The login \(OpenIDFailure.quote(login.string)) belongs to an account that is "
-                + "not linked to this company account.", hint: linkingHint)
+                + "not linked to \(OpenIDFailure.quote(account)).", hint: linkingHint
+        ).naming(account)
     }
 
-    static func ssoAlreadyLinked(_ claims: Claims) -> Problem {
+    static func ssoAlreadyLinked(_ account: String) -> Problem {
         Problem(
             409, "sso_already_linked", "Already linked",
-            detail: "Either \(claims.quoted) or this account already has another link.",
-            hint: "Choose another company account, or ask an administrator to remove the link.")
+            detail: "Either \(OpenIDFailure.quote(account)) or this account already has another "
+                + "link.",
+            hint: "Choose another company account, or ask an administrator to remove the link."
+        ).naming(account)
     }
 
-    static func ssoAccountInactive(_ claims: Claims) -> Problem {
+    static func ssoAccountInactive(_ account: String) -> Problem {
         Problem(
             403, "sso_account_inactive", "Account archived",
-            detail: "An administrator has archived the account of \(claims.quoted).",
-            hint: "Ask an administrator to restore it.")
+            detail: "An administrator has archived the account of \(OpenIDFailure.quote(account)).",
+            hint: "Ask an administrator to restore it."
+        ).naming(account)
     }
 
     private static let linkingHint =
         "Ask an administrator for an invitation, and to restore your account if it is archived. If "
         + "you can sign in with a password, link your company account on the Account page."
-}
-
-extension Claims {
-    fileprivate var quoted: String { OpenIDFailure.quote((label.isEmpty ? subject : label).string) }
 }

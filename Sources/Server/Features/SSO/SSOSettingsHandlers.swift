@@ -22,23 +22,7 @@ struct SSOSettingsHandlers: Handlers {
         var scopes: String?
         var parameters: String?
         var returnTo: String?
-    }
-    private struct Warning: Encodable {
-        var code: String
-        var detail: String
-    }
-    private struct Report: Encodable {
-        var provider: API.SSOProviderView
-        var subject: String
-        var login: String
-        var name: String
-        var claims: [String: [String]]
-        var warnings: [Warning]
-        var proof: String
-    }
-    private struct Tested: Encodable {
-        var returnTo: String
-        var test: Report
+        var fresh: Bool?
     }
 
     func addRoutes(to routes: Routes) {
@@ -125,15 +109,25 @@ struct SSOSettingsHandlers: Handlers {
                 metadata.issuer, "issuer", 1...SSOSettings.Limits.text)
             if provider.scopes.isEmpty { provider.scopes = Text(metadata.defaultScopes) }
             let tested = TestedProvider(provider: provider, administrator: call.caller.agent)
-            try flow.start(.test(tested), returnTo: body.returnTo, call.exchange)
+            try flow.start(
+                .test(tested), returnTo: body.returnTo, isFresh: body.fresh == true, call.exchange)
         }
-        flow.client.discover(provider.issuer.string, isFresh: true, start)
+        flow.client.discover(provider.issuer, parameters: provider.parameters, isFresh: true, start)
     }
 
     private func candidate(_ body: Test) throws(Problem) -> SSOProvider {
         let most = SSOSettings.Limits.text
-        let issuer = try API.checked(body.issuer?.unpadded, "issuer", 1...most)
-        guard let url = ProviderMetadata.discoveryURL(of: issuer.string) else {
+        var issuer = try API.checked(body.issuer?.unpadded, "issuer", 1...most)
+        var query = body.parameters?.unpadded ?? ""
+        // The query of Entra ID's discovery URL is kept among the parameters.
+        if let start = issuer.string.firstRange(of: "?appid=")?.lowerBound {
+            let others = query.split(separator: "&").filter { !$0.hasPrefix("appid=") }
+            query = (others + [issuer.string[start...].dropFirst()]).joined(separator: "&")
+            issuer = Text(String(issuer.string[..<start]))
+        }
+        let parameters = try API.checked(query, "parameters", 0...most)
+        guard let url = ProviderMetadata.discoveryURL(of: issuer.string, parameters: parameters)
+        else {
             throw .invalidField(
                 "issuer", .format, "must be an https URL such as https://login.example.com.")
         }
@@ -147,10 +141,13 @@ struct SSOSettingsHandlers: Handlers {
         guard scopes.isEmpty || scopes.contains("openid") else {
             throw .invalidField("scopes", .choice, "must include openid.")
         }
-        let parameters = try API.checked(body.parameters?.unpadded ?? "", "parameters", 0...most)
-        for (name, _) in URLEncoding.items(parameters.utf8)
-        where ProviderMetadata.reservedParameters.contains(name) {
-            throw .invalidField("parameters", .choice, "must not set \(name).")
+        for (name, value) in URLEncoding.items(parameters.utf8) {
+            guard !ProviderMetadata.reservedParameters.contains(name) else {
+                throw .invalidField("parameters", .choice, "must not set \(name).")
+            }
+            guard name != "max_age" || UInt64(value.string) != nil else {
+                throw .invalidField("parameters", .format, "must give max_age in whole seconds.")
+            }
         }
         return SSOProvider(
             issuer: issuer, clientID: clientID,
@@ -172,59 +169,4 @@ struct SSOSettingsHandlers: Handlers {
         let secret = try API.checked(typed, "clientSecret", 1...Self.maxSecretBytes)
         return secrets.seal(secret, for: .ssoSecret)
     }
-
-    /// Ends a test whose sign-in worked: tries its refresh token, and responds with the findings.
-    func report(_ tested: TestedProvider, _ visit: SSOFlow.Visit, _ exchange: Exchange)
-        throws(Problem)
-    {
-        guard context.caller(exchange)?.agent == tested.administrator else { throw .ssoExpired }
-        let respond = { (warnings: [Warning]) in
-            let claims = visit.person.claims
-            let report = Report(
-                provider: .init(tested.provider), subject: claims.subject.string,
-                login: claims.login.string, name: claims.name.string, claims: claims.usable,
-                warnings: warnings, proof: tested.sealed(with: secrets, at: logTime))
-            context.send(
-                .json(Tested(returnTo: visit.attempt.returnTo.string, test: report)), to: exchange)
-        }
-        guard let token = visit.person.refreshToken, !secrets.seal(refreshToken: token).isEmpty
-        else { return respond([Self.noRefreshToken]) }
-        let uri = SSOProvider.redirectURI(at: visit.attempt.origin.string)
-        flow.client.refresh(token, at: visit.registration, redirectURI: uri) { result in
-            switch result {
-            case .failure(let failure):
-                let detail = "The refresh token does not work: \(failure.detail)."
-                respond([Warning(code: "refresh_failed", detail: detail)])
-            case .success(let new):
-                keep(new ?? token, from: visit)
-                let madeUp = Base64URL.string(SecureRandom.bytes(24))
-                flow.client.refresh(madeUp, at: visit.registration, redirectURI: uri) {
-                    guard case .failure(let failure) = $0, failure.kind == .refused else {
-                        return respond([Self.refusalUnclear])
-                    }
-                    respond([])
-                }
-            }
-        }
-    }
-
-    /// Some providers keep one refresh token per person, so the test has ended the stored one.
-    private func keep(_ refreshToken: String, from visit: SSOFlow.Visit) {
-        let person = SSOPerson(issuer: visit.provider.issuer, subject: visit.person.claims.subject)
-        guard state.ssoSettings.provider?.clientID == visit.provider.clientID,
-            let id = state.linkedAgent(of: person), let link = state.ssoIdentity(of: id)
-        else { return }
-        let sealed = secrets.seal(refreshToken: refreshToken)
-        // If this is lost, the worst result is that the person must sign in again.
-        node.submit(.sso(.renew(id, generation: link.generation, sealedToken: sealed))) { _ in }
-    }
-
-    private static let refusalUnclear = Warning(
-        code: "refusal_unclear",
-        detail: "The provider did not clearly refuse an invalid refresh token, so Roundhouse may "
-            + "not notice that it has disabled a person. Try that with a test person.")
-    private static let noRefreshToken = Warning(
-        code: "no_refresh_token",
-        detail: "The provider issued no refresh token of up to 4,000 bytes, so Roundhouse cannot "
-            + "notice that it has disabled a person. Allow refresh tokens for this client.")
 }

@@ -12,7 +12,7 @@ import Wire
 struct SSOSignInHandlers: Handlers {
     let context: APIContext
     let flow: SSOFlow
-    let settings: SSOSettingsHandlers
+    let accounts: SSOAccounts
     let signIns: SignInHandlers
     let links: PasswordLinkHandlers
     let twoFactor: TwoFactorHandlers
@@ -26,18 +26,33 @@ struct SSOSignInHandlers: Handlers {
         var returnTo: String?
         var invitation: String?
         var code: String?
+        var fresh: Bool?
+        var confirm: Bool?
     }
     private struct OwnLink: Decodable {
         var password: String
         var code: String?
         var returnTo: String?
+        var confirm: Bool?
     }
+    private struct Unconfirmed: Encodable {
+        struct Link: Encodable {
+            var name: String
+            var account: String
+            var login: String
+            var proof: String
+        }
+        var returnTo: String
+        var link: Link
+    }
+    private struct Confirmation: Decodable { var proof: String }
 
     func addRoutes(to routes: Routes) {
         routes.unauthenticated(.get, "/api/v1/sign-in/methods", showMethods)
         routes.unauthenticated(.post, "/api/v1/sign-in/sso", start)
         routes.unauthenticated(.get, "/api/v1/sign-in/sso/callback", returnToConsole)
         routes.unauthenticated(.post, "/api/v1/sign-in/sso/finish", finish)
+        routes.unauthenticated(.post, "/api/v1/sign-in/sso/confirm", confirm)
         routes.api(.post, "/me/sso", scope: .sessions, beforeEnrolment: true, linkOwnAccount)
     }
 
@@ -53,7 +68,12 @@ struct SSOSignInHandlers: Handlers {
         try context.refuseCrossSite(exchange)
         let body = try exchange.body(Start.self)
         guard let token = body.invitation else {
-            return context.catchUp(exchange) { begin(.signIn, body.returnTo, exchange) }
+            return context.catchUp(exchange) {
+                flow.run(exchange) { () throws(Problem) in
+                    try flow.start(
+                        .signIn, returnTo: body.returnTo, isFresh: body.fresh == true, exchange)
+                }
+            }
         }
         links.withLink(token, exchange) { link throws(Problem) in
             _ = try flow.activeProvider()
@@ -64,7 +84,8 @@ struct SSOSignInHandlers: Handlers {
             let token = Text(link.token(key: secrets.active.passwordLinkKey))
             // An invitation replaces the password, but not the second factor.
             signIns.codeCheck.verify(code: body.code, of: account, exchange) { _ in
-                begin(.accept(invitation: token), body.returnTo, exchange)
+                beginLink(
+                    .accept(invitation: token), body.returnTo, confirm: body.confirm, exchange)
             }
         }
     }
@@ -78,13 +99,18 @@ struct SSOSignInHandlers: Handlers {
             throw .notSignedIn
         }
         twoFactor.confirm(body.password, code: body.code, call) { _ in
-            begin(.link(signIn: signIn.id), body.returnTo, call.exchange)
+            beginLink(.link(signIn: signIn.id), body.returnTo, confirm: body.confirm, call.exchange)
         }
     }
 
-    private func begin(_ goal: SSOAttempt.Goal, _ returnTo: String?, _ exchange: Exchange) {
+    /// The provider's session may be somebody else's, such as that of a test account.
+    private func beginLink(
+        _ goal: SSOAttempt.Goal, _ returnTo: String?, confirm: Bool?, _ exchange: Exchange
+    ) {
         flow.run(exchange) { () throws(Problem) in
-            try flow.start(goal, returnTo: returnTo, exchange)
+            try flow.start(
+                goal, returnTo: returnTo, isFresh: true, needsConfirmation: confirm == true,
+                exchange)
         }
     }
 
@@ -110,67 +136,87 @@ struct SSOSignInHandlers: Handlers {
     }
 
     private func conclude(_ visit: SSOFlow.Visit, _ exchange: Exchange) throws(Problem) {
-        let claims = visit.person.claims
-        let person = SSOPerson(issuer: visit.provider.issuer, subject: claims.subject)
-        let account: SSOSignIn.Account
-        switch visit.attempt.goal {
-        case .test(let tested): return try settings.report(tested, visit, exchange)
-        case .signIn: account = try self.account(of: person, claims)
+        if case .test(let tested) = visit.attempt.goal {
+            let test = SSOTest(context: context, flow: flow, accounts: accounts, visit: visit)
+            return try test.report(tested, exchange)
+        }
+        let applicant = try accounts.applicant(of: visit)
+        guard let (agent, account) = try linkTarget(of: applicant, exchange) else {
+            return try admit(
+                applicant, to: try accounts.account(for: applicant, visit.person), exchange)
+        }
+        guard visit.attempt.needsConfirmation else {
+            return try admit(applicant, to: account, exchange)
+        }
+        guard state.linkedAgent(of: applicant.person) ?? agent == agent else {
+            throw .ssoAlreadyLinked(applicant.account)
+        }
+        let link = Unconfirmed.Link(
+            name: visit.person.claims.name.string, account: applicant.account,
+            login: state.agent(agent)?.login.string ?? "",
+            proof: applicant.sealed(with: secrets, at: logTime))
+        context.send(
+            .json(Unconfirmed(returnTo: visit.attempt.returnTo.string, link: link)), to: exchange)
+    }
+
+    private func confirm(_ exchange: Exchange) throws(Problem) {
+        try context.refuseCrossSite(exchange)
+        let proof = try exchange.body(Confirmation.self).proof
+        context.catchUp(exchange) {
+            flow.run(exchange) { () throws(Problem) in
+                let applicant = try SSOApplicant(sealed: proof, with: secrets, at: logTime)
+                guard let (_, account) = try linkTarget(of: applicant, exchange) else {
+                    throw .ssoExpired
+                }
+                try admit(applicant, to: account, exchange)
+            }
+        }
+    }
+
+    /// The account that the attempt links; nil if it links none. Throws if the sign-in or the
+    /// invitation that permitted it has ended.
+    private func linkTarget(of applicant: SSOApplicant, _ exchange: Exchange) throws(Problem)
+        -> (AgentID, SSOSignIn.Account)?
+    {
+        switch applicant.attempt.goal {
+        case .signIn, .test: return nil
         case .link(let id):
             guard let caller = context.caller(exchange),
                 state.signIn(tokenHash: caller.tokenHash)?.id == id
             else { throw .ssoExpired }
-            account = .own(caller.agent, tokenHash: Text(caller.tokenHash))
+            return (caller.agent, .own(caller.agent, tokenHash: Text(caller.tokenHash)))
         case .accept(let token):
             guard let id = links.link(of: token.string)?.account?.id,
                 let version = state.version(of: Setting(.agent, of: id))
             else { throw PasswordLinkHandlers.invalidLink }
-            account = .invited(id, version: version, passwordHash: noPassword)
+            return (id, .invited(id, version: version, passwordHash: accounts.noPassword))
         }
-        admit(person, to: account, visit, exchange)
-    }
-
-    /// A hash that no password matches.
-    private var noPassword: Text { Text(configuration.limits.scrypt.decoy(isProvisional: true)) }
-
-    private func account(of person: SSOPerson, _ claims: Claims) throws(Problem)
-        -> SSOSignIn.Account
-    {
-        if let id = state.linkedAgent(of: person) { return .linked(id) }
-        guard claims.grants(by: state.ssoSettings)?.isEmpty == false else {
-            throw .ssoNoAccount(claims)
-        }
-        let login = claims.login
-        guard signIns.passwords.loginIndex.lookAlikes(of: login.string, in: node.state).isEmpty
-        else {
-            throw .ssoLoginTaken(login)
-        }
-        return .new(
-            login: login, name: claims.name, passwordHash: noPassword,
-            loginKey: LoginIndex.hash(of: login))
     }
 
     private func admit(
-        _ person: SSOPerson, to account: SSOSignIn.Account, _ visit: SSOFlow.Visit,
-        _ exchange: Exchange
-    ) {
-        let (token, claims) = (SecureRandom.bytes(32), visit.person.claims)
+        _ applicant: SSOApplicant, to account: SSOSignIn.Account, _ exchange: Exchange
+    ) throws(Problem) {
+        let (token, attempt) = (SecureRandom.bytes(32), applicant.attempt)
         var request = SSOSignIn(
-            person, clientID: visit.provider.clientID, to: account, attempt: visit.attempt.number,
-            tokenHash: Text(SHA256.hash(token)), idleMilliseconds: SignInHandlers.signInIdle,
+            applicant.person, clientID: try flow.provider(of: attempt, exchange).clientID,
+            to: account, attempt: attempt.number, tokenHash: Text(SHA256.hash(token)),
+            idleMilliseconds: SignInHandlers.signInIdle,
             absoluteMilliseconds: SignInHandlers.signInAbsolute)
-        (request.label, request.grants) = (claims.label, claims.grants(by: state.ssoSettings))
-        request.sealedToken = secrets.seal(refreshToken: visit.person.refreshToken)
+        (request.label, request.sealedToken) = (applicant.label, applicant.sealedToken)
+        request.grants = state.ssoSettings.grants(for: applicant.values)
         request.client = exchange.signInClient
         context.commit(.sso(.signIn(request)), exchange) { outcome in
             flow.run(exchange) { () throws(Problem) in
+                if case .new(let login, _, _, _) = account, outcome == .refused(.alreadyExists) {
+                    throw .ssoLoginTaken(login, applicant.account)
+                }
                 switch outcome {
                 case .done(let id):
+                    signIns.logSignIn(of: AgentID(id), method: .company, exchange)
                     signIns.respondSignedIn(
-                        AgentID(id), token, returnTo: visit.attempt.returnTo.string, exchange)
-                case .refused(SSOCommand.alreadyLinked): throw .ssoAlreadyLinked(claims)
-                case .refused(.alreadyExists): throw .ssoLoginTaken(claims.login)
-                case .refused(.forbidden): throw .ssoAccountInactive(claims)
+                        AgentID(id), token, returnTo: attempt.returnTo.string, exchange)
+                case .refused(SSOCommand.alreadyLinked): throw .ssoAlreadyLinked(applicant.account)
+                case .refused(.forbidden): throw .ssoAccountInactive(applicant.account)
                 case .refused, .duplicate, .blocked: throw .ssoExpired
                 }
             }
