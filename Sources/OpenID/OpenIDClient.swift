@@ -128,13 +128,15 @@ package final class OpenIDClient {
         _ completion: @escaping Completion<Registration>
     ) {
         let read = step(completion) { (response: TokenResponse) throws(OpenIDFailure) in
-            if response.isGatewayError { throw OpenIDFailure(.unreachable, response.summary) }
+            guard response.isProvidersRejection else {
+                throw OpenIDFailure(.unreachable, response.summary)
+            }
             completion(.success(registration))
         }
         postMadeUpCode(to: registration, redirectURI, read)
     }
 
-    /// Reads a person's claims with the result of `refresh`. The UserInfo endpoint takes precedence,
+    /// Reads a person's claims after a refresh. The UserInfo endpoint takes precedence,
     /// because some providers copy the claims of the first ID token into later ones.
     package func currentClaims(
         of subject: Text, _ tokens: TokenResponse, at registration: Registration, now: Double,
@@ -152,10 +154,8 @@ package final class OpenIDClient {
                 switch result {
                 case .success(let info): current.claims.add(info)
                 // A stale ID token must not bring back a group during an outage.
-                case .failure(let failure) where failure.kind == .unreachable:
-                    return finish(.failure(failure))
                 case .failure(let failure):
-                    if failure.kind == .invalidToken { current.failure = failure }
+                    guard failure.kind == .misconfigured else { return finish(.failure(failure)) }
                 }
                 guard let token = tokens.token("id_token") else { return completion(current) }
                 do throws(OpenIDFailure) {

@@ -75,15 +75,15 @@ package struct ProviderMetadata {
             methods.contains("client_secret_post") && !methods.contains("client_secret_basic")
     }
 
-    /// The provider's page to which the browser goes. `parameters` is a query string. If the sign-in
-    /// `isFresh`, the provider is asked not to reuse its session.
+    /// The provider's page to which the browser goes. `parameters` is a query string. If the
+    /// sign-in `isFresh`, the provider is asked not to reuse its session.
     package func authorizationURL(
         clientID: String, scopes: String, parameters: Text, state: String, isFresh: Bool,
         _ request: CodeRequest
     ) -> String {
         var extra = URLEncoding.items(parameters.utf8).map { ($0.name.string, $0.value.string) }
         if isFresh {
-            // Some providers take one value only, but others issue no refresh token without consent.
+            // Some providers take one value only, but others need consent for a refresh token.
             let asksConsent = extra.contains { $0 == "prompt" && $1.contains("consent") }
             extra.removeAll { name, _ in name == "prompt" }
             extra.append(("prompt", asksConsent ? "login consent" : "login"))

@@ -27,8 +27,8 @@ package struct TokenResponse {
 
     package var refreshToken: String? { token("refresh_token") }
 
-    /// Whether a proxy has probably responded in the provider's place.
-    var isGatewayError: Bool { status > 501 || status == 408 }
+    /// Whether the provider itself has rejected the request, and not a proxy in its place.
+    var isProvidersRejection: Bool { isRejection && (status != 403 || isEmpty || body != .null) }
 
     /// Nil unless the field has a token that can go into a header.
     func token(_ name: String) -> String? {

@@ -32,6 +32,29 @@ import Wire
         #expect(try world.rebuilt() == world.state)
     }
 
+    @Test func `Level 5 records no sign-in, and keeps a deleted rule's permissions`() {
+        var world = World()
+        world.done(.raiseLevel(to: .fifth))
+        let (admin, project) = (world.agent("admin", isAdmin: true), world.project([]))
+        var settings = SSOSettings()
+        settings.provider = .sample
+        world.done(.sso(.configure(settings, by: admin)))
+        let request = world.ssoRequest(
+            "bo", .new(login: "bo", name: "Bo", passwordHash: "x", loginKey: nil),
+            grants: [SSOGrant(.view, in: project)])
+        let bo = AgentID(world.done(.sso(.signIn(request))))
+        world.done(.sso(.configure(settings, by: admin)))
+        #expect(world.state.permissions(of: bo, in: project) == .view)
+        #expect(world.state[.signIns].marks.isEmpty)
+    }
+
+    @Test func `A sign-in by link has a flag of level 6`() throws {
+        var details = SignInDetails(network: 5, hasSecondFactor: true)
+        details.isByLink = true
+        #expect(details.encodedAlone() == [5, 0, 3] && details.level == .sixth)
+        #expect(try SignInDetails(alone: [5, 0, 3]) == details)
+    }
+
     @Test mutating func `A change of membership is recorded once, in any order`() throws {
         let outcomes = [2, 1, 2, 1].map {
             world.apply(.security(.recordMember(4, index: $0, before: "", after: "learner"))).isDone

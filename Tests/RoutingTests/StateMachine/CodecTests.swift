@@ -124,6 +124,7 @@ import Wire
             try! QueuedUpdate(id: key.minor, value: value).withoutFailure.encoded().count == count
         // Pages are loaded without being decoded. Their rows' checksums reveal a cut.
         case .transactionIndex: true
+        case .customer: count == 1
         case .click: try! Click(value: value).encodedAlone().count == count
         // Any bytes are a chunk, and a page of pairs is loaded without being decoded.
         case .fileChunk, .unsubscribed, .broadcastRecipients: true

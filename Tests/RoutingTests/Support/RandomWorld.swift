@@ -284,7 +284,9 @@ struct RandomWorld {
             // Every other one by somebody who saw the session.
             let seen = world.state.latestSession(project: project, user: user)
                 .flatMap { user.rawValue % 2 == 0 ? world.state.session($0)?.version : nil }
-            return .bar(user, of: project, by: agents[0], dice.once(in: 2), version: seen)
+            let owner = world.state.latestSession(project: project, user: user)
+                .flatMap { world.state.level >= .sixth ? world.state.session($0)?.owner : nil }
+            return .bar(user, of: project, by: owner ?? agents[0], dice.once(in: 2), version: seen)
         }
         if dice.once(in: 2) { return randomPool(in: dice.pick(projects)) }
         let number = dice.roll(0...links.count - 1)

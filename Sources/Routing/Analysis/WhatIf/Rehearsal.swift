@@ -50,6 +50,7 @@ struct Rehearsal: Sendable {
 
     /// Brings the changes about; gives why that can't be.
     mutating func change() -> Refusal? {
+        if changes.members != nil { state.exemptFromRules(tally.project) }
         for command in changes.commands(for: tally.project, in: state) {
             let place = LogPlace(time: max(clock.time, tally.start), index: clock.index)
             let outcome = apply(command, at: place)

@@ -66,12 +66,6 @@ public struct RuleChanges: Sendable {
             if limits.openLimit != nil { change.openLimit = nil }
             if limits.newPerMinute != nil { change.newPerMinute = nil }
             return .updateAgent(id, by: by, change)
-        case .family where members != nil:
-            guard case .signIn(var request)? = command.of(SSOCommand.self) else { return command }
-            let asked = members?.first { $0.agent == request.account.id }?.permissions ?? []
-            request.grants?.removeAll { $0.project == project }
-            request.grants?.append(SSOGrant(asked, in: project))
-            return .sso(.signIn(request))
         // What was seen of a session may be otherwise here. One whose condition did not hold is not
         // played, as below.
         case .bar(let user, let id, let by, let isBarred, _):

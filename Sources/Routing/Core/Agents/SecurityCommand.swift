@@ -1,7 +1,7 @@
 import Wire
 
-/// The commands for second factors and sign-ins, and security events, from level 3 on. A `tokenHash`
-/// is the SHA-256 of a sign-in's cookie.
+/// The commands for second factors and sign-ins, and security events, from level 3 on. A
+/// `tokenHash` is the SHA-256 of a sign-in's cookie.
 public enum SecurityCommand: Hashable, Sendable {
     /// Enrols a second factor from a sign-in, and ends the account's other sign-ins. Refused as
     /// `alreadyExists` if the account has one, unless it `replaces` that.

@@ -17,13 +17,13 @@ struct AuditTrail: Equatable, Sendable {
     /// How an actor made a change. Each kind has its own limit, so a loop of renames or a faulty
     /// integration does not evict the actor's other lines either.
     enum Kind: Hashable, Sendable {
-        case direct, throughToken, ownAccount, signIn, clusterMembers
+        case direct, throughToken, ownAccount, signIn, failures, clusterMembers
 
         /// Lines of this kind that are kept for each actor.
         var limit: Int {
             switch self {
             case .direct, .throughToken: AuditTrail.limit
-            case .ownAccount, .signIn, .clusterMembers: 1_000
+            case .ownAccount, .signIn, .failures, .clusterMembers: 1_000
             }
         }
     }
@@ -86,8 +86,10 @@ extension AuditTrail.Mark {
     init(_ line: AuditLine, index: Int64) {
         self.init(index: index, at: line.at, actor: line.actor, project: line.project)
         subject = line.subject
-        if [.signedIn, .signedOut, .failedSignIns].contains(line.act) {
+        if [.signedIn, .signedOut].contains(line.act) {
             kind = .signIn
+        } else if line.act == .failedSignIns {
+            kind = .failures
         } else if line.act == .changedClusterMembers {
             kind = .clusterMembers
         } else if line.token != nil {

@@ -6,6 +6,8 @@ struct SSOFeature: Feature {
     /// Includes the links to earlier issuers, which count again if that issuer is set up again.
     var identities: [AgentID: SSOIdentity] = [:]
     var checkFailure: SSOCheckFailure?
+    /// Only in a what-if replay, and never stored: the project whose members are given.
+    var exemptProject: ProjectID?
 
     static let commands: [any CommandFamily.Type] = [SSOCommand.self]
     static let tables: [RowTable: TableDefinition] = [

@@ -6,12 +6,19 @@ extension RoutingState {
         lifecycle(of: .project(project)) ?? .deleted != .deleted
     }
 
+    /// Keeps rules from changing the members about which a what-if replay asks.
+    mutating func exemptFromRules(_ project: ProjectID) { features.sso.exemptProject = project }
+
+    private func followsRules(_ project: ProjectID) -> Bool {
+        acceptsGrants(project) && project != features.sso.exemptProject
+    }
+
     /// Returns the permissions that the account now has only because of the rules.
     mutating func grant(_ wanted: [SSOGrant], to id: AgentID, replacing old: [SSOGrant])
         -> [SSOGrant]
     {
         var added: [SSOGrant] = []
-        for project in Set((wanted + old).map(\.project)).sorted() where acceptsGrants(project) {
+        for project in Set((wanted + old).map(\.project)).sorted() where followsRules(project) {
             let present = self.project(project)!.member(id)?.permissions ?? []
             let byHand = present.subtracting(old.permissions(in: project))
             let new = byHand.union(wanted.permissions(in: project))
@@ -77,7 +84,7 @@ extension RoutingState {
                 return grant.permissions.subtracting(gone)
             }
         }
-        for (id, losses) in lost.sorted(by: { $0.key < $1.key }) where acceptsGrants(id) {
+        for (id, losses) in lost.sorted(by: { $0.key < $1.key }) where followsRules(id) {
             var members = project(id)!.members
             for place in members.indices {
                 members[place].permissions.subtract(losses[members[place].agent] ?? [])

@@ -88,8 +88,8 @@ final class SSOFlow: ContextUser {
 
     // MARK: To the provider
 
-    /// Responds with the URL of the provider's page. If the sign-in `isFresh`, the provider is asked
-    /// not to reuse its session.
+    /// Responds with the URL of the provider's page. If the sign-in `isFresh`, the provider is
+    /// asked not to reuse its session.
     func start(
         _ goal: SSOAttempt.Goal, returnTo: String?, isFresh: Bool, needsConfirmation: Bool = false,
         _ exchange: Exchange

@@ -99,8 +99,9 @@ struct SSOTest: ContextUser {
 
     private func compare(_ current: Claims, _ completion: @escaping ([String], [Warning]) -> Void) {
         let (names, claim) = (current.usable.keys.sorted(), state.ssoSettings.claim.string)
-        let lacksClaim = claims.values(of: claim) != nil && current.values(of: claim) == nil
-        let warnings = names.isEmpty || lacksClaim ? [Self.noCurrentClaims] : []
+        let (first, later) = (claims.values(of: claim), current.values(of: claim))
+        var warnings = names.isEmpty || (first != nil && later == nil) ? [Self.noCurrentClaims] : []
+        if let first, let later, Set(first) != Set(later) { warnings.append(Self.claimsDiffer) }
         refresh(Base64URL.string(SecureRandom.bytes(24))) { result in
             guard case .failure(let failure) = result, failure.kind == .refused else {
                 return completion(names, warnings + [Self.refusalUnclear])
@@ -130,6 +131,10 @@ struct SSOTest: ContextUser {
         node.submit(.sso(.renew(id, generation: link.generation, sealedToken: sealed))) { _ in }
     }
 
+    private static let claimsDiffer = Warning(
+        code: "claims_differ",
+        detail: "The ID token and the user information have different values for the claim that "
+            + "rules compare, so permissions would change minutes after each sign-in.")
     private static let noCurrentClaims = Warning(
         code: "no_current_claims",
         detail: "A periodic check cannot read the claim that rules compare, so a person keeps a "
