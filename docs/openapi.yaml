@@ -277,16 +277,16 @@ paths:
       summary: Finish a company sign-in
       description: >-
         Exchanges the provider's code, verifies the ID token and sets the sign-in cookie. An attempt from an invitation
-        or from `POST /api/v1/me/sso` also links the account, and one from `POST /api/v1/sso/test` only returns its
-        result. Any node accepts the request, which needs the attempt's cookie. Repeat it after a 503 or a network
-        error.
+        or from `POST /api/v1/me/sso` also links the account, unless it has `confirm`. One from `POST /api/v1/sso/test`
+        only returns its result. Any node accepts the request, which needs the attempt's cookie. Repeat it after a 503
+        or a network error.
       security: []
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: '#/components/schemas/SSOReturn'}}}
       responses:
         '200':
-          description: The agent is signed in, or the test has passed.
+          description: The agent is signed in, a link awaits confirmation, or the test has passed.
           headers: {Set-Cookie: {schema: {type: string}}}
           content: {application/json: {schema: {$ref: '#/components/schemas/SSOResult'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -299,6 +299,35 @@ paths:
         '422': {$ref: '#/components/responses/Invalid'}
         '429': {$ref: '#/components/responses/TooManySignIns'}
         '502': {$ref: '#/components/responses/SSOProvider'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/sign-in/sso/confirm:
+    post:
+      operationId: confirmSSO
+      tags: [signing in]
+      summary: Confirm the link to a company account
+      description: >-
+        Links the account and signs in, after an attempt with `confirm` has returned `link`. Any node accepts the
+        request, which needs the attempt's cookie. The sign-in or invitation that began the attempt must still be valid.
+        Repeat it after a 503 or a network error.
+      security: []
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/SSOConfirmation'}}}
+      responses:
+        '200':
+          description: The account is linked and signed in.
+          headers: {Set-Cookie: {schema: {type: string}}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SSOResult'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '410': {$ref: '#/components/responses/SSOExpired'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
@@ -3862,7 +3891,8 @@ paths:
       description: >-
         Blocking completes the customer's open session. Messages from a blocked customer are stored but do not open a
         session. A manager can block any customer, including one who has not written yet. The assigned agent can block
-        the customer of their session, and unblock them after reopening it.
+        the customer of their session, and unblock them after reopening it. From feature level 6, an agent can lift
+        only their own block. Earlier blocks, and those that a manager has repeated, count as a manager's.
         An API token needs the `manage` scope. A blocked person's messages in groups are
         discarded. Blocking a group, or a forum's General topic, also blocks its topics, so
         in a forum with other topics only a manager can do that.
@@ -7007,6 +7037,66 @@ paths:
         '502': {$ref: '#/components/responses/Telegram'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/agents/{id}/sign-ins:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: listAgentSignIns
+      tags: [administration]
+      summary: List an account's sign-ins
+      description: Requires an administrator.
+      parameters:
+        - {$ref: '#/components/parameters/Things'}
+        - {$ref: '#/components/parameters/Behind'}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: A page of sign-ins, oldest first.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SignIns'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/agents/{id}/sign-ins/{signIn}:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - name: signIn
+        in: path
+        required: true
+        description: The ID of the sign-in.
+        schema: {$ref: '#/components/schemas/ID'}
+    delete:
+      operationId: endAgentSignIn
+      tags: [administration]
+      summary: End a sign-in of an account
+      description: >-
+        Ends the sign-in and closes its consoles on every node. Requires an administrator and feature level 6. An API
+        token needs the `manage` scope.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses:
+        '204':
+          description: The sign-in has ended.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
   /api/v1/agents/{id}/offline:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -7353,7 +7443,14 @@ paths:
         webhooks, accounts, API tokens and the feature level. It also records erasures. Requests that were rejected or
         changed nothing are not recorded. Entries are kept for 400 days, subject to the per-account limit in
         docs/reference/limits.md. Administrators see all entries. Managers see the entries of their projects.
+        From feature level 6, it also records changes of cluster membership, and sign-ins in a separate list.
       parameters:
+        - name: log
+          in: query
+          description: >-
+            `signIns` returns the acts `signedIn`, `signedOut` and `failedSignIns`, and requires an administrator.
+            `changes` returns all others.
+          schema: {type: string, enum: [changes, signIns], default: changes}
         - name: project
           in: query
           description: Only return entries of this project.
@@ -8064,7 +8161,7 @@ components:
         the session is assigned to another agent (`owned`), or the request came from another site (`cross_site`).
         Two-factor sign-in adds `enrolment_required`, `code_required`, `wrong_code`, `secret_unreadable`,
         `current_password_required`, `wrong_current_password` and `token_managed`. Company sign-in adds `sso_denied`,
-        `sso_code_rejected`, `sso_invalid_token`, `sso_no_account` and `sso_account_inactive`.
+        `sso_code_rejected`, `sso_invalid_token`, `sso_weak_sign_in`, `sso_no_account` and `sso_account_inactive`.
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     NotFound:
       description: The resource does not exist or is not visible to the caller (`not_found`).
@@ -8249,6 +8346,7 @@ components:
             - sso_password_needed
             - sso_required
             - sso_unreachable
+            - sso_weak_sign_in
             - sso_wrong_address
             - storage
             - stretch_too_long
@@ -8330,6 +8428,10 @@ components:
           minimum: 0
           description: The current version of the resource. Present for `version_conflict`.
         retryAfter: {type: integer, description: The seconds to wait. Present for `too_many_codes`.}
+        account: {type: string, description: 'The company account whose sign-in was refused, if it is known.'}
+        omittedClaim:
+          type: string
+          description: With `sso_no_account`, the claim that the provider left out as too large (group overage).
         changedBy:
           $ref: '#/components/schemas/Named'
           description: >-
@@ -8700,9 +8802,22 @@ components:
       type: string
       pattern: '^#/'
       maxLength: 256
+    SSOFresh:
+      type: boolean
+      description: Asks the provider for a new sign-in (`prompt=login`). An attempt that links an account always does.
+    SSOConfirm:
+      type: boolean
+      description: Whether linking waits for `POST /api/v1/sign-in/sso/confirm`. Otherwise, finishing links at once.
+    SSOConfirmation:
+      type: object
+      required: [proof]
+      properties:
+        proof: {type: string, description: The `link.proof` of the finished attempt.}
     SSOStart:
       type: object
       properties:
+        fresh: {$ref: '#/components/schemas/SSOFresh'}
+        confirm: {$ref: '#/components/schemas/SSOConfirm'}
         returnTo: {$ref: '#/components/schemas/SSOReturnTo'}
         invitation: {type: string, description: 'The token of an invitation link, whose account is to be linked.'}
         code:
@@ -8714,11 +8829,15 @@ components:
         - type: object
           properties:
             returnTo: {$ref: '#/components/schemas/SSOReturnTo'}
+            confirm: {$ref: '#/components/schemas/SSOConfirm'}
     SSOTest:
       type: object
       required: [issuer, clientId]
       properties:
-        issuer: {type: string, description: 'The issuer URL. It must use HTTPS, except on loopback.'}
+        issuer:
+          type: string
+          description: >-
+            The issuer or discovery URL. It must use HTTPS, except on loopback. A query `?appid=` moves to `parameters`.
         clientId: {type: string}
         clientSecret:
           type: string
@@ -8729,7 +8848,10 @@ components:
             Separated by spaces. The default is those of `openid profile email offline_access` that the provider lists.
         parameters:
           type: string
-          description: Further query parameters for the provider's page, such as `access_type=offline&prompt=consent`.
+          description: >-
+            Further query parameters for the provider's page, such as `access_type=offline&prompt=consent`.
+            The ID token must confirm `acr_values` and `max_age`.
+        fresh: {$ref: '#/components/schemas/SSOFresh'}
         returnTo: {$ref: '#/components/schemas/SSOReturnTo'}
     SSORedirect:
       type: object
@@ -8747,15 +8869,23 @@ components:
         errorDescription: {type: string, description: The parameter `error_description`.}
         iss: {type: string}
     SSOResult:
-      description: It has `test` after a test, and `agent` otherwise.
+      description: It has `test` after a test, `link` while a link awaits confirmation, and `agent` otherwise.
       type: object
       required: [returnTo]
       properties:
         returnTo: {$ref: '#/components/schemas/SSOReturnTo'}
         agent: {$ref: '#/components/schemas/Named'}
+        link:
+          type: object
+          required: [name, account, login, proof]
+          properties:
+            name: {type: string, description: The person's name at the provider.}
+            account: {type: string, description: 'Their email address, user name or subject there.'}
+            login: {type: string, description: The login of the Roundhouse account.}
+            proof: {type: string, description: For `POST /api/v1/sign-in/sso/confirm` within 15 minutes.}
         test:
           type: object
-          required: [provider, subject, login, name, claims, warnings, proof]
+          required: [provider, subject, login, name, claims, warnings, currentClaims, refusal, proof]
           properties:
             provider: {$ref: '#/components/schemas/SSOProvider'}
             subject: {type: string, description: The person's `sub` claim.}
@@ -8765,14 +8895,28 @@ components:
               description: The values that rules can match, by claim.
               type: object
               additionalProperties: {type: array, items: {type: string}}
+            currentClaims:
+              description: The names of the claims that a periodic check can read.
+              type: array
+              items: {type: string}
+            refusal:
+              description: The error that this person's sign-in would get with the present rules and links, or null.
+              type: [object, 'null']
+              required: [code, detail]
+              properties:
+                code: {type: string}
+                detail: {type: string}
             warnings:
-              description: Reasons why a person whom the provider disables could not be detected.
+              description: Reasons why people could be refused, or keep their access for too long.
               type: array
               items:
                 type: object
                 required: [code, detail]
                 properties:
-                  code: {type: string, enum: [no_refresh_token, refresh_failed, refusal_unclear]}
+                  code:
+                    type: string
+                    enum: [no_refresh_token, refresh_failed, refusal_unclear, no_current_claims, userinfo_failed,
+                      group_overage]
                   detail: {type: string}
             proof: {type: string, description: For `PUT /api/v1/sso` by the same administrator within 15 minutes.}
     SSOProvider:
@@ -8785,7 +8929,8 @@ components:
         parameters: {type: string}
     SSORules:
       description: >-
-        Applied at each company sign-in. A person whose claim has a rule's value gets its permissions, and an account
+        Applied at each company sign-in, and from feature level 6 at each periodic check that can read the claim.
+        A person whose claim has a rule's value gets its permissions, and an account
         if they have none. The permissions are removed when no rule gives them any more, whereas those given by hand
         stay. Rules need a `claim`, and never make administrators.
       type: array
@@ -12991,7 +13136,7 @@ components:
             archivedProject, restoredProject, deletedProject, archivedLink, restoredLink, deletedLink,
             archivedAgent, restoredAgent, deletedAgent,
             enabledTwoFactor, removedTwoFactor, replacedRecoveryCodes, usedRecoveryCode, changedTwoFactorPolicy,
-            changedSSO, changedSSOAccount, suspendedAgent,
+            changedSSO, changedSSOAccount, suspendedAgent, signedIn, signedOut, failedSignIns, changedClusterMembers,
             changedPushDevices, changedTelegramAccount, changedColleagues, changedChatTags,
             createdBroadcast, changedBroadcast, removedBroadcast, startedBroadcast, pausedBroadcast, resumedBroadcast,
             cancelledBroadcast, sentBroadcastTrial,

@@ -742,17 +742,20 @@ tests:
     interval: 1m
     input_series:
       - series: roundhouse_sso_checks_failing{instance="n1"}
-        values: 1x20
+        values: 0 0 1 0x20
     promql_expr_test:
       - expr: count(ALERTS{alertname="RoundhouseSignInCheckFailing", alertstate="firing"})
         eval_time: 16m
         exp_samples: [{value: 1}]
+      - expr: count(ALERTS{alertname="RoundhouseSignInCheckFailing", alertstate="firing"})
+        eval_time: 19m
+        exp_samples: []
 
   - name: RoundhouseSignInCheckFailing does not fire
     interval: 1m
     input_series:
       - series: roundhouse_sso_checks_failing{instance="n1"}
-        values: 1x10 0x10
+        values: 0x20
     promql_expr_test:
       - expr: max_over_time(ALERTS{alertname="RoundhouseSignInCheckFailing", alertstate="firing"}[1d])
         eval_time: 20m

@@ -332,11 +332,11 @@ groups:
   - name: roundhouse-accounts
     rules:
       - alert: RoundhouseSignInCheckFailing
-        expr: max by (cluster) (roundhouse_sso_checks_failing) == 1
-        for: 15m
+        # One lost response can suspend an account, but sets the gauge for only about a minute.
+        expr: max by (cluster) (max_over_time(roundhouse_sso_checks_failing[15m])) == 1
         labels: {severity: warning}
         annotations:
-          summary: Linked accounts cannot be checked at the sign-in provider.
+          summary: A check of linked accounts at the sign-in provider failed.
           runbook_url: docs/operating/runbook.md#roundhousesignincheckfailing
 
   - name: roundhouse-backups

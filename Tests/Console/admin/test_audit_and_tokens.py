@@ -7,6 +7,31 @@ from driver.api import request
 from playwright.sync_api import expect
 
 
+def test_an_administrator_ends_a_sign_in_and_finds_it_in_the_log(new_office):
+    office = new_office()
+    office.add_agent("Ana")
+    ana = office.api_of("Ana")
+    page = office.desk_of_admin(at="#/admin/agents")
+    page.get_by_role("button", name="More actions for Ana").click()
+    page.get_by_role("button", name="Sign-ins", exact=True).click()
+    dialog = page.get_by_role("dialog", name="Sign-ins of Ana")
+    expect(dialog).to_contain_text("127.0.0.1")
+    assert accessibility.violations(page) == []
+    dialog.get_by_role("button", name="End the sign-in").click()
+    expect(dialog).to_contain_text("Not signed in anywhere")
+    assert ana.attempt("GET", "/api/v1/me").status == 401
+    dialog.get_by_role("button", name="Close").click()
+
+    page.get_by_role("link", name="Audit log").click()
+    page.get_by_label("Show", exact=True).select_option("signIns")
+    rows = page.locator("tbody tr")
+    expect(rows.filter(has_text="Ana signed in").get_by_text("Method: Password")).to_be_visible()
+    expect(page.get_by_role("link", name="CSV")).to_have_attribute(
+        "href", re.compile("log=signIns"))
+    page.reload()
+    expect(rows.filter(has_text="Ended sign-ins of Ana")).to_contain_text("IP address: 127.0.0.1")
+
+
 def test_the_audit_log_says_who_changed_what(office):
     office.add_agent("Ana")
     token = office.admin.post("/api/v1/tokens", {"name": "CRM", "scopes": ["read", "manage"]})

@@ -8,7 +8,7 @@ from accessibility import violations
 from company_sign_in import API, SETTINGS, Browser, register, set_up
 from driver.authenticator import code_at, current_step
 from driver.waiting import wait_until
-from openid_provider import Provider
+from openid_provider import Provider, query_of
 from playwright.sync_api import expect
 from steps import open_session
 
@@ -91,6 +91,8 @@ def test_an_administrator_tests_the_provider_and_turns_it_on(office, provider):
     press(page, "Test sign-in", "ida")
     expect(page.get_by_text("support leads")).to_be_visible()
     expect(page.get_by_text("The provider issued no refresh token")).to_be_visible()
+    expect(page.get_by_text("which is normal during set-up")).to_be_visible()
+    expect(page.get_by_text("None. Access rules are applied only at sign-in")).to_be_visible()
     check(page, "result")
     assert admin.get(f"{API}/sso")["provider"] is None
     press(page, "Turn on", "Edit and test", "Test sign-in", "ida", "Use these settings", "Turn off")
@@ -131,6 +133,7 @@ def test_an_administrator_adds_a_rule_and_turns_passwords_off(office, provider):
 def test_an_agent_links_is_suspended_and_is_unlinked(office, provider):
     set_up(office.cluster, provider)
     agent, person = office.add_agent("Ana"), provider.add("ana")
+    provider.add("tester")
     password = f"{office.agents['Ana']}-password"
     page = office.page(at="#/admin/account")
     press(page, BUTTON, "ana")
@@ -144,7 +147,16 @@ def test_an_agent_links_is_suspended_and_is_unlinked(office, provider):
     office.sign_in(page, office.agents["Ana"], password)
     press(page, "Link company account")
     page.get_by_label("Your password").fill(password)
-    press(page, "Continue", "ana")
+    press(page, "Continue", "tester")
+    expect(page.locator("dd")).to_have_text(["Tester", "tester@acme.example", office.agents["Ana"]])
+    expect(page.get_by_role("heading", name="Link this company account?")).to_be_focused()
+    check(page, "confirmation")
+    assert not office.admin.get(f"{API}/agents/{agent}").get("sso")
+    press(page, "Use another account")
+    page.get_by_label("Your password").fill(password)
+    page.route("**/sign-in/sso/confirm",
+               lambda route: route.fulfill(status=503, json={"code": "no_quorum"}), times=1)
+    press(page, "Continue", "ana", "Link account")
     expect(page.get_by_text("Linked", exact=True)).to_be_visible()
 
     person.is_enabled = False
@@ -159,6 +171,83 @@ def test_an_agent_links_is_suspended_and_is_unlinked(office, provider):
     expect(page.get_by_text("No matching agents")).to_be_visible()
 
 
+def set_up_with_rule(office, provider):
+    return set_up(office.cluster, provider, claim="groups", rules=[
+        {"value": "support", "project": office.project, "permissions": ["reply"]}])
+
+
+def expect_fresh_sign_in(page):
+    expect(page).to_have_title("Acme")
+    assert query_of(page.url)["prompt"] == "login"
+
+
+def test_a_refusal_names_the_account_and_offers_another(office, provider):
+    set_up_with_rule(office, provider)
+    provider.add("busy", _claim_names={"groups": "source"})
+    provider.add("ana", groups=["support"])
+    page = office.page(at="#/admin/account", **PHONE)
+    press(page, BUTTON, "busy")
+    expect(page.get_by_text("busy@acme.example")).to_be_visible()
+    expect(page.get_by_text("group overage")).to_be_visible()
+    check(page, "overage")
+    press(page, "Use another account")
+    expect_fresh_sign_in(page)
+    press(page, "ana")
+    expect(page.get_by_text("Linked", exact=True)).to_be_visible()
+
+
+def test_a_weak_sign_in_is_explained(office, provider):
+    admin = register(office.cluster, provider)
+    result = admin.test_provider(provider.add(acr="mfa"), parameters="acr_values=mfa")
+    admin.put(f"{API}/sso", {"proof": result["proof"], "name": "Acme"})
+    provider.add("ana", acr="password")
+    page = office.page()
+    press(page, BUTTON, "ana", "Sign in again")
+    expect_fresh_sign_in(page)
+    page = office.desk_of_admin(at="#/admin/sso")
+    press(page, "Edit and test", "Test sign-in", "ana")
+    expect(page.locator(".alarm")).to_contain_text(re.compile("ana@acme.example.*acr_values"))
+
+
+def test_the_test_says_who_would_be_refused_and_what_checks_can_read(office, provider):
+    set_up_with_rule(office, provider)
+    provider.add("busy", _claim_names={"groups": "source"})
+    provider.add("ana", groups=["support"])
+    page = office.desk_of_admin(at="#/admin/sso", **PHONE)
+    press(page, "Edit and test", "Test sign-in", "busy")
+    expect(page.get_by_text("This person would be refused")).to_be_visible()
+    expect(page.get_by_text("group overage")).to_be_visible()
+    check(page, "result-phone")
+    press(page, "Test another account", "Test sign-in")
+    expect_fresh_sign_in(page)
+    press(page, "ana")
+    expect(page.locator("h3:has-text('periodic checks') + *")).to_contain_text("groups")
+    expect(page.get_by_text("This person would be refused")).to_have_count(0)
+
+
+def test_a_check_is_audited_and_removing_a_rule_asks_first(office, provider):
+    admin = set_up_with_rule(office, provider)
+    person = provider.add("ana", groups=["support"])
+    Browser(provider, office.url).enter(person)
+    person.claims["groups"] = []
+    office.cluster.advance(360)
+    wait_until("the check", lambda: [
+        line["act"] for line in admin.get(f"{API}/audit")["items"]
+    ].count("changedSSOAccount") == 2)
+    page = office.desk_of_admin(at="#/admin/audit")
+    expect(page.get_by_text("Applied the access rules to Ana")).to_be_visible()
+
+    page.goto(f"{office.url}/#/admin/sso")
+    rules = page.get_by_role("form", name="Access rules")
+    press(rules, "Remove rule", "Save")
+    press(page.get_by_role("dialog", name="Take permissions away?"), "Cancel")
+    assert len(admin.get(f"{API}/sso")["rules"]) == 1
+    press(rules, "Save")
+    press(page, "Save rules")
+    expect(page.get_by_text("Company sign-in saved")).to_be_visible()
+    assert admin.get(f"{API}/sso")["rules"] == []
+
+
 def test_linking_replaces_a_required_enrolment(office, provider):
     admin = set_up(office.cluster, provider)
     office.add_agent("Ana")
@@ -171,7 +260,7 @@ def test_linking_replaces_a_required_enrolment(office, provider):
     office.sign_in(page, office.agents["Ana"], password)
     press(page, "Link company account instead")
     page.get_by_role("dialog").get_by_label("Your password").fill(password)
-    press(page, "Continue", "ana")
+    press(page, "Continue", "ana", "Link account")
     expect(page.locator(".belief")).to_have_text("Online")
 
 
@@ -189,7 +278,10 @@ def test_an_invitation_in_chinese_while_passwords_are_off(office, provider):
     press(page, "返回邀请页面")
     expect(page.get_by_role("heading", name="Wei")).to_be_visible()
     expect(page.locator("[type=password]")).to_have_count(0)
-    press(page, "使用 Acme 登录", "wei")
+    press(page, "使用 Acme 登录", "wei", "取消", "使用 Acme 登录", "wei", "使用其他账号", "wei")
+    expect(page.get_by_text("wei@acme.example")).to_be_visible()
+    check(page, "confirmation-phone")
+    press(page, "确认关联")
     expect(page.locator(".belief")).to_be_visible()
     page.goto(f"{office.url}/#/admin/account")
     expect(page.get_by_text("已关联", exact=True)).to_be_visible()

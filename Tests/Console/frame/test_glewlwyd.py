@@ -45,6 +45,22 @@ def set_up(office, glewlwyd):
     page.get_by_label("Claim value").fill("support")
     button(page.get_by_role("form", name="Access rules"), "Save").click()
     expect(page.get_by_text("Company sign-in saved")).to_be_visible()
+    return page
+
+
+def test_linking_does_not_reuse_the_session_of_the_test(new_office, glewlwyd):
+    office = new_office(**SETTINGS)
+    glewlwyd.add_user("ida", "it-staff")
+    glewlwyd.add_user("olga", "staff")
+    page = set_up(office, glewlwyd)
+    page.get_by_role("link", name="Link your own account").click()
+    button(page, "Link company account").click()
+    page.get_by_label("Your password").fill(office.password)
+    button(page, "Continue").click()
+    sign_in_at_glewlwyd(page, "olga")
+    expect(page.locator("dd")).to_have_text(["Olga", "olga@acme.example", office.login])
+    button(page, "Link account").click()
+    expect(page.get_by_text("Linked", exact=True)).to_be_visible()
 
 
 def test_a_person_signs_in_by_group_and_loses_access_when_deleted(new_office, glewlwyd):

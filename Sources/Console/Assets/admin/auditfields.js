@@ -5,6 +5,7 @@ import { duration, languageName } from '../lib/format.js';
 import { has, loadTexts, locale, parts, t, textOr } from '../lib/i18n.js';
 import { state } from '../state/store.js';
 import { DAYS, timeOf } from './projects/week.js';
+import { clientName } from './security/signins.js';
 import { zoned } from './zone.js';
 
 await loadTexts('audit');
@@ -90,7 +91,10 @@ const FORMATS = new Map([
         ['rule', 'wallet', 'walletAction', 'features', 'chats']],
     [permissions, ['member', 'ssoProject']],
     [grants, ['ssoRule']],
-    [word, ['passwords']],
+    [word, ['passwords', 'emergencyAdmin']],
+    [(value) => textOr(`audit.method.${value}`, value), ['method']],
+    [clientName, ['userAgent']],
+    [(value) => value.replace(/^(voter|learner)\b/, word), ['clusterNode']],
     [agents, ['emergencyAdmins']],
 ].flatMap(([format, fields]) => fields.map((name) => [name, format])));
 
@@ -99,6 +103,7 @@ const TRANSLATED = ['welcome', 'privacyNotice', 'nobodyAvailable', 'outOfHours']
 
 /** By act, the fields whose names mean something else in other entries. */
 const RENAMED = {
+    changedClusterMembers: { node: 'clusterNode' },
     changedSSO: {
         claim: 'ssoClaim', parameters: 'ssoParameters', rule: 'ssoRule', scopes: 'ssoScopes',
     },

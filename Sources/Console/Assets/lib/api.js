@@ -9,7 +9,7 @@ import { obstacleWords, ruleName } from './words.js';
 const SPECIFIC = ['invalid', 'telegram', 'text_blocked', 'confirm_text', 'account_limit', 'refused',
     'needs_confirmation', 'too_large', 'foreign_webhook', 'other_bot', 'stretch_too_long',
     'translation_failed', 'sso_wrong_address', 'sso_denied', 'sso_unreachable', 'sso_misconfigured',
-    'sso_code_rejected', 'sso_invalid_token'];
+    'sso_code_rejected', 'sso_invalid_token', 'sso_weak_sign_in'];
 
 /** The title, detail and hint of a failure in the page's language. Status 0 is the console's. */
 function describe(status, { code, title, detail, hint, moderation, obstacle }) {

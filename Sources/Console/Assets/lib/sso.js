@@ -28,20 +28,22 @@ export function take(name) {
     return JSON.parse(text);
 }
 
-/** Opens the provider's page. `purpose` is a key of `PATHS`. */
-export async function visitProvider(purpose, body = {}) {
+/** Opens the provider's page. `purpose` is a key of `PATHS`, and `from` the page to return to. */
+export async function visitProvider(purpose, body = {}, from = location.hash) {
     // The attempt needs a cookie, which only the page's own node can set.
     if (guestAt()) throw new Problem(0, { title: t('sso.nodeAway') });
-    const address = withoutLuggage(location.hash);
+    const address = withoutLuggage(from);
     const returnTo = purpose !== 'invitation' && RETURN_ADDRESS.test(address) ? address : undefined;
-    const { data } = await post(PATHS[purpose], { ...body, returnTo });
-    keep('attempt', { purpose, address: location.hash, referrer: referrer() });
+    const confirm = ['link', 'invitation'].includes(purpose) || undefined;
+    const { data } = await post(PATHS[purpose], { ...body, returnTo, confirm });
+    keep('attempt', { purpose, address: from, referrer: referrer(), invitation: body.invitation });
     location.assign(data.url);
 }
 
 /** A problem with advice for the person who is signing in, in place of the technical detail. */
 export function withAdvice(problem) {
-    const hint = textOr(`sso.advice.${problem.code}`, '');
+    const claim = problem.body?.omittedClaim;
+    const hint = claim ? t('sso.overage', { claim }) : textOr(`sso.advice.${problem.code}`, '');
     if (!hint) return problem;
     const namesRightAddress = problem.code === 'sso_wrong_address';
     return Object.assign(problem, namesRightAddress ? { hint } : { hint, detail: '' });
@@ -101,18 +103,19 @@ export function extendSignIn({ sso, passwords }, { said, login, credentials, sub
     return t(passwords ? 'sso.wrongPassword' : 'sso.passwordsOff', { button: button.textContent });
 }
 
-function askToLink() {
+/** Asks for the password, and starts linking. `from` is as in `visitProvider`. */
+export function askToLink(from) {
     const password = ownPasswordInput();
     const fields = [h('p', t('sso.linkText')), field(t('sso.password'), password)];
     confirmedDialog(t('sso.link'), fields, {
         verb: t('sso.continue'),
-        send: (code) => visitProvider('link', { password: password.value, code })
+        send: (code) => visitProvider('link', { password: password.value, code }, from)
             .catch((problem) => { throw withAdvice(problem); }),
     });
 }
 
 /** Offers linking in place of a required two-factor enrolment. */
-export const linkInstead = () => h('button', { type: 'button', onclick: askToLink },
+export const linkInstead = () => h('button', { type: 'button', onclick: () => askToLink() },
     t('sso.linkInstead'));
 
 /** The Account page's card, for the `sso` of `/me`. */
@@ -121,7 +124,7 @@ export function accountCard({ name, linked }) {
         ? [h('p.hint', t('sso.linkedHint', { button: buttonLabel(name) })),
             h('p.security-status', h('span.pill.good', t('sso.linked')))]
         : [h('p.hint', t('sso.notLinkedHint')),
-            h('footer',
-                h('button.primary', { type: 'button', onclick: askToLink }, t('sso.link')))];
+            h('footer', h('button.primary',
+                { type: 'button', onclick: () => askToLink() }, t('sso.link')))];
     return h('section.card', h('h2', t('account.company')), status);
 }

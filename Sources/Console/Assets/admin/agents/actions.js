@@ -3,6 +3,7 @@
 import { passwordInput, showNewLink } from './invite.js';
 import { confirmDeletion } from '../lifecycle.js';
 import { twoFactorActions } from '../security/policy.js';
+import { showSignIns } from '../security/signins.js';
 import { arePasswordsOff, companyActions } from '../sso/agents.js';
 import { post, put } from '../../lib/api.js';
 import { ask, field, formDialog, select } from '../../lib/dialog.js';
@@ -127,7 +128,7 @@ export function actionsFor(agent) {
     return [
         [isReset ? t('agents.reset.action') : t('agents.reset.newLink'), newLink],
         ...mayHavePassword ? [password] : [], ...twoFactorActions(agent), ...companyActions(agent),
-        [t('agents.signOut.action'), signOut],
+        [t('signIns.title'), showSignIns], [t('agents.signOut.action'), signOut],
         [t('agents.deactivate.action'), deactivate],
     ];
 }

@@ -1,6 +1,7 @@
-// The Account page's list of the agent's own sign-ins.
+// An account's sign-ins: the agent's own on the Account page, and anybody's on the Agents page.
 
 import { get, remove } from '../../lib/api.js';
+import { dialog } from '../../lib/dialog.js';
 import { h, loadStyles } from '../../lib/dom.js';
 import { full } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
@@ -9,6 +10,8 @@ import { drawEach } from '../../lib/placeholder.js';
 import { card, pill } from '../page.js';
 
 await loadStyles('/assets/admin/security/security.css');
+
+const OWN = '/me/sign-ins';
 
 // The first match counts: Edge also claims to be Chrome, and Chrome to be Safari.
 const BROWSERS = [
@@ -33,13 +36,23 @@ export function clientName(userAgent) {
  * reading, for whatever ends together with a sign-in.
  */
 export function signInCard(onLoad) {
-    const body = h('div', h('p.hint', t('common.loading')));
-    const node = card(t('signIns.title'), h('p.hint', t('signIns.intro')), body);
+    const { body, load } = signInList(OWN, onLoad);
+    return { node: card(t('signIns.title'), h('p.hint', t('signIns.intro')), body), load };
+}
+
+/** Shows an account's sign-ins to an administrator. */
+export function showSignIns({ id, name }, done) {
+    dialog(t('signIns.of', { name }), signInList(`/agents/${id}/sign-ins`).body)
+        .addEventListener('close', () => done());
+}
+
+function signInList(source, onLoad) {
+    const body = h('div.security-list', h('p.hint', t('common.loading')));
 
     async function end(path, message) {
         await reportResult(remove(path), message, t('signIns.notEnded'));
         await load();
-        body.querySelector('button')?.focus();
+        (body.closest('dialog') ?? body).querySelector('button')?.focus();
     }
 
     function row({ id, current, createdAt, expiresAt, userAgent, address }) {
@@ -49,19 +62,20 @@ export function signInCard(onLoad) {
                 h('p.hint', t('signIns.times', { time, expires: full(expiresAt) }))),
             current ? pill(t('signIns.current'), 'good') : h('button', {
                 type: 'button', 'aria-label': t('signIns.endNamed', { name, time }),
-                onclick: () => end(`/me/sign-ins/${id}`, t('signIns.ended')),
+                onclick: () => end(`${source}/${id}`, t('signIns.ended')),
             }, t('signIns.end')));
     }
 
     async function load() {
-        onLoad();
+        onLoad?.();
         try {
-            const { items } = (await get('/me/sign-ins')).data;
+            const { items } = (await get(source)).data;
             items.reverse().sort((a, b) => b.current - a.current);
             body.replaceChildren(h('ul.security-signins', drawEach(items, row, 'UL')));
-            if (items.length < 2) return;
+            if (!items.length) body.replaceChildren(h('p.hint', t('signIns.none')));
+            if (items.length < 2 || source !== OWN) return;
             body.append(h('footer', h('button', {
-                type: 'button', onclick: () => end('/me/sign-ins', t('signIns.endedOthers')),
+                type: 'button', onclick: () => end(OWN, t('signIns.endedOthers')),
             }, t('signIns.endOthers'))));
         } catch (problem) {
             body.replaceChildren(trouble(problem, load));
@@ -69,5 +83,5 @@ export function signInCard(onLoad) {
     }
 
     load();
-    return { node, load };
+    return { body, load };
 }

@@ -110,6 +110,15 @@ function ruleRow(rule, onRemove) {
     };
 }
 
+/** Asks before a change after which a value no longer gives one of its permissions. */
+function approveRules(before, { claim, rules }) {
+    const isKept = ({ value, project, permissions }) => claim === before.claim
+        && permissions.every((permission) => rules.some((rule) => rule.value === value
+            && rule.project === project && rule.permissions.includes(permission)));
+    return before.rules.every(isKept) || ask(t('ssoSetup.withdraw.title'),
+        t('ssoSetup.withdraw.text'), t('ssoSetup.withdraw.action'));
+}
+
 /** The card with the rules that turn a claim's values into accounts and permissions. */
 export function rulesCard(setup) {
     const claim = literalInput({ value: setup.settings.claim });
@@ -139,5 +148,6 @@ export function rulesCard(setup) {
         fields: [h('p.hint', t('ssoSetup.rulesHint')),
             field(t('ssoSetup.claim'), claim, t('ssoSetup.claimHint')), list],
         values: () => ({ claim: claim.value.trim(), rules: [...rows].map((row) => row.read()) }),
+        approve: (values) => approveRules(setup.settings, values),
     });
 }

@@ -15,6 +15,9 @@ await loadTexts('ssoSetup');
 /** The fields that this tab stores during a test. The client secret is not among them. */
 const PUBLIC_FIELDS = ['issuer', 'clientId', 'scopes', 'parameters'];
 
+/** The warnings whose English `detail` has the provider's own reason. */
+const SPECIFIC_WARNINGS = ['refresh_failed', 'userinfo_failed'];
+
 /** An input for a value that is copied from the provider. */
 export const literalInput = (attributes) => h('input',
     { autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false' }, attributes);
@@ -56,10 +59,12 @@ export function providerForm({ settings, reload }, typed, refusal) {
     inputs.clientId.required = true;
     if (provider) tieToIssuer(inputs, provider);
     const secret = h('input', { type: 'password', autocomplete: 'new-password' });
+    const fresh = h('input', { type: 'checkbox', checked: Boolean(typed?.fresh) });
     const values = () => Object.fromEntries(
         PUBLIC_FIELDS.map((name) => [name, inputs[name].value.trim() || undefined]));
     const said = h('p.said', { role: 'alert' });
     const failure = refusal && h('p.alarm', { role: 'alert' },
+        refusal.body.account && [t('ssoSetup.testedWith', { account: refusal.body.account }), ' '],
         explain(withAdvice(new Problem(refusal.status, refusal.body))));
 
     function drawSecret() {
@@ -69,7 +74,8 @@ export function providerForm({ settings, reload }, typed, refusal) {
 
     async function test() {
         failure?.remove();
-        await visitProvider('test', { ...values(), clientSecret: secret.value.trim() || undefined })
+        const clientSecret = secret.value.trim() || undefined;
+        await visitProvider('test', { ...values(), clientSecret, fresh: fresh.checked })
             .catch((problem) => { throw withAdvice(problem); });
         keep('form', values());
     }
@@ -86,14 +92,24 @@ export function providerForm({ settings, reload }, typed, refusal) {
             h('summary', t('ssoSetup.advanced')),
             h('div.sso-pair', field(t('ssoSetup.scopes'), inputs.scopes, t('ssoSetup.scopesHint')),
                 field(t('ssoSetup.parameters'), inputs.parameters, t('ssoSetup.parametersHint')))),
+        h('label.check', fresh, t('ssoSetup.fresh')),
         h('p.hint', t('ssoSetup.testHint')), said,
         h('footer',
             provider && h('button', { type: 'button', onclick: reload }, t('common.cancel')),
             h('button.primary', { type: 'submit' }, t('ssoSetup.test'))));
 }
 
-/** The result of a successful test. `edit` returns to the form. */
-export function resultCard({ settings: { provider }, save, reload }, test, edit) {
+/** Why the tested person could not sign in. Without rules, having no account is normal. */
+function refusalNote({ code, detail }, rules) {
+    if (code === 'sso_no_account' && !rules.length) return h('p.hint', t('ssoSetup.noAccountYet'));
+    return h('div.confirm', h('p', t('ssoSetup.wouldRefuse'), ' ',
+        textOr(`ssoSetup.refusal.${code}`, '') || h('span', { lang: 'en' }, detail)));
+}
+
+const codes = (values) => h('span.sso-line', values.map((value) => h('code', value)));
+
+/** The result of a successful test. `edit` returns to the form, with any changes to its fields. */
+export function resultCard({ settings: { provider, rules }, save, reload }, test, edit) {
     const said = h('p.said', { role: 'alert' });
     const claims = Object.entries(test.claims).sort(([a], [b]) => a.localeCompare(b));
 
@@ -117,16 +133,23 @@ export function resultCard({ settings: { provider }, save, reload }, test, edit)
     return card(t('ssoSetup.passed'), h('p.hint', t('ssoSetup.passedHint')),
         test.warnings.map(({ code, detail }) => h('div.confirm',
             h('p', textOr(`ssoSetup.warning.${code}`, detail)),
-            code === 'refresh_failed' && h('p', { lang: 'en' }, detail))),
+            SPECIFIC_WARNINGS.includes(code) && h('p', { lang: 'en' }, detail))),
         facts([
             [t('ssoSetup.issuer'), test.provider.issuer],
             [t('ssoSetup.scopes'), test.provider.scopes], [t('ssoSetup.person'), test.name],
             [t('signin.login'), test.login], [t('ssoSetup.subject'), test.subject],
         ]),
+        test.refusal && refusalNote(test.refusal, rules),
         claims.length > 0 && [h('h3', t('ssoSetup.claims')), facts(claims.map(([name, values]) => (
-            [h('code', name), h('span.sso-line', values.map((value) => h('code', value)))])))],
+            [h('code', name), codes(values)])))],
+        h('h3', t('ssoSetup.current.title')),
+        test.currentClaims?.length > 0
+            ? [codes(test.currentClaims), h('p.hint', t('ssoSetup.current.some'))]
+            : h('p.hint', t('ssoSetup.current.none')),
         said,
-        h('footer', h('button', { type: 'button', onclick: edit }, t('ssoSetup.change')),
+        h('footer', h('button', { type: 'button', onclick: () => edit() }, t('ssoSetup.change')),
+            h('button', { type: 'button', onclick: () => edit({ fresh: true }) },
+                t('ssoSetup.testAnother')),
             h('button.primary', { type: 'button', onclick: saving(said, apply, reloadWithResult) },
                 provider ? t('ssoSetup.apply') : t('ssoSetup.turnOn'))));
 }

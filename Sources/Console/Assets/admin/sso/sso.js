@@ -40,9 +40,10 @@ export async function openCompanySignIn(page) {
             h('a.button', { href: '#/admin/agents' }, t('ssoSetup.toAgents'))), ...cards);
     }
 
-    async function edit() {
+    async function edit(changes) {
         if (!await mayLeave()) return;
-        show(providerForm(setup, typed ?? test?.provider));
+        const fields = typed ?? test?.provider;
+        show(providerForm(setup, fields && { ...fields, ...changes }));
         page.querySelector('input:not([readonly])').focus();
     }
 
@@ -83,7 +84,7 @@ function statusCard({ settings, reload }, edit) {
             [t('ssoSetup.issuer'), provider.issuer], [t('ssoSetup.clientId'), provider.clientId],
         ]),
         said,
-        h('footer', h('button', { type: 'button', onclick: edit }, t('ssoSetup.change')),
+        h('footer', h('button', { type: 'button', onclick: () => edit() }, t('ssoSetup.change')),
             h('button', { type: 'button', onclick: saving(said, turnOff, reload) },
                 t('ssoSetup.off.action'))));
 }
