@@ -8916,7 +8916,7 @@ components:
                   code:
                     type: string
                     enum: [no_refresh_token, refresh_failed, refusal_unclear, no_current_claims, userinfo_failed,
-                      group_overage]
+                      group_overage, claims_differ]
                   detail: {type: string}
             proof: {type: string, description: For `PUT /api/v1/sso` by the same administrator within 15 minutes.}
     SSOProvider:
