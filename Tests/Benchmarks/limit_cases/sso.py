@@ -82,6 +82,16 @@ def finish(world: World, op: Operation) -> None:
     op.worst("a new account that matches 200 rules", body=returned, caller=api)
 
 
+@case("confirmSSO")
+def confirm(world: World, op: Operation) -> None:
+    turn_on(world)
+    url = world.admin.post(f"{API}/agents/{world.new_agent()['id']}/invitation")["url"]
+    body = {"invitation": url.rpartition("/")[2], "confirm": True, "returnTo": RETURN_TO}
+    api, returned = begin(world, "/sign-in/sso", body, provider(world).add(groups=GROUPS))
+    proof = api.post(f"{API}/sign-in/sso/finish", returned)["link"]["proof"]
+    op.worst("a person who matches 200 rules", body={"proof": proof}, caller=api)
+
+
 @case("unlinkSSO")
 def unlink(world: World, op: Operation) -> None:
     turn_on(world)

@@ -1,4 +1,4 @@
-"""Cases for two-factor sign-in and an account's own sign-ins."""
+"""Cases for two-factor sign-in and an account's sign-ins."""
 
 from driver.api import Api
 from driver.authenticator import Authenticator
@@ -28,6 +28,17 @@ def sign_ins(world: World, op: Operation) -> None:
 def end_sign_in(world: World, op: Operation) -> None:
     api = crowded(world)
     op.worst("one of 32 sign-ins", api.get(f"{API}/me/sign-ins")["items"][0]["id"], caller=api)
+
+
+@case("listAgentSignIns")
+def list_agent_sign_ins(world: World, op: Operation) -> None:
+    op.worst("32 sign-ins", crowded(world).get(f"{API}/me")["agent"]["id"])
+
+
+@case("endAgentSignIn")
+def end_agent_sign_in(world: World, op: Operation) -> None:
+    agent = crowded(world).get(f"{API}/me")["agent"]["id"]
+    op.worst("one of 32 sign-ins", agent, world.get(f"/agents/{agent}/sign-ins")["items"][0]["id"])
 
 
 @case("enableTwoFactor")

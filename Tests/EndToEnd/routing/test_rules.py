@@ -7,6 +7,7 @@ from desk import new_update_id, new_user
 from driver import telegram
 from driver.api import ApiError, request
 from driver.waiting import wait_until
+from held_levels import start_at
 
 ALL = ("view", "reply", "transfer", "manage")
 
@@ -158,6 +159,22 @@ def test_what_a_blocked_customer_writes_is_kept_and_nothing_is_opened(new_desk):
     desk.admin.post(path, {"blocked": False})
     desk.write(user, "Thank you")
     assert desk.session_of(user)["state"] == "assigned"
+
+
+@pytest.mark.parametrize(("level", "blockers", "status"), [
+    (6, ["agent"], 204), (6, ["manager"], 403), (6, ["agent", "manager"], 403),
+    (5, ["manager"], 204)], ids=str)
+def test_an_agent_lifts_only_their_own_block(new_cluster, new_desk, level, blockers, status):
+    desk, user = new_desk("Ana", on=start_at(level, new_cluster)[0]), new_user()
+    desk.open_console("Ana")
+    desk.write(user, "Hello")
+    ana, session = desk.browser("Ana"), f"/api/v1/sessions/{desk.session_of(user)['id']}"
+    path = f"/api/v1/projects/{desk.id}/customers/{user}/block"
+    for blocker in blockers:
+        (ana if blocker == "agent" else desk.admin).post(path, {"blocked": True})
+    ana.post(f"{session}/reopen", {"version": ana.get(session)["version"]})
+    assert ana.attempt("POST", path, {"blocked": False}).status == status
+    assert ana.get(session)["customer"]["isBarred"] == (status == 403)
 
 
 def test_one_agent_has_other_permissions_in_another_project(new_desk):

@@ -1,15 +1,11 @@
 """Which account a person gets: links, invitations and rules."""
 
 import pytest
-from company import PASSWORD, is_signed_in, refused
+from company import PASSWORD, is_signed_in, permissions, refusal, refused
 from company_sign_in import API
 from driver.authenticator import Authenticator
 from held_levels import outcome
-
-
-def permissions(browser):
-    projects = browser.get(f"{API}/me")["projects"]
-    return {permission for project in projects for permission in project["permissions"]}
+from node_log import logged
 
 
 @pytest.mark.quick
@@ -66,6 +62,37 @@ def test_a_password_reset_ends_an_attempt_to_link(company):
     assert "sso" not in company.account(ana)
 
 
+@pytest.mark.parametrize("is_invited", [False, True])
+def test_a_confirmation_works_once_and_only_in_its_browser(company, is_invited):
+    ana, person = company.local(), company.provider.add()
+    other = company.browser(cookie=ana.cookie)
+    returned = (ana.begin(person, invitation=company.invite(ana), confirm=True) if is_invited
+                else ana.begin(person, "/me/sso", password=PASSWORD, confirm=True))
+    link, copy = ana.finish(returned)["link"], company.browser(cookie=ana.cookie)
+    assert refused(other.confirm, link) == "sso_expired"
+    other.post(f"{API}/sign-in/sso")
+    assert refused(other.confirm, link) == "sso_expired"
+    assert refused(ana.confirm, {"proof": returned["state"]}) == "sso_expired"
+    assert outcome(ana, "POST", "/sign-in/sso/confirm", {"proof": link["proof"]},
+                   {"Origin": "https://other.example"}) == "cross_site"
+    assert "sso" not in company.account(ana)
+    assert ana.confirm(link)["id"] == ana.id
+    used = "invalid_link" if is_invited else "sso_expired"
+    assert refused(copy.confirm, link) == used
+    company.admin.send("DELETE", f"{API}/agents/{ana.id}/sso")
+    assert refused(copy.confirm, link) == used
+
+
+def test_a_confirmation_ends_with_its_sign_in_or_after_15_minutes(own):
+    ana, wei = own.local(), own.local()
+    links = [each.finish(each.begin(own.person(), "/me/sso", password=PASSWORD, confirm=True))
+             for each in (ana, wei)]
+    own.admin.post(f"{API}/agents/{ana.id}/offline")
+    assert refused(ana.confirm, links[0]["link"]) == "sso_expired"
+    own.cluster.advance(901, step=901)
+    assert refused(wei.confirm, links[1]["link"]) == "sso_expired"
+
+
 def test_an_invitation_links_once(company):
     ana, person = company.local(), company.provider.add()
     invitation, late = company.invite(ana), company.browser()
@@ -120,6 +147,46 @@ def test_a_claim_that_the_provider_left_out_changes_no_permissions(company):
     del person.claims["groups"]
     person.claims["_claim_names"] = {"groups": "source1"}
     assert permissions(company.employee(person)) == {"reply"}
+
+
+@pytest.mark.parametrize(
+    "claims", [{"_claim_names": {"groups": "source1"}}, {"hasgroups": True}], ids=str)
+def test_a_group_overage_is_named(company, claims):
+    person = company.provider.add(**claims)
+    problem = refusal(company.employee, person)
+    assert (problem["code"], problem["omittedClaim"]) == ("sso_no_account", "groups")
+    assert "group overage" in problem["detail"]
+    company.cluster.settle()
+    assert (person.claims["email"],) in logged(company.cluster[1], "group overage", "account")
+    [warning] = company.admin.test_provider(person)["warnings"]
+    assert warning["code"] == "group_overage"
+
+
+def test_an_account_gets_the_name_and_login_that_the_test_found_in_userinfo(company):
+    company.provider.faults.claims = {"name": None, "preferred_username": None}
+    person = company.person(name="Ana Díaz")
+    for shown in (company.admin.test_provider(person), company.browser().enter(person)):
+        assert (shown["login"], shown["name"]) == (person.login, "Ana Díaz")
+    company.provider.faults.responses = {"/userinfo": (503, "", {})}
+    assert refused(company.employee) == "sso_unreachable"
+
+
+@pytest.mark.parametrize("claim", ["groups", ""])
+def test_deleting_every_rule_takes_back_its_permissions_at_once(own, claim):
+    ana, wei = own.employee(), own.employee()
+    own.admin.put(f"{API}/projects/{own.desk.id}/members", [
+        {"agent": ana.id, "permissions": ["reply"]},
+        {"agent": wei.id, "permissions": ["reply", "view"]}])
+    own.change(claim=claim, rules=[])
+    assert (permissions(ana), permissions(wei)) == (set(), {"view"})
+
+
+def test_a_member_whom_a_manager_adds_again_outlasts_the_rule(own):
+    ana = own.employee()
+    for members in ([], [{"agent": ana.id, "permissions": ["reply"]}]):
+        own.admin.put(f"{API}/projects/{own.desk.id}/members", members)
+    ana.person.claims["groups"] = []
+    assert permissions(own.employee(ana.person)) == {"reply"}
 
 
 def test_a_rule_matches_only_a_verified_email_address(own):

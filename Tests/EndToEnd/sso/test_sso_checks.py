@@ -4,11 +4,12 @@ import json
 
 import pytest
 from command import admin_json
-from company import PASSWORD, RETRY_SECONDS, is_signed_in, refused
+from company import PASSWORD, RETRY_SECONDS, Company, is_signed_in, permissions, refused
 from company_sign_in import API
 from desk import new_user
 from driver.api import request
 from driver.websocket import Closed, LiveFeed
+from node_log import logged
 from openid_provider import Faults, error
 from push_service import PushService
 
@@ -115,6 +116,44 @@ def test_an_account_without_a_refresh_token_is_shown_as_unchecked(own):
     assert (own.account(ana)["sso"]["status"], own.settings()["unchecked"]) == ("unchecked", 1)
     own.check_signs_out(wei)
     assert is_signed_in(ana)
+
+
+def test_a_refresh_token_that_is_too_long_is_logged(own):
+    ana, token = own.employee(), "t" * 6000
+    own.provider.faults.tokens = {"refresh_token": token}
+    wei = own.employee()
+    own.check("both are unchecked", lambda: own.settings()["unchecked"] == 2)
+    own.cluster.settle()
+    assert logged(own.cluster[1], "too long to keep", "account", "bytes") == [
+        (wei.person.claims["email"], 6000), (ana.person.login, 6000)]
+    assert token[:50] not in own.cluster[1].log.read_text() and is_signed_in(ana)
+    assert [each["code"] for each in own.admin.test_provider()["warnings"]] == ["no_refresh_token"]
+
+
+def test_an_absent_claim_changes_nothing_at_a_check(own):
+    ana = own.employee()
+    del ana.person.claims["groups"]
+    own.check_passes(ana)
+    assert permissions(ana) == {"reply"} and not own.settings()["checkFailure"]
+
+
+@pytest.mark.parametrize("faults", [
+    Faults(claims={"groups": ["support"]}), Faults(refreshes_id_token=False),
+    Faults(responses={"/userinfo": (403, "", {})}), Faults(keeps_refresh_tokens=True),
+], ids=["stale ID token", "no ID token", "no user information", "no rotation"])
+def test_a_check_finds_the_current_claim(own, faults):
+    ana = own.employee()
+    own.provider.faults, ana.person.claims["groups"] = faults, []
+    own.check("the permission goes", lambda: not permissions(ana))
+
+
+def test_at_level_5_only_a_sign_in_applies_the_rules(new_cluster):
+    with Company(new_cluster, newestLevel=5) as own:
+        ana = own.employee()
+        ana.person.claims["groups"] = []
+        own.check_passes(ana)
+        assert permissions(ana) == {"reply"} and not own.settings()["checkFailure"]
+        assert not permissions(own.employee(ana.person))
 
 
 def test_an_emergency_administrator_is_only_signed_out(own):

@@ -2,6 +2,7 @@
 
 import concurrent.futures
 import hmac
+from urllib.parse import urlencode
 
 import pytest
 from company import PASSWORD, is_signed_in, refusal, refused
@@ -52,7 +53,7 @@ def test_each_attempt_has_its_own_state_nonce_and_challenge(company):
     {"aud": "other", "azp": "roundhouse"}, {"azp": "other"},
     {"aud": ["roundhouse", "other"], "azp": "other"}, {"aud": ["roundhouse", "other"]},
     {"nonce": "other"}, {"nonce": None}, {"sub": ""}, {"sub": None}, {"sub": "s" * 5000},
-    {"exp": None}, {"exp": "never"}, {"exp": -1e300},
+    {"exp": None}, {"exp": "never"}, {"exp": -1e300}, {"iat": None}, {"iat": "now"},
 ], ids=lambda claims: str(claims)[:50])
 def test_a_wrong_claim_is_refused(company, claims):
     company.provider.faults.claims = claims
@@ -226,9 +227,39 @@ def test_a_failure_of_the_token_endpoint_is_named(company, response, code):
 
 def test_user_information_is_required_only_for_the_claim_of_the_rules(company):
     company.provider.faults.responses = {"/userinfo": (401, "", {})}
-    assert company.admin.test_provider()["warnings"] == []
+    test = company.admin.test_provider(company.person())
+    assert [warning["code"] for warning in test["warnings"]] == ["userinfo_failed"]
+    assert test["refusal"] is None and is_signed_in(company.employee())
     company.provider.faults.claims = {"groups": None}
-    assert refused(company.employee) == "sso_misconfigured"
+    test = company.admin.test_provider(company.person())
+    assert refused(company.employee) == test["refusal"]["code"] == "sso_misconfigured"
+
+
+def test_signed_user_information_is_verified(company):
+    faults, sign = company.provider.faults, company.provider.keys[-1].sign
+    faults.claims, faults.sign_userinfo = {"groups": None}, sign
+    assert is_signed_in(company.employee())
+    for claim in ("iss", "aud", "sub"):
+        faults.userinfo = {claim: "other"}
+        assert_refused(company, "sso_invalid_token")
+    faults.userinfo, faults.sign_userinfo = {}, lambda data: sign(data + b"x")
+    assert_refused(company, "sso_invalid_token")
+
+
+@pytest.mark.parametrize("parameter", [
+    {"acr_values": "key mfa"}, {"claims": '{"id_token":{"acr":{"values":["key","mfa"]}}}'},
+    {"claims": '{"id_token":{"acr":{"value":"mfa"}}}'}, {"max_age": 300}, {"max_age": 0}], ids=str)
+def test_the_id_token_must_show_the_sign_in_that_was_demanded(own, parameter):
+    faults, now, query = own.provider.faults, int(own.provider.now()), urlencode(parameter)
+    # Only the ID token is evidence, so the user information must not make up for it.
+    faults.claims = faults.userinfo = {"acr": "mfa", "auth_time": now}
+    own.change(proof=own.admin.test_provider(parameters=query)["proof"])
+    assert is_signed_in(own.employee())
+    for claims in ({}, {"acr": "password", "auth_time": now - 600}):
+        faults.claims = claims
+        assert_refused(own, "sso_weak_sign_in")
+        assert refused(own.admin.test_provider, parameters=query) == "sso_weak_sign_in"
+        assert refused(own.linked) == "sso_weak_sign_in"
 
 
 def test_a_few_rejected_codes_do_not_block_an_office(company):

@@ -47,7 +47,11 @@ def test_the_responses_that_need_a_provider_are_as_described(company):
     admin, ana = company.admin, company.employee()
     company.provider.faults.tokens = {"refresh_token": None}
     tested = admin.finish(admin.begin(ana.person, "/sso/test", **company.provider.settings))
+    wei = company.local()
+    asked = wei.finish(wei.begin(company.person(), "/me/sso", password=PASSWORD, confirm=True))
     for name, body in [
+            ("SSOResult", asked), ("AuditLines", admin.get(f"{API}/audit", log="signIns")),
+            ("Problem", refusal(company.employee, company.provider.add(hasgroups=True))),
             ("SSOResult", tested), ("SSOResult", ana.finish(ana.begin(ana.person))),
             ("SSOSettings", company.settings()), ("SignInMethods", ana.get(METHODS)),
             ("Agent", company.account(ana)), ("Me", ana.get(f"{API}/me")),
@@ -71,6 +75,43 @@ def test_the_test_warns_if_people_cannot_be_checked(company):
     assert warnings() == ["refresh_failed"]
     company.provider.faults.tokens = {"refresh_token": None}
     assert warnings() == ["no_refresh_token"]
+
+
+def test_the_test_says_whether_checks_can_read_the_claim(company):
+    person, faults = company.person(), company.provider.faults
+    assert "groups" in company.admin.test_provider(person)["currentClaims"]
+    faults.userinfo, faults.refreshes_id_token = {"groups": None}, False
+    test = company.admin.test_provider(person)
+    assert "groups" in test["claims"] and "groups" not in test["currentClaims"]
+    assert [warning["code"] for warning in test["warnings"]] == ["no_current_claims"]
+
+
+def test_the_test_predicts_a_refusal_and_both_name_the_account(company):
+    archived = company.employee()
+    company.admin.post(f"{API}/agents/{archived.id}/archive")
+    for code, person in [("sso_no_account", company.provider.add()),
+                         ("sso_login_taken", company.person(preferred_username="admin")),
+                         ("sso_account_inactive", archived.person)]:
+        predicted = company.admin.test_provider(person)["refusal"]
+        problem = refusal(company.employee, person)
+        assert predicted == {"code": code, "detail": problem["detail"]}
+        assert (problem["code"], problem["account"]) == (code, person.claims["email"])
+        assert problem["account"] in problem["detail"]
+
+
+def test_entras_discovery_url_keeps_its_application(own, monkeypatch):
+    targets, respond = set(), own.provider.respond
+
+    def record(target, *request):
+        targets.add(target)
+        return respond(target, *request)
+
+    monkeypatch.setattr(own.provider, "respond", record)
+    test = own.admin.test_provider(issuer=f"{own.provider.issuer}{DISCOVERY}?appid=1-a")
+    saved = own.change(proof=test["proof"])["provider"]
+    assert (saved["issuer"], saved["parameters"]) == (own.provider.issuer, "appid=1-a")
+    own.check_passes(own.employee())
+    assert {each for each in targets if DISCOVERY in each} == {f"{DISCOVERY}?appid=1-a"}
 
 
 @pytest.mark.parametrize("changes", [
@@ -107,11 +148,14 @@ def test_the_stored_secret_goes_only_to_the_stored_provider(company):
 def test_scopes_and_parameters_reach_the_provider(own):
     own.provider.faults.discovery = {"scopes_supported": ["openid", "email", "phone"]}
     assert own.admin.test_provider()["provider"]["scopes"] == "openid email"
-    assert refusal(own.admin.test_provider, parameters="redirect_uri=x")["field"] == "parameters"
+    for parameters in ("redirect_uri=x", "max_age=1h"):
+        assert refusal(own.admin.test_provider, parameters=parameters)["field"] == "parameters"
     test = own.admin.test_provider(scopes="openid groups", parameters="prompt=consent")
     own.change(proof=test["proof"])
     query = query_of(own.browser().post(f"{API}/sign-in/sso")["url"])
     assert (query["scope"], query["prompt"]) == ("openid groups", "consent")
+    url = own.browser().post(f"{API}/sign-in/sso", {"fresh": True})["url"]
+    assert (url.count("prompt="), query_of(url)["prompt"]) == (1, "login consent")
 
 
 def test_a_private_provider_needs_the_setting(new_cluster):

@@ -17,9 +17,9 @@ CHECK_SECONDS, RETRY_SECONDS = 300, 60
 class Company:
     """A rule lets the group `support` reply in the project. Use it in a `with` statement."""
 
-    def __init__(self, make_cluster, nodes=1, is_on=True, **changes):
+    def __init__(self, make_cluster, nodes=1, is_on=True, provider=Provider, **changes):
         self.cluster = make_cluster(nodes, changes={**SETTINGS, "logLevel": "debug", **changes})
-        self.provider = Provider()
+        self.provider = provider()
         self.desk = Desk(self.cluster, None, [], {"scope": "allAgents", "pushNotifications": True})
         self.rule = {"value": "support", "project": self.desk.id, "permissions": ["reply"]}
         self.admin = (set_up(self.cluster, self.provider, claim="groups", rules=[self.rule])
@@ -98,9 +98,15 @@ class Company:
     def wait_checked(self, what, condition):
         """Waits for a condition, and until the leader has stored the provider's responses."""
         result = wait_until(what, condition)
-        wait_until("the responses are read", lambda: not self.provider.connections)
-        # This write enters the log after them.
-        self.change()
+
+        def is_idle():
+            before = len(self.provider.requests)
+            wait_until("the responses are read", lambda: not self.provider.connections)
+            # This write enters the log after them. A stored token leads to further requests.
+            self.change()
+            return self.provider.is_idle() and len(self.provider.requests) == before
+
+        wait_until("the check ends", lambda: is_idle() and is_idle())
         return result
 
     def check_passes(self, browser, seconds=CHECK_SECONDS):
@@ -113,6 +119,11 @@ class Company:
         """Disables the person, and skips to the check that signs them out."""
         browser.person.is_enabled = False
         self.check("the sign-in ends", lambda: not is_signed_in(browser), seconds)
+
+
+def permissions(browser):
+    projects = browser.get(f"{API}/me")["projects"]
+    return {permission for project in projects for permission in project["permissions"]}
 
 
 def is_signed_in(browser):

@@ -43,6 +43,10 @@ class Browser(Api):
     def finish(self, returned: Fields) -> Any:
         return Api.post(self, f"{API}/sign-in/sso/finish", returned)
 
+    def confirm(self, link: Fields) -> Any:
+        """Confirms the `link` that `finish` has returned, and returns the agent."""
+        return Api.post(self, f"{API}/sign-in/sso/confirm", {"proof": link["proof"]})["agent"]
+
     def enter(self, person: Person | None, **body: object) -> Any:
         """Signs in, and returns the agent."""
         return self.finish(self.begin(person, "/sign-in/sso", **body))["agent"]

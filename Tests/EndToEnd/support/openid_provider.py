@@ -14,6 +14,7 @@ import html
 import http.server
 import json
 import secrets
+import select
 import socket
 import threading
 import time
@@ -109,11 +110,14 @@ class Faults:
     responses: dict[str, Response] = dataclasses.field(default_factory=dict)
     # Replaces the signing of ID tokens.
     sign: Callable[[bytes], bytes] | None = None
+    # Makes the user information a JWT with this signature.
+    sign_userinfo: Callable[[bytes], bytes] | None = None
     # Closes every connection without a response.
     is_down: bool = False
     accepts_replays: bool = False
     refuses_refresh: bool = False
     keeps_refresh_tokens: bool = False
+    refreshes_id_token: bool = True
     # Like Glewlwyd, responds to every failed refresh with an empty 400.
     hides_refresh_errors: bool = False
     # Like Dex, revokes a person's refresh token when they sign in again.
@@ -160,6 +164,12 @@ class Provider:
             "preferred_username": login, "name": login.title(), "email": f"{login}@acme.example",
             "email_verified": True}, claims))
         return self.people[login]
+
+    def is_idle(self) -> bool:
+        """Whether no connection is open or waits to be accepted."""
+        listener = select.poll()
+        listener.register(self._server.socket, select.POLLIN)
+        return not listener.poll(0) and not self.connections
 
     def rotate_key(self, algorithm: str = "ES256") -> None:
         """Signs with a new key, and withdraws the others."""
@@ -281,25 +291,35 @@ class Provider:
         tokens: Fields = {"token_type": "Bearer", "expires_in": TOKEN_SECONDS,
                           "access_token": self._issue(), "id_token": self._id_token(person, nonce)}
         self._access_tokens[tokens["access_token"]] = person
+        if nonce is None and not self.faults.refreshes_id_token:
+            del tokens["id_token"]
         if with_refresh_token:
             tokens["refresh_token"] = self._issue()
             self._refresh_tokens[tokens["refresh_token"]] = person
         return 200, changed(tokens, self.faults.tokens), {}
 
     def _id_token(self, person: Person, nonce: str | None) -> str:
-        key, now = self.keys[-1], int(self.now())
-        header = changed({"alg": key.algorithm, "kid": key.id, "typ": "JWT"}, self.faults.header)
+        now = int(self.now())
         claims = changed({
             "iss": self.issuer, "sub": person.subject, "aud": self.client_id, "iat": now,
             "exp": now + TOKEN_SECONDS, "nonce": nonce, **person.claims}, self.faults.claims)
+        return self._jwt(claims, self.faults.sign)
+
+    def _jwt(self, claims: Fields, sign: Callable[[bytes], bytes] | None) -> str:
+        key = self.keys[-1]
+        header = changed({"alg": key.algorithm, "kid": key.id, "typ": "JWT"}, self.faults.header)
         signed = ".".join(encode(json.dumps(part).encode()) for part in (header, claims))
-        return self._issue(f"{signed}.{encode((self.faults.sign or key.sign)(signed.encode()))}")
+        return self._issue(f"{signed}.{encode((sign or key.sign)(signed.encode()))}")
 
     def _userinfo(self, authorization: str) -> Response:
         person = self._access_tokens.get(authorization.removeprefix("Bearer "))
         if not person or not person.is_enabled:
             return error(401, "invalid_token")
-        return 200, changed({"sub": person.subject, **person.claims}, self.faults.userinfo), {}
+        claims = changed({"sub": person.subject, **person.claims}, self.faults.userinfo)
+        if sign := self.faults.sign_userinfo:
+            token = self._jwt({"iss": self.issuer, "aud": self.client_id, **claims}, sign)
+            return 200, token, {"Content-Type": "application/jwt"}
+        return 200, claims, {}
 
     def _issue(self, token: str | None = None) -> str:
         self.issued.append(token or secrets.token_urlsafe(24))
