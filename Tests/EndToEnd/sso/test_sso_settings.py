@@ -84,6 +84,9 @@ def test_the_test_says_whether_checks_can_read_the_claim(company):
     test = company.admin.test_provider(person)
     assert "groups" in test["claims"] and "groups" not in test["currentClaims"]
     assert [warning["code"] for warning in test["warnings"]] == ["no_current_claims"]
+    faults.userinfo = {"groups": ["staff"]}
+    [warning] = company.admin.test_provider(person)["warnings"]
+    assert warning["code"] == "claims_differ"
 
 
 def test_the_test_predicts_a_refusal_and_both_name_the_account(company):
