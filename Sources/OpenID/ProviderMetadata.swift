@@ -86,7 +86,9 @@ package struct ProviderMetadata {
             // Some providers take one value only, but others need consent for a refresh token.
             let asksConsent = extra.contains { $0 == "prompt" && $1.contains("consent") }
             extra.removeAll { name, _ in name == "prompt" }
-            extra.append(("prompt", asksConsent ? "login consent" : "login"))
+            // Google does not list the value `login`, and rejects values that it does not know.
+            let prompt = issuer == "https://accounts.google.com" ? "select_account" : "login"
+            extra.append(("prompt", asksConsent ? "\(prompt) consent" : prompt))
         }
         let query = formEncoded(
             [

@@ -18,6 +18,9 @@ final class SSOChecks: Job {
     private static let takeOverMilliseconds: Int64 = 30_000
     /// The least time between two passes, so that each has several accounts.
     private static let pauseMilliseconds: Int64 = 15_000
+    /// A failing probe holds the checks back for at most this long, because a healthy provider may
+    /// respond to a made-up code with a server error.
+    private static let maxProbingMilliseconds: Int64 = 30 * 60_000
     private static let tick: Duration = .seconds(1)
     private static let concurrency = 4
 
@@ -36,6 +39,7 @@ final class SSOChecks: Job {
     private var running = 0
     /// Why the latest pass ended early.
     private var interruption: String?
+    private var probingSince: LogTime?
     private var isPassRunning = false
     private var isFinishing = false
 
@@ -88,7 +92,9 @@ final class SSOChecks: Job {
         isPassRunning = true
         let begin: OpenIDClient.Completion<OpenIDClient.Registration> = { [self] result in
             switch result {
-            case .success(let registration): advance(provider, registration, limit: 1)
+            case .success(let registration):
+                probingSince = nil
+                advance(provider, registration, limit: 1)
             case .failure(let failure):
                 interrupt(failure.detail)
                 endPass()
@@ -96,8 +102,11 @@ final class SSOChecks: Job {
         }
         // These requests show that the provider responds before any token is risked.
         provider.resolve(with: client, node.secrets, isFresh: true) { [self] result in
-            guard node.state.ssoCheckFailure != nil, case .success(let registration) = result
+            let since = probingSince ?? node.logTime
+            guard node.state.ssoCheckFailure != nil, case .success(let registration) = result,
+                !hasPassed(Self.maxProbingMilliseconds, since: since)
             else { return begin(result) }
+            probingSince = since
             client.probe(registration, redirectURI: redirectURI, begin)
         }
     }
