@@ -118,7 +118,7 @@ struct AgentHandlers: Handlers {
     private func forceOffline(_ call: APICall) throws(Problem) {
         guard call.caller.isAdmin else { throw .forbidden }
         let id = try call.id(0, as: AgentID.self)
-        call.submit(.forceOffline(id, by: call.caller.agent)) { _ in respondAgent(id, call) }
+        call.signOut(id, with: .forceOffline(id, by: call.caller.agent)) { respondAgent(id, call) }
     }
 
     private func hashPassword(

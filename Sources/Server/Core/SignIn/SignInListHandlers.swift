@@ -78,7 +78,7 @@ struct SignInListHandlers: Handlers {
 
 extension APICall {
     /// Performs a command that ends sign-ins of an account, and logs that.
-    func signOut(_ agent: AgentID, with command: Command) {
+    func signOut(_ agent: AgentID, with command: Command, then respond: (() -> Void)? = nil) {
         submit(command) { _ in
             let logins = [agent, caller.agent].map { state.agent($0)?.login.string ?? "" }
             context.log.info(
@@ -87,7 +87,7 @@ extension APICall {
                     "login": .text(logins[0]), "by": .text(logins[1]),
                     "address": .text(exchange.clientAddress.string),
                 ])
-            respondNothing()
+            if let respond { respond() } else { respondNothing() }
         }
     }
 }
