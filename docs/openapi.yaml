@@ -41,7 +41,8 @@ paths:
       summary: Sign in
       description: >-
         Checks the password and sets the sign-in cookie. The sign-in is valid on every node. It expires after 12 hours
-        without use, and after 7 days at the latest. If the password is correct and the account uses two-factor sign-in,
+        without use, and after 7 days at the latest. An open console counts as a use of all its account's sign-ins.
+        If the password is correct and the account uses two-factor sign-in,
         a request without `code` fails with 403 `code_required`. While passwords are off, only emergency administrators
         can sign in here, and every failed sign-in gets 401 `sso_required`.
       security: []

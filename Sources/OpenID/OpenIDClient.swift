@@ -34,8 +34,16 @@ package final class OpenIDClient {
     /// What a provider says about a person at a refresh.
     package struct CurrentClaims {
         package fileprivate(set) var claims = Claims(.null)
+        /// Those of the UserInfo endpoint alone; nil if the provider has none.
+        fileprivate var userInfo: Claims?
         /// Why claims may be missing that the provider usually gives.
         package fileprivate(set) var failure: OpenIDFailure?
+
+        /// Whether only the ID token has a claim. It can then be older than what the UserInfo
+        /// endpoint said at an earlier check.
+        package func mayBeStale(_ name: String) -> Bool {
+            userInfo.map { $0.values(of: name) == nil } ?? false
+        }
     }
 
     private static let maxResponseBytes = 256 << 10
@@ -157,6 +165,7 @@ package final class OpenIDClient {
                 case .failure(let failure):
                     guard failure.kind == .misconfigured else { return finish(.failure(failure)) }
                 }
+                if registration.provider.userInfo != nil { current.userInfo = current.claims }
                 guard let token = tokens.token("id_token") else { return completion(current) }
                 do throws(OpenIDFailure) {
                     let payload = try check.payload(of: token, nonce: nil)

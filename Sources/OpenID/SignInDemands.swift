@@ -41,6 +41,9 @@ package struct SignInDemands {
             return OpenIDFailure(
                 .weakSignIn, "the ID token has no auth_time, which max_age requires")
         }
+        guard time <= (payload["iat"]?.double ?? 0) + IDTokenCheck.leewaySeconds else {
+            return OpenIDFailure(.weakSignIn, "the ID token's auth_time is later than its iat")
+        }
         return startedAt - time <= maxAge + IDTokenCheck.leewaySeconds
             ? nil : OpenIDFailure(.weakSignIn, "the ID token's auth_time is older than max_age")
     }

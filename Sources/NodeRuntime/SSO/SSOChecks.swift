@@ -185,8 +185,11 @@ final class SSOChecks: Job {
         let apply = { [self] (current: OpenIDClient.CurrentClaims?) in
             let (settings, login) = (node.state.ssoSettings, login(of: id))
             let values = current?.claims.ruleValues(settings, of: login, node.log)
-            guard let grants = settings.grants(for: values) else {
+            guard var grants = settings.grants(for: values) else {
                 return completion(current?.failure.map { "account \(login): \($0.detail)" })
+            }
+            if current?.mayBeStale(settings.claim.string) == true {
+                grants = node.state.held(grants, by: id)
             }
             guard node.state.permissionsDiffer(of: id, from: grants) else { return completion(nil) }
             // The next check repeats a change that is lost.

@@ -165,7 +165,7 @@ def test_a_group_overage_is_named(company, claims):
 def test_an_account_gets_the_name_and_login_that_the_test_found_in_userinfo(company):
     company.provider.faults.claims = {"name": None, "preferred_username": None}
     person = company.person(name="Ana Díaz")
-    for shown in (company.admin.test_provider(person), company.browser().enter(person)):
+    for shown in (company.admin.test_provider(person), company.account(company.employee(person))):
         assert (shown["login"], shown["name"]) == (person.login, "Ana Díaz")
     company.provider.faults.responses = {"/userinfo": (503, "", {})}
     assert refused(company.employee) == "sso_unreachable"

@@ -147,6 +147,17 @@ def test_a_check_finds_the_current_claim(own, faults):
     own.check("the permission goes", lambda: not permissions(ana))
 
 
+def test_a_stale_id_token_gives_no_permission_back(own):
+    ana = own.employee()
+    own.provider.faults.claims, ana.person.claims["groups"] = {"groups": ["support"]}, ["other"]
+    own.check("the permission goes", lambda: not permissions(ana))
+    del ana.person.claims["groups"]
+    # The second check begins only after the first one's result is stored.
+    for _ in range(2):
+        own.check_passes(ana)
+    assert not permissions(ana)
+
+
 def test_at_level_5_only_a_sign_in_applies_the_rules(new_cluster):
     with Company(new_cluster, newestLevel=5) as own:
         ana = own.employee()

@@ -34,7 +34,7 @@ def test_a_refusal_names_the_account_and_a_fresh_sign_in_takes_another(own):
     assert refused(browser.enter, wrong) == "sso_no_account"
     own.provider.keeps_session = True
     assert refusal(browser.enter, right)["account"] == wrong.claims["email"]
-    assert browser.enter(right, fresh=True)["login"] == right.login
+    assert browser.enter(right, fresh=True)["id"] == own.employee(right).id
     assert own.admin.test_provider(wrong, fresh=True)["subject"] == wrong.subject
 
 

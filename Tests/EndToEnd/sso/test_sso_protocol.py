@@ -255,7 +255,7 @@ def test_the_id_token_must_show_the_sign_in_that_was_demanded(own, parameter):
     faults.claims = faults.userinfo = {"acr": "mfa", "auth_time": now}
     own.change(proof=own.admin.test_provider(parameters=query)["proof"])
     assert is_signed_in(own.employee())
-    for claims in ({}, {"acr": "password", "auth_time": now - 600}):
+    for claims in ({}, {"acr": "password", "auth_time": now - 600}, {"auth_time": now * 1000}):
         faults.claims = claims
         assert_refused(own, "sso_weak_sign_in")
         assert refused(own.admin.test_provider, parameters=query) == "sso_weak_sign_in"

@@ -57,6 +57,14 @@ extension RoutingState {
         }
     }
 
+    /// The part of some grants that an account already has.
+    public func held(_ grants: [SSOGrant], by id: AgentID) -> [SSOGrant] {
+        grants.map {
+            let present = project($0.project)?.member(id)?.permissions ?? []
+            return SSOGrant($0.permissions.intersection(present), in: $0.project)
+        }
+    }
+
     /// Applies `SSOCommand.applyRules`.
     mutating func applyRules(to id: AgentID, _ generation: Int64, _ wanted: [SSOGrant]) -> Outcome {
         guard wanted.count <= SSOSettings.Limits.rules else { return .refused(.invalid("grants")) }
@@ -64,8 +72,9 @@ extension RoutingState {
             return .duplicate
         }
         // A rule may have been deleted since the leader read it.
-        let offered = Set(ssoSettings.rules.map(\.grant))
-        guard offered.isSuperset(of: wanted) else { return .duplicate }
+        let offered = ssoSettings.rules.map(\.grant)
+        guard wanted.allSatisfy({ offered.permissions(in: $0.project).contains($0.permissions) })
+        else { return .duplicate }
         identity.granted = grant(wanted, to: id, replacing: identity.granted)
         storeSSO(identity, of: id)
         return .done(id: id.rawValue)

@@ -146,5 +146,6 @@ struct SSOTest: ContextUser {
     private static let noRefreshToken = Warning(
         code: "no_refresh_token",
         detail: "The provider issued no refresh token of up to 4,000 bytes, so Roundhouse cannot "
-            + "notice that it has disabled a person. Allow refresh tokens for this client.")
+            + "notice that it has disabled a person. Allow refresh tokens for this client, or make "
+            + "them shorter.")
 }
