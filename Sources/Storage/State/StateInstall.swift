@@ -67,6 +67,7 @@ public enum StateInstall {
         while try scrub.step(bytes: 1 << 20, sums: &sums) != .isOver {
             try progress.step("Verifying rows", scrub.rows, of: total)
         }
+        try progress.step("Verifying rows", total, of: total)
     }
 
     /// Makes a received file this node's own: compares whose state it is and up to where it goes,
