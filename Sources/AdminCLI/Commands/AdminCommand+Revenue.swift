@@ -3,11 +3,14 @@ import Wire
 
 /// The revenue table of `link report`.
 extension AdminCommand {
+    /// The groups by which every report lists revenue.
+    private static let listedGroups = ["link", "agent", "week", "month"]
+
     private var revenueGroup: String { arguments.options["by"] ?? "link" }
 
-    /// The query parameters for `--touch` and `--by`. Every report has revenue by link and agent.
+    /// The query parameters for `--touch` and `--by`.
     var revenueParameters: [String] {
-        let by = ["link", "agent"].contains(revenueGroup) ? nil : revenueGroup
+        let by = Self.listedGroups.contains(revenueGroup) ? nil : revenueGroup
         return [("touch", arguments.options["touch"]), ("by", by)].compactMap { name, value in
             value.map { "\(name)=" + URLEncoding.string($0) }
         }
@@ -17,10 +20,10 @@ extension AdminCommand {
     func showRevenue(_ outcomes: JSONValue) {
         let group = revenueGroup
         let (list, label) =
-            ["link", "agent"].contains(group) ? ("\(group)s", group) : ("groups", "value")
+            Self.listedGroups.contains(group) ? ("\(group)s", group) : ("groups", "value")
         let keys = outcomes["types"]?.elements?.compactMap { $0["key"]?.string } ?? []
         let currencies = outcomes["currencies"]?.elements?.compactMap(\.string) ?? []
-        let hasSpend = outcomes["paid"] != nil && group == "link"
+        let hasSpend = outcomes["paid"] != nil && ["link", "week", "month"].contains(group)
         let reporting = outcomes["total"]?["returns"]?["currency"]?.string ?? ""
         let returns = hasSpend ? ["spend", "costPerLead", "costPerSale", "roas"] : []
         func cell(_ name: String, of returns: JSONValue?) -> String {

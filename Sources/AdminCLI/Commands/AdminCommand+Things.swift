@@ -216,7 +216,8 @@ extension AdminCommand {
             }
         }
         let path = "/api/v1/projects/\(try projectID(project))/links/report"
-        let report = try client.get(path + query(span + revenueParameters))
+        let range = arguments.options["range"].map { ["calendarRange=" + URLEncoding.string($0)] }
+        let report = try client.get(path + query(span + (range ?? []) + revenueParameters))
         if output.isJSON { return output.show(report) }
         let hasBot = report["funnel"]?["bot"] != nil
         output.list(

@@ -129,8 +129,9 @@ extension CommandSpec {
         .init(
             "link report PROJECT", "Compare a project's links",
             period + [
+                Option("--range RANGE", "thisWeek, lastWeek, or the same for Month or Year"),
                 Option("--touch TOUCH", "Credit revenue to the first link, or by default the last"),
-                Option("--by GROUP", "Show revenue by agent, day, source, campaign or the like"),
+                Option("--by GROUP", "Show revenue by agent, day, week, month, source or the like"),
             ],
             example: "link report shop_bot --from 7d"),
     ]

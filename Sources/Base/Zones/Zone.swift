@@ -41,7 +41,8 @@ package struct Zone: Sendable {
 
     /// The local day of a moment, in days since 1970.
     package func day(of moment: Int64) -> Int64 {
-        (moment + offset(at: moment)) / Self.dayMilliseconds
+        let local = moment + offset(at: moment)
+        return local / Self.dayMilliseconds - (local % Self.dayMilliseconds < 0 ? 1 : 0)
     }
 
     /// The moment of a local time. As in RFC 5545, a time that occurs twice means its first

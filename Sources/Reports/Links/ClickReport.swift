@@ -9,7 +9,10 @@ package struct ClickReport: Sendable {
         case source, medium, campaign, term, content
         case referrer, network, language
         case browser, system, device
-        case node, hour, day
+        case node, hour, day, week, month
+
+        /// Nil unless it is a unit of time.
+        var interval: SeriesInterval? { SeriesInterval(rawValue: rawValue) }
 
         /// Whether advertisers type its values, as UTM parameters.
         var isTyped: Bool { [.source, .medium, .campaign, .term, .content].contains(self) }
@@ -29,7 +32,7 @@ package struct ClickReport: Sendable {
             case .system: .system
             case .device: .device
             case .node: .node
-            case .hour, .day: nil
+            case .hour, .day, .week, .month: nil
             }
         }
     }
@@ -37,7 +40,7 @@ package struct ClickReport: Sendable {
     enum Limits {
         /// The most frequent values that are listed.
         static let values = 1000
-        /// The newest hours or days that are listed.
+        /// The newest periods that are listed.
         static let times = 10_000
     }
     typealias Group = (name: String, count: ClickCount)
@@ -66,7 +69,7 @@ package struct ClickReport: Sendable {
     /// Nil for a project without outcomes and ad spend.
     package var revenue: NamedRevenue?
 
-    /// Reads a report. `series` adds the clicks of every hour or day in a range. `ignoresCase`
+    /// Reads a report. `series` adds the clicks of every period in a range. `ignoresCase`
     /// merges UTM values under their most clicked spelling.
     package static func read(
         _ store: ReportStore, _ query: LinkQuery, by property: Property?, zone: Zone = .utc,
@@ -114,7 +117,7 @@ package struct ClickReport: Sendable {
     private func groups(_ reader: LinkReader, by property: Property) throws(StorageError) -> [Group]
     {
         guard let ofClicks = property.ofClicks else {
-            return try times(reader, property == .hour ? .hour : .day)
+            return try times(reader, property.interval ?? .day)
         }
         var stored = all
         stored -= deleted
@@ -123,7 +126,7 @@ package struct ClickReport: Sendable {
         return groups.map { (name: $0, count: $1) }
     }
 
-    /// The local hours or days that have clicks, oldest first.
+    /// The periods that have clicks, oldest first.
     private func times(
         _ reader: LinkReader, _ interval: SeriesInterval
     ) throws(StorageError) -> [Group] {
@@ -134,17 +137,7 @@ package struct ClickReport: Sendable {
         }
         return zip(spans, try reader.clicks(in: spans)).compactMap { span, count in
             guard count.total > 0 else { return nil }
-            return (name: Self.name(of: interval, at: span.lowerBound, in: zone), count: count)
-        }
-    }
-
-    /// The name of the local hour or day that contains a moment.
-    static func name(of interval: SeriesInterval, at moment: Int64, in zone: Zone) -> String {
-        let time = zone.text(moment)
-        switch interval {
-        // `2026-11-21T15:00+05:45` for `2026-11-21T15:59:00.123+05:45`.
-        case .hour: return "\(time.prefix(13)):00\(time.dropFirst(23))"
-        case .day: return String(time.prefix(10))
+            return (name: interval.name(at: span.lowerBound, in: zone), count: count)
         }
     }
 
@@ -159,7 +152,7 @@ package struct ClickReport: Sendable {
 
     private mutating func limitGroups() {
         var listed = groups.filter { $0.name != Self.rest }
-        if property == .hour || property == .day {
+        if property?.interval != nil {
             listed = listed.suffix(Limits.times)
         } else {
             listed.sort { ($1.count.total, $0.name) < ($0.count.total, $1.name) }

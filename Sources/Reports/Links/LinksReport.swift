@@ -129,6 +129,8 @@ extension API.LinkReport: ReportTables {
         case .revenueGroups: outcomes.rowsByValue
         case .revenueAgents: outcomes.rowsByAgent
         case .revenueDays: outcomes.rowsByDay
+        case .revenueWeeks: outcomes.rowsByWeek
+        case .revenueMonths: outcomes.rowsByMonth
         }
     }
 }
@@ -169,6 +171,8 @@ extension API.LinksReport: ReportTables {
         case .revenueGroups: outcomes.rowsByValue
         case .revenueAgents: outcomes.rowsByAgent
         case .revenueDays: outcomes.rowsByDay
+        case .revenueWeeks: outcomes.rowsByWeek
+        case .revenueMonths: outcomes.rowsByMonth
         }
     }
 }

@@ -36,7 +36,7 @@ extension API {
                 unidentified = group.count.unidentified
             }
         }
-        /// An hour or a day of a series.
+        /// An hour, day, week or month of a series.
         struct Period: Encodable {
             var from: String
             var to: String

@@ -13,7 +13,7 @@ package enum ReportPart: String, CaseIterable {
     case attribution
     /// Clicks by value, also for all links of a project.
     case groups
-    /// Clicks in every hour or day.
+    /// Clicks in every period of a series.
     case periods
     /// Outcomes and revenue by link.
     case revenue
@@ -23,6 +23,10 @@ package enum ReportPart: String, CaseIterable {
     case revenueAgents
     /// The same by day.
     case revenueDays
+    /// The same by week.
+    case revenueWeeks
+    /// The same by month.
+    case revenueMonths
 }
 
 /// A report that can be had as tables.

@@ -94,6 +94,14 @@ extension API {
             var day: String
             var figures: Figures
         }
+        struct OfWeek: Encodable {
+            var week: String
+            var figures: Figures
+        }
+        struct OfMonth: Encodable {
+            var month: String
+            var figures: Figures
+        }
         /// A step of the funnel.
         struct Step: Encodable {
             var type: String
@@ -110,6 +118,8 @@ extension API {
         var groups: [OfValue]
         var agents: [OfAgent]
         var days: [OfDay]
+        var weeks: [OfWeek]
+        var months: [OfMonth]
         /// Absent if the report has no ad spend.
         var paid: Figures?
         var funnel: [Step]
@@ -149,6 +159,8 @@ extension API {
                 OfAgent(agent: $0, figures: figures($1.value))
             }
             days = report.days.map { OfDay(day: $0.key, figures: figures($0.value)) }
+            weeks = report.weeks.map { OfWeek(week: $0.key, figures: figures($0.value)) }
+            months = report.months.map { OfMonth(month: $0.key, figures: figures($0.value)) }
             paid = report.paid.spend.isEmpty ? nil : figures(report.paid)
             funnel = named.listedTypes.filter { $0.kind != .refund }.map { type in
                 let parts = report.customers.filter { named.type($0.key).key == type.key }.values
@@ -208,6 +220,10 @@ extension API.RevenueSection? {
     var rowsByValue: [[String]] { rows(["value"]) { $0.groups.map { ([$0.value], $0.figures) } } }
 
     var rowsByDay: [[String]] { rows(["day"]) { $0.days.map { ([$0.day], $0.figures) } } }
+
+    var rowsByWeek: [[String]] { rows(["week"]) { $0.weeks.map { ([$0.week], $0.figures) } } }
+
+    var rowsByMonth: [[String]] { rows(["month"]) { $0.months.map { ([$0.month], $0.figures) } } }
 
     var rowsByAgent: [[String]] {
         rows(["agent", "name"]) {

@@ -78,11 +78,14 @@ package struct RevenueReport: Sendable {
     private(set) var customers: [RevenueSums.TypeID: Customers] = [:]
     /// The local days with an outcome or ad spend, oldest first.
     private(set) var days: [(key: String, value: RevenueSums)] = []
+    /// The same for calendar weeks and months, as far as they are in the range.
+    private(set) var weeks: [(key: String, value: RevenueSums)] = []
+    private(set) var months: [(key: String, value: RevenueSums)] = []
     /// The currency with the most sales and refunds first.
     private(set) var currencies: [Currency] = []
     private(set) var links: [(key: LinkID?, value: RevenueSums)] = []
     private(set) var agents: [(key: AgentID?, value: RevenueSums)] = []
-    /// Hours and days are in order of time instead.
+    /// Periods are in order of time instead.
     private(set) var groups: [(key: String, value: RevenueSums)] = []
 
     /// Reads a report whose `groups` and time zone are those of `clicks`.
@@ -131,15 +134,18 @@ package struct RevenueReport: Sendable {
             }
         }
         self.customers = customers
-        days = Self.newest(
-            byDay.sorted { $0.key < $1.key }.map { (SpendEntry.text(ofDay: $0.key), $0.value) })
+        days = Self.periods(byDay) { SpendEntry.text(ofDay: $0) }
+        weeks = Self.periods(byDay, named: CalendarUnit.week.name)
+        months = Self.periods(byDay, named: CalendarUnit.month.name)
         currencies = total.amounts.sorted { ($1.value.count, $0.key) < ($0.value.count, $1.key) }
             .map(\.key)
         links = ranked(byLink, last: [nil]) { $0?.rawValue ?? 0 }
         agents = ranked(byAgent, last: [nil]) { $0?.rawValue ?? 0 }
-        groups =
-            byTime.isEmpty
-            ? limited(byValue) : Self.periods(byTime, property == .hour ? .hour : .day, zone)
+        if let interval = property?.interval {
+            groups = Self.periods(byTime) { interval.name(at: $0, in: zone) }
+        } else {
+            groups = limited(byValue)
+        }
     }
 
     /// Sorts by net revenue in each of `currencies` in turn, then by the number of outcomes.
@@ -168,12 +174,13 @@ package struct RevenueReport: Sendable {
         return ranked(values, last: special) { $0 }
     }
 
+    /// Adds up the consecutive moments or days that have the same name.
     private static func periods(
-        _ byTime: [Int64: RevenueSums], _ interval: SeriesInterval, _ zone: Zone
+        _ byTime: [Int64: RevenueSums], named: (Int64) -> String
     ) -> [(key: String, value: RevenueSums)] {
         var periods: [(key: String, value: RevenueSums)] = []
         for (start, sums) in byTime.sorted(by: { $0.key < $1.key }) {
-            let name = ClickReport.name(of: interval, at: start, in: zone)
+            let name = named(start)
             if periods.last?.key != name { periods.append((name, RevenueSums())) }
             periods[periods.count - 1].value.add(sums)
         }

@@ -111,7 +111,7 @@ extension API {
         var exactPercentiles: Bool
         var unassignedNow: Int
         var all: Figures
-        /// The window of the same length before.
+        /// The previous period.
         var before: Before
         @Null var alert: Alert?
         var agents: [OfAgent]

@@ -4,7 +4,7 @@ import Routing
 import Storage
 
 extension API {
-    /// The statistics of a project or of one agent, by hour or by day.
+    /// The statistics of a project or of one agent, by hour, day, week or month.
     package struct NumberSeries: Encodable {
         struct Period: Encodable {
             var from: String

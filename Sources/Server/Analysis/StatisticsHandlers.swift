@@ -1,5 +1,6 @@
 import APIModels
 import Base
+import Reports
 import Routing
 import Storage
 
@@ -73,9 +74,15 @@ struct StatisticsHandlers: Handlers {
         let span = try call.span(milliseconds: Self.numbersHours * 3_600_000, until: now)
         var onlineSince: [AgentID: LogTime] = [:]
         for agent in state.agents { onlineSince[agent.id] = agent.onlineSince }
-        return StatisticsQuery(
+        var query = StatisticsQuery(
             of: project.id, kind: try call.chatKind, in: span, at: now,
             members: project.members.map(\.agent),
             onlineSince: onlineSince)
+        let calendar = try call.calendarRange(at: now)
+        query.previousFrom = try call.moment("previousFrom") ?? calendar?.previous.span.lowerBound
+        if let start = query.previousFrom, start >= span.lowerBound {
+            throw .invalidParameter("previousFrom", .order, "must be before the range starts.")
+        }
+        return query
     }
 }

@@ -17,13 +17,30 @@ extension APICall {
         return at
     }
 
-    /// The range between the parameters `from` and `to`, open at an end that is absent.
+    /// The week, month or year that the query names instead of giving the parameters `ends`.
+    func calendarRange(
+        at now: LogTime, insteadOf ends: [Text] = ["from", "to"]
+    ) throws(Problem) -> CalendarRange? {
+        let names = CalendarRange.Name.allCases
+        guard let name = try choice("calendarRange", of: names, \.rawValue) else { return nil }
+        if let end = ends.first(where: { parameter($0) != nil }) {
+            throw .invalidParameter(
+                "calendarRange", .conflict, "cannot be combined with the parameter \(end).")
+        }
+        return CalendarRange(name, at: now.milliseconds, in: try zone)
+    }
+
+    /// The calendar range, or that between `from` and `to`, which is open at an absent end.
     var span: Range<Int64> {
-        get throws(Problem) { try range(from: moment("from") ?? .min, to: moment("to") ?? .max) }
+        get throws(Problem) {
+            if let named = try calendarRange(at: logTime) { return named.span }
+            return try range(from: moment("from") ?? .min, to: moment("to") ?? .max)
+        }
     }
 
     /// The same for a report that ends now, and has this length, unless the query says otherwise.
     func span(milliseconds: Int64, until now: LogTime) throws(Problem) -> Range<Int64> {
+        if let named = try calendarRange(at: now) { return named.span }
         // The end is exclusive, and the latest entry can have the present log time.
         let to = try moment("to") ?? now.milliseconds + 1
         return try range(from: moment("from") ?? to - milliseconds, to: to)
@@ -62,12 +79,13 @@ extension APICall {
     /// The interval of a series over a range; by default a day.
     func interval(over span: Range<Int64>) throws(Problem) -> SeriesInterval {
         guard let interval = SeriesInterval(rawValue: parameter("interval") ?? "day") else {
-            throw .invalidParameter("interval", .choice, "must be hour or day.")
+            throw .invalidParameter("interval", .choice, "must be hour, day, week or month.")
         }
         let (length, overflow) = span.upperBound.subtractingReportingOverflow(span.lowerBound)
-        guard !overflow, length <= SeriesInterval.maxPeriods * interval.milliseconds else {
+        let unit: SeriesInterval = interval == .hour ? .hour : .day
+        guard !overflow, length <= SeriesInterval.maxPeriods * unit.milliseconds else {
             throw .invalid(
-                "A series covers at most \(SeriesInterval.maxPeriods) \(interval.rawValue)s. Move "
+                "A series covers at most \(SeriesInterval.maxPeriods) \(unit.rawValue)s. Move "
                     + "the parameters from and to closer together.", .range, field: "from")
         }
         return interval

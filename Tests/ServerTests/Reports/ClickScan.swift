@@ -1,4 +1,5 @@
 import Base
+import Glibc
 import HTTP
 import Routing
 import Storage
@@ -13,7 +14,7 @@ struct ClickScan: Sendable {
         case source, medium, campaign, term, content
         case referrer, network, language
         case browser, system, device
-        case node, hour, day
+        case node, hour, day, week, month
         /// The link's id.
         case link
     }
@@ -103,7 +104,7 @@ struct ClickScan: Sendable {
         return told(zip(names, counts).map { (name: $0, count: $1) })
     }
 
-    private var isOverTime: Bool { property == .hour || property == .day }
+    private var isOverTime: Bool { [.hour, .day, .week, .month].contains(property) }
 
     private func told(_ found: [(name: String, count: Count)]) -> [(name: String, count: Count)] {
         let sorted = found.sorted { a, b in
@@ -161,8 +162,19 @@ struct ClickScan: Sendable {
         case .node: "\(click.node)"
         case .hour: ClickScan.hour(of: click.at.text(in: zone))
         case .day: String(click.at.text(in: zone).prefix(10))
+        case .week: ClickScan.week(of: click.at.milliseconds, in: zone)
+        case .month: String(click.at.text(in: zone).prefix(7))
         case .link: "\(click.link)"
         }
+    }
+
+    /// The ISO week according to libc.
+    static func week(of moment: Int64, in zone: Zone) -> String {
+        var (seconds, parts) = (time_t((moment + zone.offset(at: moment)) / 1000), tm())
+        gmtime_r(&seconds, &parts)
+        var text = [CChar](repeating: 0, count: 16)
+        let length = strftime(&text, 16, "%G-W%V", &parts)
+        return String(decoding: text.prefix(length).map { UInt8($0) }, as: UTF8.self)
     }
 
     /// `2026-11-21T15:00+05:45` for `2026-11-21T15:59:00.123+05:45`.

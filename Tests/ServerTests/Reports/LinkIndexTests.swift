@@ -244,8 +244,14 @@ private final class LinkWorld {
         let inner = report.periods.dropFirst().dropLast()
         let scannedPeriods: [ClickCount] = inner.map { period in
             let time = zone.text(period.span.lowerBound)
-            let hour = "\(time.prefix(16))\(time.dropFirst(23))"
-            return times[interval == .day ? String(time.prefix(10)) : hour] ?? ClickCount()
+            let name =
+                switch interval {
+                case .hour: "\(time.prefix(16))\(time.dropFirst(23))"
+                case .day: String(time.prefix(10))
+                case .week: ClickScan.week(of: period.span.lowerBound, in: zone)
+                case .month: String(time.prefix(7))
+                }
+            return times[name] ?? ClickCount()
         }
         #expect(inner.count > 70 && inner.map(\.count) == scannedPeriods, question)
 

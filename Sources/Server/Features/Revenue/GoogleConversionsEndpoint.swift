@@ -33,7 +33,8 @@ extension ConversionHandlers {
         let (usual, most) = Self.conversionDays
         let span = try call.span(milliseconds: usual * Zone.dayMilliseconds, until: logTime)
         let (from, to) = (span.lowerBound, span.upperBound)
-        guard to - from <= most * Zone.dayMilliseconds else {
+        // Only whole days count, because a leap year is longer if its zone puts the clocks back.
+        guard (to - from) / Zone.dayMilliseconds <= most else {
             throw .invalidParameter(
                 "from", .range, "must be at most \(most) days before the parameter to.")
         }

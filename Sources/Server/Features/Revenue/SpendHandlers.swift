@@ -3,6 +3,7 @@ import Base
 import Bots
 import HTTP
 import NodeRuntime
+import Reports
 import Routing
 import Wire
 
@@ -47,7 +48,9 @@ struct SpendHandlers: Handlers {
             if let day = RFC3339.day(text) { return day }
             throw .invalidParameter("\(name)", .format, "must be a date such as 2026-03-01.")
         }
-        let (first, last) = (try day("firstDay") ?? .min, try day("lastDay") ?? .max)
+        let named = try call.calendarRange(at: logTime, insteadOf: ["firstDay", "lastDay"])?.days
+        let first = try day("firstDay") ?? named?.first ?? .min
+        let last = try day("lastDay") ?? named?.last ?? .max
         guard first <= last else {
             throw .invalidParameter("firstDay", .order, "must not be after the parameter lastDay.")
         }

@@ -8,6 +8,12 @@ package struct StatisticsQuery: Sendable {
     package let project: ProjectID
     /// In milliseconds since 1970.
     package let span: Range<Int64>
+    /// The period to compare with. By default it has the length of `span`, and ends at its start.
+    package var previous: Range<Int64> {
+        (previousFrom ?? span.lowerBound - Int64(span.count))..<span.lowerBound
+    }
+    /// The start of `previous`, which must be before that of `span`.
+    package var previousFrom: Int64?
     package let now: LogTime
     private let kinds: [ChatKind]
     private let members: [AgentID]
@@ -27,9 +33,6 @@ package struct StatisticsQuery: Sendable {
         self.members = members
         self.onlineSince = onlineSince
     }
-
-    /// The range of the same length that ends where `span` begins.
-    package var previous: Range<Int64> { span.lowerBound - Int64(span.count)..<span.lowerBound }
 
     /// The totals of the project and of each agent.
     package func totals(in store: ReportStore) throws(StorageError) -> Numbers {
