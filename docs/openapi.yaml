@@ -3745,8 +3745,9 @@ paths:
       tags: [sessions]
       summary: Correct or void an outcome
       description: >-
-        Adds a history item and an audit log entry, unless nothing changes. The time, the transaction ID and the
-        credited links and agent stay, except that a refund is credited as its sale is. The caller must be a manager, or
+        Adds a history item and an audit log entry, unless nothing changes. The transaction ID stays. The credit is
+        computed again if `happenedAt` changes or an order's refund becomes a sale or lead, unless the customer was
+        erased. A refund is credited as its sale is. The caller must be a manager, or
         the agent who recorded the outcome. Requires feature level 4. From level 5, a change that would give an order a
         second sale, customer or currency is refused as a new outcome would be.
       parameters:
@@ -12908,7 +12909,7 @@ components:
       description: |
         Outcomes and revenue. Present only if the project has outcome types or the range has outcomes or ad spend.
 
-        `from` and `to` select outcomes by the time they were recorded, not by the time of the click. A correction changes
+        `from` and `to` select outcomes by their `happenedAt`, not by the time of the click. A correction changes
         the figures of that time, and a voided outcome is not counted. `links`, `groups` and `agents` each add up to
         `total`. They are sorted by net revenue in the order of `currencies`, with unattributed outcomes last.
 
@@ -12957,7 +12958,7 @@ components:
                 type: integer
                 description: >-
                   The part of `customers` that comes from sessions deleted by retention. Each of their outcomes counts
-                  as one customer, at the time it was recorded.
+                  as one customer, at the time it happened.
         days:
           description: >-
             The days in `zone` with an outcome or ad spend, in chronological order. Those before the newest 10,000 are
@@ -12984,7 +12985,7 @@ components:
             The outcomes by the property `by` of the credited click; empty without `by`. Values beyond the first 1,000
             are combined under `(rest)`. Outcomes appear under `(deleted)` once retention has deleted their click or
             session, and under `(unattributed)` if they credit no link. For `hour` and `day`, the groups are the newest
-            10,000 periods in which outcomes were recorded, in chronological order.
+            10,000 periods in which outcomes happened, in chronological order.
           type: array
           items:
             type: object
@@ -13519,7 +13520,8 @@ components:
             or amount fails with `transaction_conflict`, unless the outcomes in the way are voided. Refunds are credited
             as their sale is, in any order of arrival, and must have its currency (422 with the field `currency` and the
             rule `conflict`). An ID has at most 100 outcomes, and is forgotten when their sessions are erased or
-            deleted. Below feature level 5, an ID has one refund and one other outcome, voided or not.
+            deleted. Below feature level 5, an ID has one refund and one other outcome, voided or not. From level 6, a
+            refund has no credit while no sale has its ID.
         refundId:
           type: [string, 'null']
           minLength: 1
@@ -13527,6 +13529,13 @@ components:
           description: >-
             Tells the partial refunds of one order apart. At most 255 bytes. Requires a type of kind `refund`, a
             `transactionId` and feature level 5.
+        happenedAt:
+          type: [string, 'null']
+          format: date-time
+          description: >-
+            When it happened, if that was not now. Attribution, reports and conversions use this time. It must not be
+            before the year 2000. Up to 5 minutes in the future counts as now, and more is refused. A repeated
+            `transactionId` returns the first outcome, whatever its time. Requires feature level 6.
     OutcomeChange:
       type: object
       description: An absent field stays as it is. A null `amount` removes the amount and the currency.
@@ -13535,6 +13544,10 @@ components:
         amount: {$ref: '#/components/schemas/OutcomeAmount'}
         currency: {$ref: '#/components/schemas/OutcomeCurrency'}
         voided: {type: boolean, description: Whether reports leave the outcome out.}
+        happenedAt:
+          type: [string, 'null']
+          format: date-time
+          description: As for a new outcome. Null resets it to the time of recording. Requires feature level 6.
     OutcomeSource:
       type: string
       enum: [agent, api, telegram]
@@ -13552,13 +13565,14 @@ components:
         currency: {type: [string, 'null']}
         transactionId: {type: [string, 'null']}
         refundId: {type: [string, 'null']}
-        at: {$ref: '#/components/schemas/Time'}
+        at: {$ref: '#/components/schemas/Time', description: When it was recorded.}
+        happenedAt: {$ref: '#/components/schemas/Time', description: 'The time that was stated, or else `at`.'}
         source: {$ref: '#/components/schemas/OutcomeSource'}
         agentId:
           type: [string, 'null']
           description: >-
-            The account that recorded it. Reports credit the agent who had the session then or last; without one, an
-            agent who recorded it in the session.
+            The account that recorded it. Reports credit the agent who had the session at `happenedAt` or last before
+            it. Without one, they credit an agent who recorded it in the session without stating a time.
         agent: {oneOf: [{$ref: '#/components/schemas/Named'}, {type: 'null'}], description: The same account.}
         voided: {type: boolean}
     Outcomes:
@@ -13581,6 +13595,7 @@ components:
         source: {$ref: '#/components/schemas/OutcomeSource'}
         voided: {type: boolean}
         corrected: {type: boolean, description: Whether this item is a correction.}
+        happenedAt: {$ref: '#/components/schemas/Time', description: Present only if a time was stated.}
     ProfileFields:
       description: >-
         Values by field key; unset fields are absent. A number has at most 15 digits, a date has the form `2026-12-25`,
@@ -14001,7 +14016,8 @@ components:
           additionalProperties: {type: string}
           description: >-
             The click's `fbclid`, `gclid`, `gbraid`, `wbraid` and `ttclid`, and as `custom` the value of the project's
-            `clickIdParameter`. An ID is percent-decoded and kept whole, or dropped if it exceeds 2,048 bytes. Absent
+            `clickIdParameter`. An ID is percent-decoded and kept whole, or dropped if it exceeds 2,048 bytes or is an
+            unreplaced placeholder such as `{subid}`. Names match in any letter case. Absent
             unless the project kept click IDs at the time. If the click led to a session, click retention spares them
             until the attribution window ends. Erasure and the deletion of that session remove them.
         gpc:

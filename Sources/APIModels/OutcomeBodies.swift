@@ -24,6 +24,7 @@ extension API {
         var currency: String?
         var transactionId: String?
         var refundId: String?
+        var happenedAt: String?
 
         /// The outcome to record. The state machine checks its type.
         package func entry() throws(Problem) -> OutcomeEntry {
@@ -31,6 +32,7 @@ extension API {
             entry.amount = try money(amount.map(\.decimal), currency)
             entry.transactionID = try Self.identifier(transactionId, "transactionId")
             entry.refundID = try Self.identifier(refundId, "refundId")
+            if let happenedAt { entry.happenedAt = try outcomeTime(happenedAt) }
             if refundId != nil, transactionId == nil {
                 throw .invalidField("transactionId", .required, "is required with a refundId.")
             }
@@ -49,12 +51,13 @@ extension API {
 
     /// `PATCH /api/v1/sessions/{id}/outcomes/{outcome}`. An absent field stays as it is.
     package struct OutcomeChangeBody: Decodable {
-        private enum CodingKeys: CodingKey { case type, amount, currency, voided }
+        private enum CodingKeys: CodingKey { case type, amount, currency, voided, happenedAt }
 
         private let type: String?
         private let amount: AmountBody??
         private let currency: String?
         private let voided: Bool?
+        private let happenedAt: String??
 
         package init(from decoder: any Decoder) throws {
             let body = try decoder.container(keyedBy: CodingKeys.self)
@@ -62,12 +65,18 @@ extension API {
             amount = try body.decodeClearable(AmountBody.self, forKey: .amount)
             currency = try body.decodeIfPresent(String.self, forKey: .currency)
             voided = try body.decodeIfPresent(Bool.self, forKey: .voided)
+            happenedAt = try body.decodeClearable(String.self, forKey: .happenedAt)
         }
 
         /// The correction of an outcome.
         package func change(of old: CustomerOutcome) throws(Problem) -> OutcomeChange {
             var change = OutcomeChange(isVoided: voided)
             if let type { change.type = try typeKey(type) }
+            switch happenedAt {
+            case .some(let text?): change.happenedAt = try outcomeTime(text)
+            case .some(nil): change.happenedAt = old.at
+            case nil: break
+            }
             switch amount {
             case .some(let amount?):
                 let code = currency ?? old.amount?.currency.code.string
@@ -79,6 +88,19 @@ extension API {
             }
             return change
         }
+    }
+
+    /// The start of the year 2000. An earlier time is a typing error or an unset value.
+    private static let earliestOutcomeMilliseconds: Int64 = 946_684_800_000
+
+    fileprivate static func outcomeTime(_ text: String) throws(Problem) -> LogTime {
+        guard let milliseconds = RFC3339.milliseconds(text) else {
+            throw .invalidField(
+                "happenedAt", .format,
+                "must be a time such as 2026-12-31T09:00:00Z or 2026-12-31T09:00:00+01:00.")
+        }
+        guard milliseconds >= earliestOutcomeMilliseconds else { throw .impossibleOutcomeTime }
+        return LogTime(milliseconds: milliseconds)
     }
 
     /// Keeps a text that can be no key out of the log.
@@ -140,6 +162,12 @@ extension Money.Flaw {
 }
 
 extension Problem {
+    /// An outcome cannot have happened at the given time.
+    package static let impossibleOutcomeTime = Problem.invalidField(
+        "happenedAt", .range,
+        "must not be before the year 2000, or more than \(OutcomeLimits.clockAheadMinutes) "
+            + "minutes in the future.", hint: "Check the date and its offset from UTC.")
+
     /// The project has no outcome type with the given key.
     package static let unknownOutcomeType = Problem.invalidField(
         "type", .reference, "must be the key of one of the project's outcome types.")

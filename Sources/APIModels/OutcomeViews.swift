@@ -14,6 +14,7 @@ extension API {
         @Null var transactionId: String?
         @Null var refundId: String?
         var at: String
+        var happenedAt: String
         var source: String
         @Null var agentId: String?
         @Null var agent: Named?
@@ -28,7 +29,7 @@ extension API {
             type = known?.key.string ?? ""
             name = known?.name.string ?? ""
             kind = outcome.kind.word
-            at = outcome.at.text
+            (at, happenedAt) = (outcome.at.text, outcome.happenedAt.text)
             source = outcome.source.word
             voided = outcome.isVoided
             amount = outcome.amount?.decimal
@@ -65,12 +66,14 @@ extension API {
         var source: String
         var voided: Bool
         var corrected: Bool
+        var happenedAt: String?
 
         init(_ item: OutcomeItem) {
             let outcome = item.outcome
             (id, type, name) = ("\(outcome.id)", item.key.string, item.name.string)
             (kind, source) = (outcome.kind.word, outcome.source.word)
             (voided, corrected) = (outcome.isVoided, item.correctedBy != nil)
+            happenedAt = outcome.dating?.time.text
             amount = outcome.amount?.decimal
             currency = outcome.amount?.currency.code.string
         }

@@ -280,6 +280,10 @@ extension RoutingState {
         tellHooks(unassigned: session, because: cause)
     }
 
+    func willAssign(_ session: inout Session, to agent: AgentID) {
+        endServingPeriod(in: &session, before: agent)
+    }
+
     mutating func didAssign(_ session: Session, to agent: AgentID) {
         tellHooks(assigned: session, to: agent)
         noteAgentOrLink(of: session)
@@ -297,6 +301,15 @@ extension RoutingState {
     /// An outcome was recorded (`old` is nil) or corrected.
     mutating func didChangeCustomerOutcome(from old: CustomerOutcome?, to new: CustomerOutcome) {
         countBroadcastRevenue(from: old, to: new)
+    }
+
+    /// The broadcast that may have led to a past outcome. `chain` has sessions of its customer.
+    func broadcastPreceding(_ outcome: CustomerOutcome, since: LogTime, in chain: [Session])
+        -> BroadcastID?
+    {
+        lastBroadcast(
+            to: chain[0].chat, within: since...outcome.happenedAt,
+            receipts: chain.compactMap(\.broadcastMark.receipt), known: outcome.credit.broadcast)
     }
 
     /// The conversation has moved on since a comment was asked for.

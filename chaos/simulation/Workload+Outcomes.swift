@@ -38,11 +38,17 @@ extension Workload {
             }
         }
         let session = state.latestSession(project: project, user: customer)
+        // Just before the latest session, so that the credit needs earlier ones, evicted or not.
+        if state.level >= .sixth, nextMessageID % 2 == 0 {
+            entry.happenedAt = session.flatMap(state.session)?.openedAt
+                .adding(milliseconds: -(nextMessageID % 5) * 1000)
+        }
         switch (cluster.chance.number(0...3), session) {
         case (0, let id?): try submit(.outcomes(.record(id, by: agents[0], entry)))
         case (1, let id?):
             guard let outcome = state.session(id)?.outcomes.last else { return }
-            let change = OutcomeChange(isVoided: !outcome.isVoided)
+            var change = OutcomeChange(isVoided: !outcome.isVoided)
+            change.happenedAt = entry.happenedAt
             try submit(.outcomes(.correct(outcome.id, in: id, by: agents[0], change)))
         case (2, _):
             let message = InboundMessage(
@@ -75,6 +81,12 @@ extension FinalCheck {
         for key in disk.rows.keys.filter({ tables.contains($0.table) }).sorted() {
             let session = try Session(id: SessionID(key.major), value: disk.rows[key] ?? [])
             missing.subtract(session.outcomes.map(\.id))
+            for outcome in session.outcomes where outcome.kind != .refund {
+                guard outcome.happenedAt != outcome.at, !session.isErased,
+                    let touch = outcome.credit.lastTouch, touch.startedAt > outcome.happenedAt
+                else { continue }
+                throw Violation("outcome \(outcome.id) credits a link that came after it")
+            }
             for outcome in session.outcomes where !outcome.transactionID.isEmpty {
                 let name =
                     "\(outcome.kind) \(outcome.transactionID)/\(outcome.refundID) "

@@ -176,7 +176,7 @@ extension ConversionFacts {
             else { throw .corrected }
             name = current
         }
-        (at, transactionID) = (outcome.at, outcome.transactionID)
+        (at, transactionID) = (outcome.happenedAt, outcome.transactionID)
         amount = outcome.isVoided ? nil : outcome.amount
         eventID = outcome.transactionEventID(in: project) ?? eventID
         orderID = order.id(in: project)

@@ -39,9 +39,8 @@ struct ConversionReading: Sendable {
         for id in related { sessions += try reader.sessions(from: id, limit: 1) }
         var seen: Set<SessionID> = []
         sessions = sessions.filter { seen.insert($0.id).inserted }
-        let touches = sessions.flatMap { session in
-            session.touches + session.outcomes.compactMap(\.credit.lastTouch)
-        }
+        let bases = sessions.flatMap(\.outcomes).flatMap { $0.formerBases + [$0.basis] }
+        let touches: [Touch] = sessions.flatMap(\.touches) + bases.compactMap(\.touch)
         let keys = Set((touches + (touch.map { [$0] } ?? [])).map(\.key))
         return ConversionFacts.Stored(sessions: sessions, clicks: try reader.clicks(Array(keys)))
     }

@@ -75,6 +75,7 @@ final class Restorer {
             held.append(submission)
             if let chat { heldChats.insert(chat) }
             if submission.command.erasedChat != nil { chains.formUnion(needed) }
+            if let id = node.state.evictedPast(neededBy: submission.command) { chains.insert(id) }
             let expires = submission.command.expiringSessions != nil
             for id in needed
             where isExpiring.count < EvictionCommand.maxSessions || isExpiring[id] != nil {

@@ -104,20 +104,21 @@ package struct ConversionScan: Sendable {
         }
         for outcome in session.outcomes where !outcome.isVoided {
             guard let type = types.type(number: outcome.type),
-                let name = name(of: .outcome(type.key), at: outcome.at),
+                let name = name(of: .outcome(type.key), at: outcome.happenedAt),
                 session.customersLastTouch != nil || outcome.credit.lastTouch != nil
             else { continue }
-            let journey = try journey(to: session, reader)
-            guard let found = try googleClick(among: journey.touches(for: outcome), reader)
+            let journey = try journey(to: latestSession(for: outcome, in: session, reader), reader)
+            guard let found = try googleClick(among: journey.touches(for: outcome), reader),
+                try !hasOptOut(among: journey.touchesUntilRecording(of: outcome), reader)
             else { continue }
             // A sale that is recorded again keeps its order's ID, so that Google counts it once.
             let orderID =
                 outcome.asRecorded.kind == .sale
                 ? journey.order(of: outcome).id(in: session.project)
                 : outcome.transactionEventID(in: session.project)
-                    ?? Conversion.Subject.eventID(outcome.credit.lastTouch?.key, "\(outcome.id)")
+                    ?? Conversion.Subject.eventID(outcome.namingTouch?.key, "\(outcome.id)")
             add(
-                .outcome(type.key), named: name, in: session, found, at: outcome.at,
+                .outcome(type.key), named: name, in: session, found, at: outcome.happenedAt,
                 amount: outcome.amount, orderID: orderID)
         }
         guard destination.settings.name(of: .reachedPerson) != nil, session.assignedAt != nil,
@@ -171,6 +172,23 @@ package struct ConversionScan: Sendable {
         span.contains(time) ? destination.settings.name(of: trigger) : nil
     }
 
+    /// The session with which an outcome's journey ends.
+    private mutating func latestSession(
+        for outcome: CustomerOutcome, in session: Session, _ reader: StateReader
+    ) throws(StorageError) -> Session {
+        guard let id = outcome.dating?.latestSession, id != session.id else { return session }
+        rowsRead += 1
+        return try reader.sessions(from: id, limit: 1).first ?? session
+    }
+
+    private mutating func hasOptOut(among touches: [Touch], _ reader: StateReader)
+        throws(StorageError) -> Bool
+    {
+        guard !touches.isEmpty else { return false }
+        rowsRead += touches.count
+        return try reader.clicks(touches.map(\.key)).contains { $0.tracking?.hasOptedOut == true }
+    }
+
     private mutating func journey(to session: Session, _ reader: StateReader) throws(StorageError)
         -> CustomerJourney
     {
@@ -189,6 +207,8 @@ package struct ConversionScan: Sendable {
     ) {
         let subject = Conversion.Subject(
             trigger: trigger, session: session.id, touch: found.touch, outcome: nil)
+        // Google refuses a conversion before its click, and the file has whole seconds.
+        let time = time < found.click.at ? found.click.at.adding(milliseconds: 1000) : time
         let line = GoogleConversions.line(
             found.cells, name: name, at: time, amount: amount.flatMap(types.inISOCurrency),
             orderID: orderID ?? subject.eventID)

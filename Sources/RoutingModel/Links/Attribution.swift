@@ -21,11 +21,11 @@ extension EarlierTouches: Coded {
 
 extension Session {
     /// The links that led here; a token of another project's link led nowhere.
-    private var leading: [Touch] { touches.filter { $0.via != .foreignToken } }
+    package var leadingTouches: [Touch] { touches.filter { $0.via != .foreignToken } }
     /// The first link that led to this session.
-    public var firstTouch: Touch? { leading.first }
+    public var firstTouch: Touch? { leadingTouches.first }
     /// The last link that led to this session.
-    public var lastTouch: Touch? { leading.last }
+    public var lastTouch: Touch? { leadingTouches.last }
     /// The first link that led the customer to the project, in this session or one before. Sessions
     /// that the first feature level opened don't know of those before.
     public var customersFirstTouch: Touch? { earlier?.first ?? firstTouch }
@@ -36,7 +36,7 @@ extension Session {
     /// URL can bring an old click after a newer one.
     package func lastUsedTouch(clickedSince since: LogTime) -> Touch? {
         let carried: [Touch] = earlier.map { [$0.last] } ?? []
-        return (carried + leading).last { $0.clickedAt >= since }
+        return (carried + leadingTouches).last { $0.clickedAt >= since }
     }
 
     /// The touches that may be the first of their token: what counts a start, on its link and in

@@ -190,7 +190,7 @@ extension Session {
         session.name = ""
         session.username = ""
         if hasProfile { session.profile.values = [] }
-        session.packedOutcomes = []
+        (session.packedOutcomes, session.packedAgents) = ([], [])
         // When it was says since when an answered session rests.
         session.last?.forgetAuthor()
         session.last?.messageID = 0

@@ -10,8 +10,8 @@ public struct OutcomeID: Identifier {
 
 extension OutcomeID: Coded {}
 
-/// Whom reports credit with an outcome. It is fixed when the outcome is recorded, except that a
-/// refund takes that of a sale which comes later.
+/// Whom reports credit with an outcome, as of the time when it happened. An order's refund has the
+/// credit of its sale.
 public struct OutcomeCredit: Hashable, Sendable {
     /// The customer's first link, if it was clicked within the attribution window.
     public var firstTouch: Touch?
@@ -91,6 +91,11 @@ public struct CustomerOutcome: Hashable, Sendable {
     /// Level 5: the attribution window when it was recorded, so that its conversions keep their
     /// click if the window changes.
     package var attributionMilliseconds: Int64?
+    /// Level 6: nil if it happened when it was recorded.
+    package var dating: OutcomeDating?
+    /// Level 6: what corrections have replaced, oldest first. A tracker keeps an order under the
+    /// click for which it was first reported.
+    package var formerBases: [ConversionBasis] = []
 
     package init(
         id: OutcomeID, at: LogTime, source: Source, type: UInt32, kind: OutcomeType.Kind,
@@ -120,7 +125,7 @@ public struct CustomerOutcome: Hashable, Sendable {
         var outcome = self
         (outcome.transactionID, outcome.original) = ("", nil)
         (outcome.isNamedByTransaction, outcome.refundID, outcome.revision) = (false, "", 0)
-        outcome.reportMarks = []
+        (outcome.reportMarks, outcome.formerBases) = ([], [])
         return outcome
     }
 }
@@ -144,6 +149,7 @@ extension CustomerOutcome: Coded {
         .init(6, \.original), .init(7, \.isNamedByTransaction, default: false),
         .init(8, \.refundID, default: ""), .init(9, \.revision, default: 0),
         .init(12, \.reportMarks, default: []), .init(13, \.attributionMilliseconds),
+        .init(14, \.dating), .init(15, \.formerBases, default: []),
     ])
 
     package func encode(into writer: inout ByteWriter) {
@@ -186,11 +192,6 @@ extension Session {
 
 extension Session {
     package var hasRoomForOutcome: Bool { outcomes.count < OutcomeLimits.perSession }
-
-    /// The agent who has or had the conversation. A holder continues the one before it.
-    package var servingAgent: AgentID? {
-        lastOwner ?? earlierOwner ?? (isHolder ? outcomes.last?.credit.agent : nil)
-    }
 }
 
 extension CustomerOutcome {

@@ -10,6 +10,8 @@ public struct OutcomeEntry: Hashable, Sendable {
     public var transactionID: Text
     /// Level 5: tells the refunds of one transaction apart. Empty if it has none.
     public var refundID: Text
+    /// Level 6: nil if it happens now.
+    public var happenedAt: LogTime?
 
     /// An entry of these parts.
     public init(_ type: Text, amount: Money? = nil, transactionID: Text = "", refundID: Text = "") {
@@ -18,7 +20,7 @@ public struct OutcomeEntry: Hashable, Sendable {
     }
 }
 
-// The encoding has no `refundID`. The commands that have one write it afterwards.
+// The encoding has no `refundID` or `happenedAt`. The commands that have them write them.
 extension OutcomeEntry: Coded {
     package func encode(into writer: inout ByteWriter) {
         writer.put(type)

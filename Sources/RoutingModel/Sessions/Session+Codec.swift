@@ -119,6 +119,7 @@ extension Session {
         static let changedAt = Extras(rawValue: 1 << 33)
         static let suggestion = Extras(rawValue: 1 << 34)
         static let awaitsColleague = Extras(rawValue: 1 << 35)
+        static let agentTrail = Extras(rawValue: 1 << 36)
     }
 
     private var extras: Extras {
@@ -159,6 +160,7 @@ extension Session {
         if changedAt != nil { extras.insert(.changedAt) }
         if case .some = suggestion { extras.insert(.suggestion) }
         if awaitsColleague { extras.insert(.awaitsColleague) }
+        if !packedAgents.isEmpty { extras.insert(.agentTrail) }
         return extras
     }
 
@@ -193,6 +195,7 @@ extension Session {
         if chatKind != .bot { encodeConnectedChat(into: &writer) }
         if noteChangedIndex != 0 { writer.put(noteChangedIndex) }
         if let suggestion { writer.put(suggestion) }
+        if !packedAgents.isEmpty { writer.text(Text(packedAgents)) }
     }
 
     private func encodeConnectedChat(into writer: inout ByteWriter) {
@@ -244,6 +247,7 @@ extension Session {
         if found.contains(.connectedChat) { try takeConnectedChat(from: &reader) }
         if found.contains(.noteChanged) { noteChangedIndex = try reader.zigzag() }
         if found.contains(.suggestion) { suggestion = try Suggestion(from: &reader) }
+        if found.contains(.agentTrail) { packedAgents = try reader.text().utf8 }
         if found.contains(.changedAt) {
             changedAt = LogTime(milliseconds: openedAt.milliseconds &+ (try reader.zigzag()))
         }

@@ -104,8 +104,8 @@ public struct KeptTotals: Equatable, Sendable {
         linkSpan = Self.union(linkSpan, at.milliseconds...at.milliseconds)
     }
 
-    /// Adds outcomes that were recorded in this quarter.
-    public mutating func add(_ total: OutcomeTotal, recordedAt at: LogTime) {
+    /// Adds outcomes that happened in this quarter.
+    public mutating func add(_ total: OutcomeTotal, happenedAt at: LogTime) {
         outcomes[total.key] = outcomes[total.key].map { $0 + total } ?? total
         linkSpan = Self.union(linkSpan, at.milliseconds...at.milliseconds)
     }

@@ -22,9 +22,9 @@ public struct TotalsDraft: Sendable {
         let session = expiring.session
         for outcome in session.outcomes {
             guard let total = OutcomeTotal(outcome) else { continue }
-            let quarter = KeptTotals.quarter(of: outcome.at.milliseconds)
+            let quarter = KeptTotals.quarter(of: outcome.happenedAt.milliseconds)
             byQuarter[quarter, default: KeptTotals(quarter: quarter)]
-                .add(total, recordedAt: outcome.at)
+                .add(total, happenedAt: outcome.happenedAt)
         }
         let funnel = session.funnel(
             hasReply: history.hasReply, beganWithBot: history.beganWithBot ?? false)

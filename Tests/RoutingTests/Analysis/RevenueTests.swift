@@ -201,7 +201,7 @@ import Wire
         let sale = CustomerOutcome(
             id: OutcomeID(1), at: world.time, source: .api, type: 1, kind: .sale, amount: amount)
         var totals = KeptTotals(quarter: KeptTotals.quarter(of: world.time.milliseconds))
-        totals.add(OutcomeTotal(sale)!, recordedAt: world.time)
+        totals.add(OutcomeTotal(sale)!, happenedAt: world.time)
         for _ in 1...20 { totals.add(totals) }
         let minor = KeptTotals.rowKeys(of: totals.quarter).lowerBound
         let row = Int64(1).encodedAlone() + totals.encoded()

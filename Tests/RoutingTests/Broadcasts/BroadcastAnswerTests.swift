@@ -79,8 +79,11 @@ import Wire
         #expect(m.session(3).last?.text == "Orders" && m.report.answered == 3)
     }
 
-    @Test func `Revenue follows outcomes, refunds and corrections within the window`() throws {
-        var m = Mailing()
+    @Test(arguments: [FeatureLevel.fifth, .sixth])
+    func `Revenue follows outcomes, refunds and corrections within the window`(level: FeatureLevel)
+        throws
+    {
+        var m = Mailing(at: level)
         var types = OutcomeTypes([
             .init(key: "sale", name: "Sale", kind: .sale),
             .init(key: "refund", name: "Refund", kind: .refund),
@@ -102,7 +105,7 @@ import Wire
         let wrong = OutcomeID(record("sale", 50, "b"))
         #expect(revenue == ["1050 USD"])
         record("refund", 9, "late")
-        #expect(revenue == ["1041 USD"])
+        #expect(revenue == [level == .fifth ? "1041 USD" : "1050 USD"])
         let change = OutcomeChange(amount: Money(units: 70, eur))
         m.world.done(.outcomes(.correct(wrong, in: m.session(1).id, by: m.boss, change)))
         m.world.pass(milliseconds: 86_400_001)

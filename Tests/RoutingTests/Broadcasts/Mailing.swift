@@ -6,14 +6,15 @@ import Wire
 
 /// A project whose customers 1 to 4 have a completed session each, and a draft for them.
 struct Mailing {
-    var world = World.newest
+    var world = World()
     let ana: AgentID
     let boss: AgentID
     let project: ProjectID
     let segment: SegmentID
     var id = BroadcastID(0)
 
-    init(_ change: (inout ProjectSettings) -> Void = { _ in }) {
+    init(at level: FeatureLevel = .newest, _ change: (inout ProjectSettings) -> Void = { _ in }) {
+        world.done(.raiseLevel(to: level))
         ana = world.agent("ana")
         boss = world.agent("boss", isAdmin: true)
         project = world.project([ana]) {

@@ -49,6 +49,8 @@ import Wire
             return CustomerJourney([world.state.session(session)!], types)
         }
 
+        var orderTouches: [Touch] { journey.choices(for: journey.orders[0]).flatMap(\.touches) }
+
         /// The status and amount of all orders together.
         var net: String {
             let net = NetRevenue(of: journey.orders, settings, journey.types)
@@ -133,10 +135,10 @@ import Wire
         var shop = Shop(.postback)
         shop.world.pass(milliseconds: 1000)
         shop.record("refund", 30, order: "A")
-        #expect(shop.journey.touches(for: shop.journey.orders[0]).isEmpty)
+        #expect(shop.orderTouches.isEmpty)
         shop.click()
         shop.record("sale", 100, order: "A")
-        let reported = shop.journey.touches(for: shop.journey.orders[0]).first?.key
+        let reported = shop.orderTouches.first?.key
         #expect(reported == shop.journey.touches[0].key)
         #expect(shop.net == "sale 70 USD")
     }
@@ -150,7 +152,7 @@ import Wire
         shop.click()
         shop.world.pass(milliseconds: 1000)
         shop.record("refund", 30, order: "A")
-        #expect(shop.journey.touches(for: shop.journey.orders[0]).isEmpty)
+        #expect(shop.orderTouches.isEmpty)
     }
 
     @Test(arguments: [Int64(7), 90])
@@ -161,12 +163,12 @@ import Wire
             shop.click()
         }
         shop.record("sale", 100, order: "A")
-        let before = shop.journey.touches(for: shop.journey.orders[0])
+        let before = shop.orderTouches
         #expect(Set(before.map(\.key)).count == 2)
         shop.types.attributionDays = days
         shop.world.done(.outcomes(.setTypes(shop.project, by: nil, shop.types)))
         shop.record("refund", 100, order: "A")
-        #expect(shop.journey.touches(for: shop.journey.orders[0]) == before)
+        #expect(shop.orderTouches == before)
         try shop.check()
     }
 

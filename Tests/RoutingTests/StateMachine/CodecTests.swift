@@ -167,6 +167,7 @@ extension Session {
         session.deletedMessages = DeletedMessages()
         session.recentBotMessages = RecentBotMessages()
         (session.changedAt, session.suggestion, session.awaitsColleague) = (nil, nil, false)
+        session.packedAgents = []
         session.forgetHandover()
         return session
     }

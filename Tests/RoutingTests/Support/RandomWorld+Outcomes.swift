@@ -25,6 +25,22 @@ extension CustomerOutcome {
         amount: .usd(1990), transactionID: "t")
 }
 
+extension OutcomeEntry {
+    static func sale(at time: LogTime, order: Text = "") -> OutcomeEntry {
+        var entry = OutcomeEntry("sale", amount: .usd(100), transactionID: order)
+        entry.happenedAt = time
+        return entry
+    }
+}
+
+extension OutcomeChange {
+    static func time(_ time: LogTime) -> OutcomeChange {
+        var change = OutcomeChange()
+        change.happenedAt = time
+        return change
+    }
+}
+
 extension RandomWorld {
     /// A project's outcome types change, or an outcome is recorded or corrected.
     mutating func selling() -> Command {
@@ -43,6 +59,10 @@ extension RandomWorld {
         if world.state.level >= .fifth, key == "refund", world.index % 3 != 0 {
             entry.refundID = Text("refund-\(world.index % 3)")
         }
+        if world.state.level >= .sixth, world.index % 2 == 0 {
+            let past = world.time.milliseconds - world.index % 7 * 20_000
+            entry.happenedAt = LogTime(milliseconds: max(past, 0))
+        }
         let chat = Chat(project: project, user: TelegramID(user))
         guard let id = world.state.latestSession(project: project, user: chat.user) else {
             // A what-if assumes that an unknown customer's outcome was accepted, so this one is.
@@ -52,7 +72,8 @@ extension RandomWorld {
         guard let outcome = world.state.session(id)?.outcomes.last, dice.once(in: 2) else {
             return .outcomes(.record(id, by: dice.pick(agents), entry))
         }
-        let change = OutcomeChange(type: key, amount: entry.amount, isVoided: dice.once(in: 3))
+        var change = OutcomeChange(type: key, amount: entry.amount, isVoided: dice.once(in: 3))
+        change.happenedAt = entry.happenedAt
         return .outcomes(.correct(outcome.id, in: id, by: agents[0], change))
     }
 
@@ -84,6 +105,16 @@ extension Samples {
             start: .code(start))
         return .update(
             InboundUpdate(project: ProjectID(8), updateID: 1, content: .message(message)))
+    }
+
+    static var datedOutcomes: [Command] {
+        let (agent, session, time) = (AgentID(2), SessionID(40), LogTime(milliseconds: 8))
+        var entry = OutcomeEntry("s")
+        entry.happenedAt = time
+        return [
+            .outcomes(.record(session, by: agent, entry)),
+            .outcomes(.correct(OutcomeID(41), in: session, by: agent, .time(time))),
+        ]
     }
 
     static var outcomes: [Command] {

@@ -100,7 +100,7 @@ enum Samples {
             + frontDoor + moderation + throughTokens + hooks + conditional + privacy + formatted
             + files + unreachable + whole + seen + [
                 createAgentWithKey, signInFromNetwork, .resetTime,
-            ] + newer + noteChanges + integrations
+            ] + newer + noteChanges + datedOutcomes + integrations
     }
 
     private static var personErasure: [Command] {

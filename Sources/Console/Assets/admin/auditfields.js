@@ -69,7 +69,7 @@ const FORMATS = new Map([
         'anonymousAdministrators']],
     [(value) => textOr(`audit.answeredBy.${value}`, value), ['answeredBy']],
     [seconds, ['assignOffline']],
-    [moment, ['ends', 'expires', 'startAt']],
+    [moment, ['ends', 'expires', 'happenedAt', 'startAt']],
     [(value) => seconds(value === 'never' ? 'unlimited' : value), ['sessionRetentionSeconds']],
     [limit, ['seats', 'openLimit', 'newPerMinute', 'messagesPerMinute', 'clickRetentionDays']],
     [agents, ['agent', 'colleagueAgents', 'members', 'only', 'prefer', 'customerTagPrefer']],

@@ -79,6 +79,7 @@ extension RoutingState {
     /// Makes a session that is in no queue and nobody's an agent's.
     mutating func assign(_ session: inout Session, to desk: Int, in slot: Int) {
         let agent = desks[desk].account.id
+        willAssign(&session, to: agent)
         session.state = .assigned
         session.owner = agent
         session.lastOwner = agent

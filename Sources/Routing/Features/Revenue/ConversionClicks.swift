@@ -18,18 +18,19 @@ public struct ConversionClicks {
     /// The click of a conversion whose trigger is not an outcome.
     public func click(of conversion: Conversion) -> ReportableClick {
         guard let touch = conversion.subject?.touch else { return .withheld(.noClick) }
-        return choose(
-            conversion.clicksSince.map { journey.touches(from: touch, since: $0) } ?? [touch])
+        let touches = conversion.clicksSince.map { journey.touches(from: touch, since: $0) }
+        return choose([.init(touches: touches ?? [touch])])
     }
 
     /// The click of a single outcome.
     public func click(of outcome: CustomerOutcome) -> ReportableClick {
-        choose(journey.touches(for: outcome))
+        let later = journey.touchesUntilRecording(of: outcome)
+        return choose([.init(touches: journey.touches(for: outcome), later: later)])
     }
 
     /// The click of an order whose net amount is reported.
     public func click(of order: CustomerJourney.Order) -> ReportableClick {
-        choose(journey.touches(for: order))
+        choose(journey.choices(for: order))
     }
 
     /// The orders that the destination stores under the IDs of a click. A visitor who opens one ad
@@ -44,7 +45,16 @@ public struct ConversionClicks {
 
     /// Without a suitable click, the result is that of the first touch. An opt-out also covers the
     /// clicks before it.
-    private func choose(_ touches: [Touch]) -> ReportableClick {
+    private func choose(_ choices: [CustomerJourney.Choice]) -> ReportableClick {
+        for choice in choices {
+            guard let found = firstSuitable(among: choice.touches) else { continue }
+            return choice.later.map(lookUp).first { $0 == .withheld(.gpc) || $0 == .pending }
+                ?? found
+        }
+        return choices.flatMap(\.touches).first.map(lookUp) ?? .withheld(.noClick)
+    }
+
+    private func firstSuitable(among touches: [Touch]) -> ReportableClick? {
         for touch in touches {
             let found = lookUp(touch)
             switch found {
@@ -56,6 +66,6 @@ public struct ConversionClicks {
                 continue
             }
         }
-        return touches.first.map(lookUp) ?? .withheld(.noClick)
+        return nil
     }
 }

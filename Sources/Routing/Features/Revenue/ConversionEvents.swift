@@ -51,11 +51,26 @@ extension RoutingState {
                 let type = types.type(number: cause.type)
             else { continue }
             let subject = Conversion.Subject(
-                trigger: .outcome(type.key), session: session.id, touch: new.credit.lastTouch,
+                trigger: .outcome(type.key), session: session.id, touch: new.namingTouch,
                 outcome: new.id)
             queue(subject, in: session, for: destination) {
                 ($0.isRepeat, $0.datedAt) = (isCorrection, datedAt)
             }
+        }
+    }
+
+    /// A refund got its first click from its sale. The sale's own conversion has the net amounts.
+    mutating func convert(creditedRefund refund: CustomerOutcome, in session: Session) {
+        let types = outcomeTypes(of: session.project)
+        guard session.chatKind == .bot, let type = types.type(number: refund.type) else { return }
+        let subject = Conversion.Subject(
+            trigger: .outcome(type.key), session: session.id, touch: refund.namingTouch,
+            outcome: refund.id)
+        for destination in sendingDestinations(of: session.project)
+        where !destination.settings.sendsNetAmounts
+            && reportedOutcome(from: nil, to: refund, for: destination, types) != nil
+        {
+            queue(subject, in: session, for: destination) { _ in }
         }
     }
 
@@ -77,7 +92,14 @@ extension RoutingState {
         guard !new.isVoided, let name = settings.name(of: new, types),
             !new.isReported(as: name, to: destination.id)
         else { return nil }
+        // It is queued when its sale comes, and would otherwise risk being sent twice.
+        if level >= .sixth, new.followsSale, new.credit == OutcomeCredit() { return nil }
         guard let old, old.type == new.type else { return new }
+        if old.happenedAt != new.happenedAt,
+            settings.kind == .meta || (old.neverHadTouch && !new.neverHadTouch)
+        {
+            return new
+        }
         guard level >= .fifth, settings.kind == .meta else { return nil }
         let gainsAmount = old.amount?.currency.isISO != true && new.amount != nil
         return old.isVoided || (name == ConversionRule.metaPurchase && gainsAmount) ? new : nil

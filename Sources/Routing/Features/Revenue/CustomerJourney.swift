@@ -16,7 +16,7 @@ public struct CustomerJourney: Sendable {
         public func id(in project: ProjectID) -> String {
             let first = outcomes.first { $0.asRecorded.kind == .sale } ?? outcomes[0]
             guard first.transactionEventID(in: project) != nil else {
-                return Conversion.Subject.eventID(first.credit.lastTouch?.key, "\(first.id)")
+                return Conversion.Subject.eventID(first.namingTouch?.key, "\(first.id)")
             }
             var digest = Digest64()
             digest.absorb(first.transactionID.utf8)
@@ -25,6 +25,12 @@ public struct CustomerJourney: Sendable {
 
         /// The sale that is not voided.
         var sale: CustomerOutcome? { outcomes.last { $0.kind == .sale && !$0.isVoided } }
+    }
+
+    /// Touches for which a conversion can be reported, unless one of the `later` has an opt-out.
+    struct Choice {
+        let touches: [Touch]
+        var later: [Touch] = []
     }
 
     /// The project's outcome types, attribution window and exchange rates.
@@ -64,34 +70,50 @@ public struct CustomerJourney: Sendable {
 
     /// The touches for which an outcome can be reported, newest first. A refund has its sale's.
     public func touches(for outcome: CustomerOutcome) -> [Touch] {
-        ownTouches(for: outcome.kind == .refund ? order(of: outcome).sale ?? outcome : outcome)
+        guard let decisive = decisiveOutcome(for: outcome) else { return [] }
+        return touches(on: decisive.basis, of: decisive)
     }
 
-    /// The touches for which a whole order can be reported. Its first sale decides, so that a
-    /// tracker gets every later change for the click under which it stores the order.
-    func touches(for order: Order) -> [Touch] {
+    /// The clicks between an outcome and its late recording. It is not reported for them, but an
+    /// opt-out in one of them covers the clicks before it.
+    public func touchesUntilRecording(of outcome: CustomerOutcome) -> [Touch] {
+        decisiveOutcome(for: outcome).map { touches(after: $0.basis, of: $0) } ?? []
+    }
+
+    /// The outcome itself, or a refund's sale. Nil for a refund that never got a sale's click.
+    private func decisiveOutcome(for outcome: CustomerOutcome) -> CustomerOutcome? {
+        if outcome.kind == .refund, let sale = order(of: outcome).sale { return sale }
+        return outcome.followsSale && outcome.credit.lastTouch == nil ? nil : outcome
+    }
+
+    /// The touches for which a whole order can be reported, in order of preference. Its first sale
+    /// decides, as it was before any correction, so that a tracker gets every later change for the
+    /// click under which it stores the order.
+    func choices(for order: Order) -> [Choice] {
         let sales = order.outcomes.filter { $0.kind == .sale || $0.asRecorded.kind == .sale }
-        guard sales.isEmpty else { return sales.flatMap(ownTouches) }
+        guard sales.isEmpty else { return sales.flatMap(ownChoices) }
         // The refund's sale is yet to come or was deleted, so its click is unknown. The customer's
         // last click may have nothing to do with it.
         let lacksSale = order.outcomes.contains {
             $0.kind == .refund && $0.asRecorded.kind == .refund && !$0.transactionID.isEmpty
         }
-        return lacksSale ? [] : order.outcomes.flatMap(ownTouches)
+        return lacksSale ? [] : order.outcomes.flatMap(ownChoices)
     }
 
-    private func ownTouches(for outcome: CustomerOutcome) -> [Touch] {
-        guard let last = outcome.credit.lastTouch else { return touchesBefore(outcome) }
-        return touches(from: last, since: windowStart(of: outcome))
+    private func ownChoices(for outcome: CustomerOutcome) -> [Choice] {
+        (outcome.formerBases + [outcome.basis]).map {
+            Choice(touches: touches(on: $0, of: outcome), later: touches(after: $0, of: outcome))
+        }
     }
 
-    private func touchesBefore(_ outcome: CustomerOutcome) -> [Touch] {
-        let since = windowStart(of: outcome)
-        return touches.filter { $0.startedAt < outcome.at && $0.clickedAt >= since }
-    }
-
-    private func windowStart(of outcome: CustomerOutcome) -> LogTime {
+    private func touches(on basis: ConversionBasis, of outcome: CustomerOutcome) -> [Touch] {
         let window = outcome.attributionMilliseconds ?? types.attributionMilliseconds
-        return outcome.at.adding(milliseconds: -window)
+        let since = basis.time.adding(milliseconds: -window)
+        if let last = basis.touch { return touches(from: last, since: since) }
+        return touches.filter { $0.startedAt < basis.time && $0.clickedAt >= since }
+    }
+
+    private func touches(after basis: ConversionBasis, of outcome: CustomerOutcome) -> [Touch] {
+        touches.filter { basis.time < $0.startedAt && $0.startedAt <= outcome.at }
     }
 }

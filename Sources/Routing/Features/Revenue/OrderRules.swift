@@ -65,13 +65,19 @@ extension RoutingState {
         }
         for sessionID in Set(moved.map(\.session)).sorted() {
             guard var session = sessions[sessionID] else { continue }
-            session.outcomes = session.outcomes.map { old in
+            let before = session.outcomes
+            session.outcomes = before.map { old in
                 guard moved.contains(where: { $0.outcome.id == old.id }) else { return old }
                 var (withdrawn, new) = (old, old)
                 (withdrawn.isVoided, new.credit) = (true, credit)
+                if level >= .sixth { new.rememberBasis(of: old) }
                 didChangeCustomerOutcome(from: old, to: withdrawn)
                 didChangeCustomerOutcome(from: nil, to: new)
                 return new
+            }
+            for (old, new) in zip(before, session.outcomes)
+            where level >= .sixth && old.neverHadTouch && !new.neverHadTouch {
+                convert(creditedRefund: new, in: session)
             }
             store(session)
         }

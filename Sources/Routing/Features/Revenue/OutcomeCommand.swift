@@ -8,6 +8,8 @@ public struct OutcomeChange: Hashable, Sendable {
     public var amount: Money??
     /// Whether the outcome is cancelled.
     public var isVoided: Bool?
+    /// Level 6: when it happened. The command encodes this.
+    public var happenedAt: LogTime?
 
     /// A change of these parts.
     public init(type: Text? = nil, amount: Money?? = nil, isVoided: Bool? = nil) {
@@ -34,6 +36,73 @@ public enum OutcomeCommand: Hashable, Sendable {
     public static let strayRefundID: Text = "the refund ID"
     /// The reason for refusing more than `OutcomeLimits.perTransaction` outcomes.
     public static let fullTransaction: Text = "too many outcomes of the transaction"
+    /// The reason for refusing a time that `OutcomeLimits.allows` does not.
+    public static let impossibleTime: Text = "the time of the outcome"
+
+    /// The time that the command states.
+    private var happenedAt: LogTime? {
+        switch self {
+        case .record(_, _, let entry), .recordForCustomer(_, _, let entry): entry.happenedAt
+        case .correct(_, _, _, let change): change.happenedAt
+        case .setTypes, .replayHolder: nil
+        }
+    }
+
+    /// The command with a time; nil if it cannot have one.
+    private func dated(_ time: LogTime) -> OutcomeCommand? {
+        switch self {
+        case .record(let id, let by, var entry):
+            entry.happenedAt = time
+            return .record(id, by: by, entry)
+        case .recordForCustomer(let chat, let by, var entry):
+            entry.happenedAt = time
+            return .recordForCustomer(chat, by: by, entry)
+        case .correct(let id, let session, let by, var change):
+            change.happenedAt = time
+            return .correct(id, in: session, by: by, change)
+        case .setTypes, .replayHolder: return nil
+        }
+    }
+
+    /// The past time as of which the command may credit an outcome, and the session from which it
+    /// looks back. It is known once the session that the command names is in memory.
+    private func lookBack(in state: RoutingState) -> (from: SessionID, to: LogTime)? {
+        let chat: Chat?
+        switch self {
+        case .setTypes, .replayHolder: return nil
+        case .record(let id, _, _): chat = state.sessions[id]?.chat
+        case .recordForCustomer(let customer, _, _): chat = customer
+        case .correct(let outcome, let id, _, let change):
+            guard state.level >= .sixth, let session = state.sessions[id],
+                let old = session.outcome(outcome)
+            else { return nil }
+            if change.happenedAt ?? old.happenedAt == old.happenedAt {
+                guard old.followsSale, change.type != nil else { return nil }
+                return (old.dating?.latestSession ?? id, old.happenedAt)
+            }
+            chat = session.chat
+        }
+        guard let happenedAt, let chat,
+            let latest = state.latestSession(project: chat.project, user: chat.user)
+        else { return nil }
+        return (latest, happenedAt)
+    }
+
+    fileprivate func evictedPast(in state: RoutingState) -> SessionID? {
+        guard let (id, time) = lookBack(in: state), let newest = state.sessions[id] else {
+            return nil
+        }
+        return state.sessionChain(from: newest, backTo: time).unread
+    }
+}
+
+extension RoutingState {
+    /// The evicted session at which a command's search of a customer's past stops. Each session
+    /// reveals only the one before it, so its predecessors are best restored along with it.
+    public func evictedPast(neededBy command: Command) -> SessionID? {
+        if case .through(_, let inner) = command { return evictedPast(neededBy: inner) }
+        return command.of(OutcomeCommand.self)?.evictedPast(in: self)
+    }
 }
 
 extension Command {
@@ -50,10 +119,13 @@ extension OutcomeCommand: CommandFamily {
                 audit: (.changedOutcomeTypes, .outcomeTypes(of: id)),
                 on: .setting(Setting(.outcomeTypes, of: id)))
         case .record(_, let by, let entry), .recordForCustomer(_, let by, let entry):
-            CommandTraits(entry.refundID.isEmpty ? .fourth : .fifth, by: by)
+            CommandTraits(
+                happenedAt != nil ? .sixth : entry.refundID.isEmpty ? .fourth : .fifth, by: by)
         case .replayHolder(_, let by): CommandTraits(.fourth, by: by)
         case .correct(let id, let session, let by, _):
-            CommandTraits(.fourth, by: by, audit: (.correctedOutcome, .outcome(id, in: session)))
+            CommandTraits(
+                happenedAt != nil ? .sixth : .fourth, by: by,
+                audit: (.correctedOutcome, .outcome(id, in: session)))
         }
     }
 
@@ -93,6 +165,8 @@ extension OutcomeCommand: CommandFamily {
             ids = state.sessions(withTransaction: entry.transactionID, in: chat.project)
             if let latest = state.sessions.evicted.latest(of: chat) { ids.note(latest) }
         }
+        if let newest = lookBack(in: state)?.from { ids.note(newest) }
+        if let unread = evictedPast(in: state) { ids.note(unread) }
         return ids.filter(state.isEvicted)
     }
 
@@ -121,9 +195,12 @@ extension OutcomeCommand: CommandFamily {
         case replayHolder = 40
         case recordRefund = 41
         case recordRefundForCustomer = 42
+        /// A time, followed by a command that records or corrects an outcome.
+        case dated = 254
     }
 
     func encode(into writer: inout ByteWriter) {
+        if let happenedAt { put(.dated, happenedAt, into: &writer) }
         switch self {
         case .setTypes(let id, let by, let types): put(.setTypes, id, by, types, into: &writer)
         case .record(let id, let by, let entry) where !entry.refundID.isEmpty:
@@ -159,6 +236,14 @@ extension OutcomeCommand: CommandFamily {
         case .replayHolder:
             let chat = Chat(project: try r.take(), user: try r.take())
             self = .replayHolder(chat, by: try r.take())
+        case .dated:
+            let time: LogTime = try r.take()
+            let start = r.offset
+            let number = try r.u8()
+            guard let inner = Tag(rawValue: number), inner != .dated,
+                let command = try OutcomeCommand(inner, from: &r).dated(time)
+            else { throw r.unknown(number, at: start) }
+            self = command
         }
     }
 }
@@ -204,6 +289,7 @@ extension AuditSubject {
             let key = state.outcomeTypes(of: session.project).type(number: outcome.type)?.key.string
             let words = [key, outcome.amount?.description, outcome.isVoided ? "voided" : nil]
             facts.add(Text("outcome \(id)"), Text(words.compactMap { $0 }.joined(", ")))
+            if state.level >= .sixth { facts.add("happenedAt", outcome.happenedAt.milliseconds) }
         }
     }
 }

@@ -11,9 +11,7 @@ extension RoutingState {
             return .refused(.forbidden)
         }
         guard !isForgotten(session) else { return .refused(.wrongState) }
-        return add(
-            entry, of: session.chat, to: session, source: .agent, by: agent,
-            crediting: session.servingAgent ?? agent)
+        return add(entry, of: session.chat, to: session, source: .agent, by: agent)
     }
 
     /// Applies `OutcomeCommand.recordForCustomer`.
@@ -25,8 +23,7 @@ extension RoutingState {
         }
         guard isManager(agent, of: chat.project) else { return .refused(.forbidden) }
         let session = latest[chat].flatMap { sessions[$0] }
-        return add(
-            entry, of: chat, to: session, source: .api, by: agent, crediting: session?.servingAgent)
+        return add(entry, of: chat, to: session, source: .api, by: agent)
     }
 
     /// Applies `OutcomeCommand.replayHolder`. A journal's base state has no evicted sessions.
@@ -49,18 +46,19 @@ extension RoutingState {
     {
         let chat = Chat(project: rooms[slot].project.id, user: arrival.message.user)
         // The agent who is only assigned because of this message has not made the sale.
-        let agent = latest[chat].flatMap { sessions[$0] }?.servingAgent
+        let agent = latest[chat].flatMap { sessions[$0] }?.servingAgent(level: level)
         let id = receive(&arrival, in: slot)
         if let entry = payment.entry(in: outcomeTypes(of: chat.project)) {
             // A refusal means that the charge is recorded already, or that the session is full.
-            _ = add(entry, of: chat, to: sessions[id], source: .telegram, by: nil, crediting: agent)
+            _ = add(entry, of: chat, to: sessions[id], source: .telegram, by: nil, paidTo: agent)
         }
         return id
     }
 
+    /// `agent` had the conversation before a payment message of Telegram arrived.
     private mutating func add(
         _ entry: OutcomeEntry, of chat: Chat, to known: Session?, source: CustomerOutcome.Source,
-        by recorder: AgentID?, crediting agent: AgentID?
+        by recorder: AgentID?, paidTo agent: AgentID? = nil
     ) -> Outcome {
         let (slot, types) = (roomSlots[chat.project]!, outcomeTypes(of: chat.project))
         if let refusal = rooms[slot].project.lifecycle.refusal { return .refused(refusal) }
@@ -69,6 +67,9 @@ extension RoutingState {
         }
         guard entry.transactionID.utf8.count <= OutcomeLimits.transactionBytes else {
             return .refused(.invalid("transactionId"))
+        }
+        if let time = entry.happenedAt, !OutcomeLimits.allows(time, at: now.time) {
+            return .refused(.invalid(OutcomeCommand.impossibleTime))
         }
         let isRefund = type.kind == .refund
         if !entry.refundID.isEmpty {
@@ -81,6 +82,7 @@ extension RoutingState {
             return answer
         }
         guard types.type(entry.type) != nil else { return .refused(.invalid("the outcome type")) }
+        let serving = source == .telegram ? agent : known?.servingAgent(level: level)
         var session: Session
         if let known, source == .agent || !needsHolder(after: known, in: slot) {
             let hasRoom =
@@ -91,6 +93,7 @@ extension RoutingState {
             session = known
         } else {
             session = newOutcomeHolder(chat, after: known, in: slot)
+            if level >= .sixth { session.agentTrail.inherited = serving }
         }
         var outcome = CustomerOutcome(
             id: OutcomeID(now.index), at: now.time, source: source, type: type.number,
@@ -101,8 +104,14 @@ extension RoutingState {
             (outcome.isNamedByTransaction, outcome.refundID) = (true, entry.refundID)
             outcome.revision = related.nextRevision(of: type.kind, refundID: entry.refundID)
         }
-        let inherited = isRefund ? creditOfSale(among: related, of: chat) : nil
-        outcome.credit = inherited ?? credit(in: session, to: agent, types)
+        outcome.dating = entry.happenedAt.map { dating($0, in: session) }
+        if isRefund, let inherited = creditOfSale(among: related, of: chat) {
+            outcome.credit = inherited
+        } else if level < .sixth || !outcome.followsSale {
+            outcome.credit = credit(of: outcome, in: session)
+            // The session may have been created or assigned by this very entry.
+            if source != .agent, outcome.dating == nil { outcome.credit.agent = serving }
+        }
         session.outcomes.append(outcome)
         indexTransaction(entry.transactionID, of: session)
         outcomeChanged(from: nil, to: outcome, by: recorder, in: &session)
@@ -131,27 +140,8 @@ extension RoutingState {
         return holder
     }
 
-    /// The credit of an outcome that is recorded now.
-    private func credit(in session: Session, to agent: AgentID?, _ types: OutcomeTypes)
-        -> OutcomeCredit
-    {
-        func credited(_ touch: Touch?) -> Touch? {
-            guard var touch,
-                touch.clickedAt >= now.time.adding(milliseconds: -types.attributionMilliseconds)
-            else { return nil }
-            // Only the session's own copy learns that the click has arrived.
-            touch.isPending = false
-            return touch
-        }
-        var credit = OutcomeCredit()
-        credit.firstTouch = credited(session.customersFirstTouch)
-        credit.lastTouch = credited(lastTouchInWindow(of: session))
-        credit.agent = agent
-        credit.broadcast = session.broadcastMark.receipt.flatMap {
-            now.time <= $0.at.adding(milliseconds: types.attributionMilliseconds)
-                ? $0.broadcast : nil
-        }
-        return credit
+    private func dating(_ time: LogTime, in session: Session) -> OutcomeDating {
+        OutcomeDating(min(time, now.time), latestSession: latest[session.chat] ?? session.id)
     }
 
     /// Whether an agent may correct an outcome of a project.
@@ -161,7 +151,7 @@ extension RoutingState {
         isManager(agent, of: project) || (outcome.recordedBy == agent && canReply(agent, project))
     }
 
-    /// Applies `OutcomeCommand.correct`. The credit stays, except that a refund has its sale's.
+    /// Applies `OutcomeCommand.correct`.
     mutating func correctOutcome(
         _ id: OutcomeID, in sessionID: SessionID, by agent: AgentID, _ change: OutcomeChange
     ) -> Outcome {
@@ -182,11 +172,18 @@ extension RoutingState {
         }
         if let amount = change.amount { new.amount = amount }
         new.isVoided = change.isVoided ?? old.isVoided
+        if let time = change.happenedAt, time != old.happenedAt {
+            guard time == old.at || OutcomeLimits.allows(time, at: now.time) else {
+                return .refused(.invalid(OutcomeCommand.impossibleTime))
+            }
+            new.dating = time == old.at ? nil : dating(time, in: session)
+        }
         guard new != old else { return .done(id: id.rawValue) }
         if let refusal = refusal(ofCorrecting: old, to: new, of: session.chat) {
             return .refused(refusal)
         }
         if !old.transactionID.isEmpty { new.original = old.asRecorded }
+        recredit(&new, after: old, in: session)
         session.outcomes = session.outcomes.map { $0.id == id ? new : $0 }
         outcomeChanged(from: old, to: new, by: agent, in: &session)
         store(session)

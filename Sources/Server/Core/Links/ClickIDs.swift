@@ -9,26 +9,64 @@ enum ClickIDs {
     /// The ad platforms' parameters.
     static let names: [Text] = parameters.map { Text($0.name) }
 
-    /// The first usable value of each parameter. `custom` is the project's own parameter, or empty.
+    /// The marks around a placeholder's name, longest first.
+    private static let marks = [("{{", "}}"), ("${", "}"), ("__", "__"), ("{", "}"), ("[", "]")]
+        .map { (open: Array($0.0.utf8), close: Array($0.1.utf8)) }
+    /// More than this between the marks is an ID, such as a GUID in braces.
+    private static let maxName = (bytes: 48, digits: 3)
+
+    /// The first usable value of each parameter. A name in another letter case counts unless the
+    /// exact name has such a value. `custom` is the project's own parameter, or empty.
     static func tracking(of query: [UInt8], custom: Text) -> ClickTracking {
         var tracking = ClickTracking()
-        func keep(_ value: ArraySlice<UInt8>, as kind: ClickTracking.Kind) {
-            guard tracking[kind].isEmpty else { return }
-            // An ID is opaque, so a plus sign stays one.
-            let id = URLEncoding.decode(value)
-            guard id.count <= ClickTracking.maxBytes, UTF8Form.isValid(id),
-                id.allSatisfy({ $0 >= 0x20 && $0 != 0x7f })
-            else { return }
-            tracking[kind] = Text(id)
-        }
+        // One bit for each kind whose ID came from the exact name.
+        var settled: UInt8 = 0
         for parameter in query.split(separator: UInt8(ascii: "&")) {
             let name = parameter.prefix { $0 != UInt8(ascii: "=") }
-            let value = parameter.dropFirst(name.count + 1)
-            if let known = parameters.first(where: { $0.name.elementsEqual(name) }) {
-                keep(value, as: known.kind)
+            func keep(ifNamed wanted: [UInt8], as kind: ClickTracking.Kind) {
+                let bit: UInt8 = 1 << kind.rawValue
+                guard wanted.count == name.count, settled & bit == 0,
+                    wanted.elementsEqual(name, by: { lowercased($0) == lowercased($1) })
+                else { return }
+                let isExact = wanted.elementsEqual(name)
+                guard isExact || tracking[kind].isEmpty,
+                    let id = usableID(parameter.dropFirst(name.count + 1))
+                else { return }
+                tracking[kind] = id
+                if isExact { settled |= bit }
             }
-            if !custom.isEmpty, custom.utf8.elementsEqual(name) { keep(value, as: .custom) }
+            for known in parameters { keep(ifNamed: known.name, as: known.kind) }
+            if !custom.isEmpty { keep(ifNamed: custom.utf8, as: .custom) }
         }
         return tracking
+    }
+
+    /// Whether a whole value is a macro that an ad network failed to replace, such as `{subid}`.
+    static func isPlaceholder(_ value: [UInt8]) -> Bool {
+        guard let first = value.first, !first.isAlphanumeric else { return false }
+        // A redirect can encode the marks a second time.
+        let text = URLEncoding.decode(value)
+        return marks.contains { open, close in
+            guard text.starts(with: open), text.suffix(close.count).elementsEqual(close) else {
+                return false
+            }
+            let name = text.dropFirst(open.count).dropLast(close.count)
+            let digits = name.count(where: \.isDigit)
+            return name.count <= maxName.bytes && digits <= maxName.digits && digits < name.count
+                && name.allSatisfy { $0.isURLSafe || ".: +".utf8.contains($0) }
+        }
+    }
+
+    private static func usableID(_ value: ArraySlice<UInt8>) -> Text? {
+        // An ID is opaque, so a plus sign stays one.
+        let id = URLEncoding.decode(value)
+        guard !id.isEmpty, id.count <= ClickTracking.maxBytes, UTF8Form.isValid(id),
+            id.allSatisfy({ $0 >= 0x20 && $0 != 0x7f }), !isPlaceholder(id)
+        else { return nil }
+        return Text(id)
+    }
+
+    private static func lowercased(_ byte: UInt8) -> UInt8 {
+        byte &- UInt8(ascii: "A") < 26 ? byte | 0x20 : byte
     }
 }

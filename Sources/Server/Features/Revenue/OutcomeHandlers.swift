@@ -62,6 +62,9 @@ struct OutcomeHandlers: Handlers {
         guard state.outcomeTypes(of: chat.project).typeEver(entry.type) != nil else {
             throw .unknownOutcomeType
         }
+        if let time = entry.happenedAt, !OutcomeLimits.allows(time, at: logTime) {
+            throw .impossibleOutcomeTime
+        }
         submit(.recordForCustomer(chat, by: call.caller.agent, entry), call, status: 201) {
             outcome in
             guard entry.transactionID.isEmpty else {
@@ -84,7 +87,9 @@ struct OutcomeHandlers: Handlers {
         guard state.mayCorrect(outcome, in: session.project, agent) else {
             throw state.canSee(agent, id) ? .forbidden : .notFound
         }
-        let change = try call.body(API.OutcomeChangeBody.self).change(of: outcome)
+        var change = try call.body(API.OutcomeChangeBody.self).change(of: outcome)
+        // A caller that sends back the outcome as it has read it needs no higher feature level.
+        if state.level < .sixth, change.happenedAt == outcome.at { change.happenedAt = nil }
         submit(.correct(outcome.id, in: id, by: agent, change), call, status: 200) { _ in [id] }
     }
 
@@ -128,6 +133,7 @@ struct OutcomeHandlers: Handlers {
                 "transactionId", .limit,
                 "already has \(OutcomeLimits.perTransaction) outcomes, which is the limit.",
                 hint: "Correct the amount of a recorded outcome instead.")
+        case .invalid(OutcomeCommand.impossibleTime): .impossibleOutcomeTime
         default: nil  // The other refusals have their usual problems.
         }
     }

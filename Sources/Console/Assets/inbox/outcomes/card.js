@@ -1,6 +1,5 @@
 // The card of the customer panel with the customer's outcomes from all sessions.
 
-import { get } from '../../lib/api.js';
 import { h, icon, reconcile, set, setText } from '../../lib/dom.js';
 import { calendarDate, full, labelled } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
@@ -10,6 +9,7 @@ import { updateGuarded } from '../../lib/placeholder.js';
 import { changed, isWritable, itemsOf, state, talk } from '../../state/store.js';
 import { changes, correctOutcome, recordOutcome, seen, toggleVoided } from './dialogs.js';
 import { mayCorrect, mayRecord } from './permissions.js';
+import { readOutcomes } from './read.js';
 import { outcomeText } from './words.js';
 
 export { recordOutcome };
@@ -24,9 +24,10 @@ const MORE = 20;
 function outcomeRow(current) {
     let outcome = null;
     const button = (run) => h('button.quiet', { type: 'button', onclick: run });
-    const correct = button(() => correctOutcome(outcome, current().types));
+    const correct = button(() => correctOutcome(current().session, outcome, current().types));
     const refundTypes = () => current().types.filter(({ kind }) => kind === 'refund');
-    const refund = button(() => recordOutcome(current().session, refundTypes(), outcome));
+    const refund = button(() => recordOutcome(current().session, refundTypes(),
+        { transactionId: outcome.transactionId, currency: outcome.currency }, current().outcomes));
     const toggle = button(() => toggleVoided(outcome));
     const buttons = h('div.outcome-buttons', correct, toggle, refund);
     const text = h('div');
@@ -53,7 +54,8 @@ function outcomeRow(current) {
     return { node, draw };
 }
 
-function description({ name, kind, amount, currency, at, source, agent, voided, ...ids }) {
+function description({ name, kind, amount, currency, source, agent, voided, ...rest }) {
+    const at = rest.happenedAt ?? rest.at;
     const sign = kind === 'refund' && /[1-9]/.test(amount) ? '-' : '';
     const by = source === 'agent' ? agent && labelled(agent) : t(`sales.source.${source}`);
     return [
@@ -61,13 +63,13 @@ function description({ name, kind, amount, currency, at, source, agent, voided, 
             amount && h('span', moneyText(sign + amount, currency))),
         h('p.hint', voided && [h('span.pill', t('sales.voided')), ' '],
             h('time', { datetime: at, title: full(at) }, calendarDate(at)),
-            [by, ids.transactionId, ids.refundId].filter(Boolean)
+            [by, rest.transactionId, rest.refundId].filter(Boolean)
                 .map((each) => [' · ', h('bdi', each)])),
     ];
 }
 
 /** The card of a session's customer. Returns { node, draw(session, configuration) }. */
-export function outcomesCard({ id, project: projectID, customer }) {
+export function outcomesCard({ id, project: projectID }) {
     let [outcomes, current, requested] = [null, null, null];
     let hasFailed = false;
     let limit = ALWAYS_SHOWN;
@@ -89,21 +91,9 @@ export function outcomesCard({ id, project: projectID, customer }) {
     const node = h('section.card.outcomes', h('header', h('h2', t('sales.title')), add),
         failure, none, list, more);
 
-    /** Reads more than `limit` outcomes, if there are that many. */
-    async function read() {
-        const path = `/projects/${projectID}/customers/${customer.id}/outcomes`;
-        const all = [];
-        for (let query = ''; query !== null && all.length <= limit;) {
-            const { data } = await get(path + query);
-            all.push(...data.outcomes);
-            query = data.next && `?before=${data.next}`;
-        }
-        return all;
-    }
-
     async function load() {
         const mine = ++turn;
-        const answer = await read().catch(() => null);
+        const answer = await readOutcomes(current.session, limit).catch(() => null);
         if (mine !== turn) return;
         outcomes = answer ?? outcomes;
         for (const each of answer ?? []) seen.set(each.id, each);
@@ -112,7 +102,7 @@ export function outcomesCard({ id, project: projectID, customer }) {
     }
 
     function draw(session, { types, etag }) {
-        current = { session, types };
+        current = { session, types, outcomes };
         const latest = itemsOf(talk(id)).findLast((item) => item.outcome)?.ordinal;
         const wanted = [latest, changes.count, limit, etag, state.link].join();
         if (requested !== wanted && (!requested || state.link === 'live')) load();

@@ -2,14 +2,17 @@
 
 import { call, newKey } from '../../lib/api.js';
 import { field, formDialog } from '../../lib/dialog.js';
-import { h, loadStyles, set } from '../../lib/dom.js';
+import { h, loadStyles, set, setText } from '../../lib/dom.js';
+import { localValue } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
-import { CURRENCIES, readAmount } from '../../lib/money.js';
+import { CURRENCIES, moneyText, readAmount } from '../../lib/money.js';
 import { tell, warn } from '../../lib/notice.js';
 import { choice, choose } from '../../lib/theme.js';
 import { plain } from '../../lib/typed.js';
 import { conclusively } from '../../state/outcome.js';
 import { changed } from '../../state/store.js';
+import { readOutcomes } from './read.js';
+import { remainder, surplus } from './remainder.js';
 import { outcomeText } from './words.js';
 import { alertsAbout } from '../../state/alerts.js';
 
@@ -72,10 +75,11 @@ function changeDialog(title, content, { request, done, refused, repeated, ...opt
 }
 
 /**
- * The controls for a type and an amount, and for the IDs of a new outcome.
+ * The controls for a type, an amount and a time, and for the IDs of a new outcome. With the
+ * customer's `listed` outcomes, the form suggests what is left to refund.
  * Returns { nodes, read(said), refused(problem, said), repeated(outcome, wasSeen, said) }.
  */
-function outcomeForm(types, stored, { isNew = false } = {}) {
+function outcomeForm(session, types, stored, { isNew = false, listed } = {}) {
     const radios = types.map(({ key }) =>
         h('input', { type: 'radio', name: 'type', value: key, checked: key === stored.type }));
     const typed = { autocomplete: 'off', spellcheck: 'false' };
@@ -86,12 +90,50 @@ function outcomeForm(types, stored, { isNew = false } = {}) {
     });
     const transactionId = isNew && h('input', typed, { value: stored.transactionId ?? '' });
     const refundId = isNew && h('input', typed);
-    const controls = { amount, currency, transactionId, refundId };
+    const storedTime = isNew ? '' : localValue(stored.happenedAt ?? stored.at);
+    const happenedAt = h('input',
+        { type: 'datetime-local', max: '9999-12-31T23:59', value: storedTime });
+    const controls = { amount, currency, transactionId, refundId, happenedAt };
     const chosen = () => types[radios.findIndex((each) => each.checked)];
     const isRefund = () => isNew && chosen().kind === 'refund';
     const refundField = isNew && field(t('sales.refundId'), refundId, t('sales.refundIdHint'));
     const showRefundField = () => { if (isNew) refundField.hidden = !isRefund(); };
     showRefundField();
+
+    const warning = h('p.outcome-warning', { role: 'status' });
+    let [outcomes, isSuggesting, isRequested] = [listed ?? [], Boolean(listed), false];
+
+    function compareWithSale() {
+        const order = chosen().kind === 'refund'
+            && (isNew ? transactionId.value.trim() : stored.transactionId);
+        if (order && !isRequested) {
+            isRequested = true;
+            // The panel may list only a part. After a failure, the next input tries again.
+            readOutcomes(session).then((all) => {
+                outcomes = all;
+                compareWithSale();
+            }, () => { isRequested = false; });
+        }
+        const left = order && remainder(outcomes.filter(({ id }) => id !== stored.id), order);
+        const suggested = left?.amount ?? '';
+        if (isSuggesting && amount.value !== suggested) amount.value = suggested;
+        const code = plain(currency.value).toUpperCase();
+        const value = readAmount(amount.value, code);
+        let text = '';
+        if (left && !left.amount) text = t('sales.warning.refunded');
+        else if (left?.currency === code && value && surplus(value, left.amount)) {
+            text = t('sales.warning.beyond', { amount: moneyText(left.amount, code) });
+        }
+        setText(warning, text);
+    }
+
+    for (const control of [amount, currency, transactionId, ...radios].filter(Boolean)) {
+        control.addEventListener('input', () => {
+            isSuggesting = false;
+            compareWithSale();
+        });
+    }
+    compareWithSale();
 
     function reject(said, name, text = t(`sales.error.${name}`)) {
         const control = set(controls[name], { 'aria-invalid': 'true' });
@@ -110,6 +152,12 @@ function outcomeForm(types, stored, { isNew = false } = {}) {
             transactionId: (isNew && transactionId.value.trim()) || undefined,
             refundId: (isRefund() && refundId.value.trim()) || undefined,
         };
+        // A repeated submission must not change its amount.
+        isSuggesting = false;
+        if (!happenedAt.validity.valid) return reject(said, 'happenedAt');
+        if (happenedAt.value !== storedTime) {
+            values.happenedAt = happenedAt.value ? new Date(happenedAt.value).toISOString() : null;
+        }
         if (!amount.value.trim()) return values;
         const code = plain(currency.value).toUpperCase();
         const value = amount.value === stored.amount && code === stored.currency
@@ -125,6 +173,8 @@ function outcomeForm(types, stored, { isNew = false } = {}) {
             if (isRefund()) reject(said, 'refundId', t('sales.error.refundTaken'));
             else if (isNew) reject(said, name, t('sales.error.taken'));
             else said.textContent = t('sales.error.taken');
+        } else if (code === 'needs_level' && happenedAt.value !== storedTime) {
+            reject(said, 'happenedAt', t('sales.error.timeLevel'));
         } else if (code === 'needs_level' && isRefund() && refundId.value.trim()) {
             reject(said, 'refundId', t('sales.error.refundLevel'));
         } else if (special && controls[name]) reject(said, name, special());
@@ -148,32 +198,37 @@ function outcomeForm(types, stored, { isNew = false } = {}) {
                     ({ name }, at) => h('label.choice', radios[at], h('bdi.name', name))))),
             h('div.outcome-money', field(t('sales.amount'), amount),
                 field(t('sales.currency'), currency)),
+            warning,
             h('datalist', { id: 'currencies' },
                 CURRENCIES.map((value) => h('option', { value }))),
             isNew && field(t('sales.transaction'), transactionId, t('sales.transactionHint')),
             refundField,
+            field(t('sales.time'), happenedAt, t('sales.timeHint')),
         ],
     };
 }
 
 /**
  * Asks for an outcome of one of the project's `types`, and records it in the session. The form
- * begins with the values of `preset`.
+ * begins with the values of `preset`, and with what the `listed` outcomes leave of its order.
  */
-export function recordOutcome(session, types, preset = {}) {
+export function recordOutcome(session, types, preset = {}, listed = null) {
     if (document.querySelector('dialog[open]')) return;
-    const form = outcomeForm(types, { ...preset, type: types[0].key }, { isNew: true });
+    const form = outcomeForm(
+        session, types, { ...preset, type: types[0].key }, { isNew: true, listed });
     changeDialog(t('sales.recordTitle', session.customer), form.nodes, {
         verb: t('sales.record'), done: t('sales.recorded'), refused: form.refused,
         repeated: form.repeated,
         request: (said) => {
             const values = form.read(said);
             if (!values) return false;
-            const { type, amount, currency, transactionId, refundId } = values;
+            const { type, amount, currency, transactionId, refundId, happenedAt } = values;
             if (currency) choose('currency', currency);
             return {
                 method: 'POST', path: `/sessions/${session.id}/outcomes`, text: outcomeText(values),
-                body: { type, transactionId, refundId, ...(amount && { amount, currency }) },
+                body: {
+                    type, transactionId, refundId, happenedAt, ...(amount && { amount, currency }),
+                },
             };
         },
     });
@@ -185,20 +240,21 @@ const correction = (outcome, body, values = outcome) => ({
 });
 
 /** Sends only what the agent changed, so that a colleague's correction of the rest stays. */
-export function correctOutcome(outcome, types) {
+export function correctOutcome(session, outcome, types) {
     const isRemoved = !types.some(({ key }) => key === outcome.type);
-    const form = outcomeForm(
+    const form = outcomeForm(session,
         isRemoved ? [...types, { key: outcome.type, name: outcome.name }] : types, outcome);
     changeDialog(t('sales.correctTitle'), [form.nodes, h('p.hint', t('sales.correctHint'))], {
         verb: t('common.save'), done: t('sales.corrected'), refused: form.refused,
         request: (said) => {
             const values = form.read(said);
             if (!values) return false;
-            const { type, amount, currency } = values;
+            const { type, amount, currency, happenedAt } = values;
             const isSame = amount === outcome.amount && currency === outcome.currency;
-            return correction(outcome,
-                { ...(type !== outcome.type && { type }), ...(!isSame && { amount, currency }) },
-                values);
+            return correction(outcome, {
+                happenedAt, ...(type !== outcome.type && { type }),
+                ...(!isSame && { amount, currency }),
+            }, values);
         },
     });
 }

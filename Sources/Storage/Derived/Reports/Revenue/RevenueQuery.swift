@@ -1,7 +1,7 @@
 import Routing
 import Wire
 
-/// The outcomes that a link report covers, by the time at which they were recorded.
+/// The outcomes that a link report covers, by the time at which they happened.
 package struct RevenueQuery: Sendable {
     /// Which of a customer's links is credited.
     package enum Touch: String, CaseIterable, Sendable {
@@ -38,7 +38,7 @@ package struct RevenueQuery: Sendable {
         package let value: Value
         package let count: Int
         package let units: Int128
-        /// When they were recorded, in milliseconds since 1970.
+        /// When they happened, in milliseconds since 1970.
         package let at: Int64
     }
 
@@ -72,7 +72,7 @@ package struct RevenueQuery: Sendable {
     }
 
     /// Visits the leads and sales that credit a click in the range on one of `links`, whenever
-    /// they were recorded. `customer` is nil for `count` outcomes of deleted sessions.
+    /// they happened. `customer` is nil for `count` outcomes of deleted sessions.
     package func forEachOfClicks(
         in store: ReportStore,
         _ visit: (ProjectID, _ type: UInt32, OutcomeType.Kind, _ customer: Int64?, _ count: Int) ->

@@ -41,10 +41,10 @@ struct RevenueTable: ReportAggregate {
             guard let session = change.session else { return }
             for outcome in session.outcomes {
                 guard let total = OutcomeTotal(outcome) else { continue }
-                let when = [session.project.rawValue, outcome.at.milliseconds]
+                let when = [session.project.rawValue, outcome.happenedAt.milliseconds]
                 try insert(
                     total, when + [id.rawValue, 0, outcome.id.rawValue], outcome.credit,
-                    customer: session.user.rawValue, at: outcome.at.milliseconds)
+                    customer: session.user.rawValue, at: outcome.happenedAt.milliseconds)
             }
         } else if case .keptTotals(let project, let minor, let totals, _, _) = change {
             let source = [-project.rawValue, minor]
