@@ -66,7 +66,7 @@ function cellText({ type, style, value, hasFormula }, book) {
     if (hasFormula && (!stored || (stored === '0' && type === 'n' && book.needsCalculation))) {
         return UNCALCULATED;
     }
-    if (type === 'e') return stored || '#N/A';
+    if (type === 'e') return stored || '#VALUE!';
     if (!stored) return '';
     if (type === 'b') return isTrue(stored) ? 'TRUE' : 'FALSE';
     if (type === 'd') return shortDate(stored);
