@@ -84,7 +84,8 @@ function cellText({ type, style, value, hasFormula }, book) {
  * @param {Book} book
  */
 function merge(rows, range, book) {
-    const [[top, left], [bottom, right] = [top, left]] = range.split(':').map(position);
+    const corners = range.split(':').map(position);
+    const [[top, left], [bottom, right] = corners[0]] = corners;
     const text = rows[top]?.[left] ?? '';
     const repeated = AMOUNT.test(text.trim()) ? '' : text;
     for (let row = top; row <= bottom && row < rows.length; row++) {

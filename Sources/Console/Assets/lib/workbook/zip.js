@@ -2,6 +2,9 @@
 
 import { Budget, MAX_UNPACKED_BYTES, Unreadable } from './limits.js';
 
+// TypeScript 4 does not declare it.
+const { DecompressionStream } = /** @type {any} */ (globalThis);
+
 const SIGNATURE = { entry: 0x02014b50, end: 0x06054b50, zip64Locator: 0x07064b50 };
 const METHOD = { stored: 0, deflated: 8 };
 /** In place of a size or offset, it refers to the entry's ZIP64 field. */
