@@ -40,6 +40,44 @@ extension API {
         }
     }
 
+    /// `POST /api/v1/projects/{id}/spend/campaigns`.
+    package struct CampaignsBody: Decodable {
+        var items: [Campaign]
+
+        /// A name in another letter case changes the campaign that the project already has.
+        package func changes(of project: ProjectID, in state: RoutingState) throws(Problem)
+            -> [CampaignLink]
+        {
+            try checkCount(items, "items", most: CampaignLink.maxChanges)
+            let known = CampaignLink.byKey(state.campaignLinks(of: project))
+            let changes = try checkEach(of: items, "items") { item throws(Problem) in
+                guard (1...CampaignLink.nameBytes).contains(item.name.unpadded.utf8.count) else {
+                    throw .invalidField(
+                        "name", .length, "must have 1 to \(CampaignLink.nameBytes) bytes.")
+                }
+                let link = Int64(item.link).map { LinkID($0) }
+                guard link.map({ state.canHaveCampaigns($0, in: project) }) ?? item.link.isEmpty
+                else {
+                    throw .invalidField("link", .reference, "must be a link of this project.")
+                }
+                let name = known[LinkFinder.key(item.name)]?.name ?? Text(item.name.unpadded)
+                return CampaignLink(name: name, link: link)
+            }
+            try checkUnique(items.map { Text(LinkFinder.key($0.name)) }) { "items[\($0)].name" }
+            return changes
+        }
+    }
+
+    /// A campaign's name and the ID of its link. An empty ID in a request removes the campaign.
+    package struct Campaign: Codable {
+        var name: String
+        var link: String
+
+        package init(_ campaign: CampaignLink) {
+            (name, link) = (campaign.name.string, campaign.link.map { "\($0)" } ?? "")
+        }
+    }
+
     /// What a link cost on a day.
     package struct SpendView: Encodable {
         var day: String
@@ -94,6 +132,9 @@ extension API {
         var skippedRows: Int?
         var skippedLines: [Int]?
         var unknownLinks: [String]?
+        var columns: [ImportColumn]?
+        var campaigns: [ImportCampaign]?
+        var warnings: [ImportWarning]?
 
         /// The limit of each list.
         private static let maxListed = 20
@@ -112,6 +153,8 @@ extension API {
         package init(_ file: SpendImport, changed: Int, _ links: [LinkID: Link]) {
             self.init(file.entries, changed: changed)
             sample = file.entries.prefix(Self.maxListed).map { SpendView($0, links) }
+            (columns, campaigns) = (file.shownColumns, file.campaigns.listed)
+            warnings = file.warnings.list
             skippedRows = file.skippedLines.count
             skippedLines = Array(file.skippedLines.prefix(Self.maxListed))
             unknownLinks = Array(file.unknownLinks.sorted().prefix(Self.maxListed))

@@ -585,6 +585,11 @@ extension RoutingState {
         facts.add("programWebhook", program(of: project).webhook?.origin ?? "")
     }
 
+    /// A link was deleted, or moved to another project.
+    mutating func didRemove(_ link: LinkID, from project: ProjectID) {
+        removeCampaigns(of: link, in: project)
+    }
+
     /// Whether a feature's object that had a version is gone.
     func isRemoved(_ setting: Setting) -> Bool {
         switch setting.kind {

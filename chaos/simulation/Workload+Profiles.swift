@@ -47,6 +47,9 @@ extension Workload {
             (row.name, row.language) = ("Imported", cluster.chance.pick(["", "de"]))
             (row.tags, row.values) = (change.addTags, change.values.filter { !$0.text.isEmpty })
             row.isUnsubscribed = cluster.chance.happens(permille: 200)
+            if view.state.level >= .sixth, row.language.isEmpty {
+                row.activeAt = LogTime(milliseconds: customer.rawValue)
+            }
             try submit(.profile(.recordImport(project, by: agents[0], rows: 1)))
             return try submit(.profile(.importCustomer(project, by: agents[0], row)))
         }

@@ -12,6 +12,10 @@ extension Workload {
             let amount = Money(units: Int64(cluster.chance.number(0...2)), euro)
             return SpendEntry(link: link.id, day: day, amount: amount)
         }
+        if state.level >= .sixth, entries[0].amount == nil {
+            let campaign = CampaignLink(name: "c", link: entries[1].amount == nil ? nil : link.id)
+            return try submit(.adSpend(.mapCampaigns(project, by: agents[0], [campaign], entries)))
+        }
         try submit(.adSpend(.set(project, by: agents[0], entries)))
     }
 }

@@ -56,6 +56,9 @@ package struct CSVReader: Sendable {
     /// Whether cells keep all their control characters. Otherwise every line end becomes a line
     /// feed, and the end-of-file mark of DOS is dropped.
     var isLiteral = false
+    /// If it is set, the header is the last accepted row above the first row that passes this test.
+    var isData: (@Sendable ([String]) -> Bool)?
+    private(set) var isCommaSeparated = false
     private let isHeader: @Sendable ([String]) -> Bool
     private var stream = UnicodeStream()
     /// The text that waits until the header is found.
@@ -103,11 +106,16 @@ package struct CSVReader: Sendable {
             var (trial, records) = (CSVTokenizer(separator: separator), [Record]())
             // An error may be due to the wrong separator. A real one recurs when the file is read.
             try? trial.read(text, isLast: true, into: &records)
+            if let isData {
+                let end = records.firstIndex { isData($0.cells) } ?? 0
+                records = records[..<end].reversed()
+            }
             guard let found = records.first(where: { isHeader($0.cells) }) else { continue }
             if let header, (header.line, found.cells.count) <= (found.line, header.cells.count) {
                 continue
             }
             header = found
+            isCommaSeparated = separator == UInt8(ascii: ",")
             tokenizer = CSVTokenizer(separator: separator, isLiteral: isLiteral)
         }
         if header == nil { throw .noHeader }
@@ -135,8 +143,8 @@ extension Problem {
         return problem
     }
 
-    /// The response to a file that cannot be read. `columns` describes the header that it needs.
-    package init(_ failure: CSVReader.Failure, columns: String) {
+    /// The response to a file that cannot be read.
+    package init(_ failure: CSVReader.Failure) {
         self =
             switch failure {
             case .workbook:
@@ -145,8 +153,8 @@ extension Problem {
                     hint: "Save it as CSV UTF-8.")
             case .noHeader:
                 .invalidFile(
-                    "The file has no header row with \(columns).", .required, field: "header",
-                    hint: "Rename the columns, and save the file as CSV UTF-8.")
+                    "The file has no header row.", .required, field: "header",
+                    hint: "Name the columns in the first row, and save the file as CSV UTF-8.")
             case .unclosedQuote(let line):
                 .invalidFile(
                     "A quotation mark is not closed.", .format, field: "file", line: line,

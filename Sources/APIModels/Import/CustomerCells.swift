@@ -6,11 +6,14 @@ import Wire
 enum CustomerCells {
     private static let yes: Set<String> = [
         "true", "yes", "y", "t", "1", "1.0", "x", "✓", "✔", "是", "真", "да", "истина", "ja", "wahr",
-        "oui", "vrai", "sí", "si", "verdadero", "sim", "verdadeiro",
+        "oui", "vrai", "sí", "si", "verdadero", "sim", "verdadeiro", "vero", "waar", "prawda",
+        "doğru", "істина", "так", "sant", "sann", "sand", "tosi", "igaz", "pravda", "benar", "evet",
+        "はい", "참",
     ]
     private static let no: Set<String> = [
         "false", "no", "n", "f", "0", "0.0", "否", "不是", "假", "нет", "ложь", "nein", "falsch", "non",
-        "faux", "falso", "não",
+        "faux", "falso", "não", "onwaar", "fałsz", "yanlış", "yanliş", "хибність", "ні", "falskt",
+        "usann", "falsk", "epätosi", "hamis", "nepravda", "salah", "hayır", "いいえ", "거짓",
     ]
     private static let languageNames: [String: Text] = {
         let lists = [
@@ -27,6 +30,16 @@ enum CustomerCells {
                 list.dropFirst().map { ($0, Text(list[0])) }
             })
     }()
+
+    private static let missing: Set<String> = [
+        "", "null", "\\n", "#n/a", "n/a", "-", "--", "–", "—", "none", "nan", "nat", "<na>",
+    ]
+
+    /// Whether a cell that should have a date or a yes or no has a program's word for no value.
+    static func isMissing(_ cell: String) -> Bool {
+        if cell.utf8.count <= 4 { return missing.contains(cell.lowercased()) }
+        return ["0000-00-00", "0001-01-01", "1970-01-01"].contains { cell.hasPrefix($0) }
+    }
 
     /// Accepts the forms that spreadsheets give a whole number, unless they have lost digits.
     static func telegramID(_ cell: String) throws(RowFault) -> TelegramID {

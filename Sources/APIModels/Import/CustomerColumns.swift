@@ -7,7 +7,7 @@ struct CustomerColumns: Sendable {
     /// A part of a customer other than a field. The raw value is its name in a mapping.
     enum Part: String, CaseIterable, Sendable {
         case telegramId, name, firstName, lastName, username, language, tags, unsubscribed
-        case subscribed
+        case subscribed, lastActiveAt
     }
 
     /// Where a column's cells go.
@@ -20,15 +20,20 @@ struct CustomerColumns: Sendable {
 
     /// Each list has keys of `CSVReader.key(ofColumn:)`. An earlier one is preferred, so that `id`,
     /// which is often another program's row number, comes last.
-    static let idNames = [
+    static let idNames =
+        certainIDNames + [
+            "userid", "chatid", "用户id", "聊天id", "idпользователя", "subscriberid", "customerid",
+            "客户id", "uid", "id",
+        ]
+    static let certainIDNames = [
         "telegramid", "telegramuserid", "telegramchatid", "tgid", "tguserid", "tgchatid",
-        "idtelegram", "电报id", "telegram用户id", "tg用户id", "userid", "chatid", "用户id", "聊天id",
-        "idпользователя", "subscriberid", "customerid", "客户id", "uid", "id",
+        "idtelegram", "电报id", "telegram用户id", "tg用户id",
     ]
-    private static let userIDNames = ["userid", "用户id"]
-    private static let chatIDNames = ["chatid", "聊天id"]
-    /// How many rows decide between a user ID and a chat ID.
-    private static let comparedRows = 1000
+    private static let activityNames = [
+        "lastactive", "lastactivity", "lastinteraction", "lastseen", "lastcontact", "lastmessage",
+        "последняяактивность", "датапоследнейактивности", "последнийконтакт", "letzteaktivität",
+        "últimaactividad", "últimaatividade", "dernièreactivité", "最近活跃", "最后活跃",
+    ].flatMap { (name: String) in ["", "at", "date", "time", "intelegram", "时间"].map { name + $0 } }
     private static let otherNames: [(part: Part, names: [String])] = [
         (
             .name,
@@ -68,19 +73,21 @@ struct CustomerColumns: Sendable {
     private(set) var fields: [CustomerField]
     private let existingFields: Int
     private let header: [String]
-    private let keys: [String]
+    let keys: [String]
     /// Nil for a column that nothing has claimed.
-    private var claims: [Target?]
+    var claims: [Target?]
+    var optOuts: [OptOutColumn] = []
+    var warnings = ImportWarnings()
 
-    /// `mapping` has a target for some headers or column numbers such as `#3`.
-    init(_ table: CustomerTable, fields: [CustomerField], mapping: [String: String]) throws(Problem)
+    init(_ table: ImportTable, fields: [CustomerField], _ options: CustomerFile.Options)
+        throws(Problem)
     {
         let header = table.header.cells
         (self.header, self.fields, existingFields) = (header, fields, fields.count)
         keys = header.map { CSVReader.key(ofColumn: $0) }
         claims = header.map { _ in nil }
-        for (name, word) in mapping.sorted(by: { $0.key < $1.key }) {
-            let column = try column(named: name)
+        for (name, word) in options.mapping.sorted(by: { $0.key < $1.key }) {
+            let column = try table.column(named: name)
             let target = try target(named: word, label: header[column])
             guard claims[column] == nil, isFree(target) else {
                 throw .invalidParameter(
@@ -88,7 +95,15 @@ struct CustomerColumns: Sendable {
             }
             claims[column] = target
         }
+        let chosen = Set(claims.indices.filter { claims[$0] != nil })
         mapRemainingColumns(of: table)
+        if options.storesActivity {
+            claim(.part(.lastActiveAt), Self.activityNames)
+        } else if claims.contains(.part(.lastActiveAt)) {
+            throw .needsLevel
+        }
+        try findOptOuts(in: table, chosen: chosen)
+        try decide(options.optOutValues, in: table)
     }
 
     /// The target of each column.
@@ -110,19 +125,6 @@ struct CustomerColumns: Sendable {
     }
 
     // MARK: A person's mapping
-
-    private func column(named name: String) throws(Problem) -> Int {
-        let key = CSVReader.key(ofColumn: name)
-        let number = name.hasPrefix("#") ? UInt16(name.dropFirst()) : nil
-        let found =
-            number.map { Int($0) - 1 } ?? header.firstIndex(of: name)
-            ?? keys.firstIndex { !key.isEmpty && $0 == key }
-        guard let found, header.indices.contains(found) else {
-            throw .invalidParameter(
-                "mapping", .reference, "names \"\(name.excerpt)\", which is no column of the file.")
-        }
-        return found
-    }
 
     private mutating func target(named word: String, label: String) throws(Problem) -> Target {
         if word == "ignore" { return .ignore }
@@ -160,7 +162,7 @@ struct CustomerColumns: Sendable {
     // MARK: Automatic mapping
 
     /// A part's own name comes before a field's key or label, and that before a part's synonyms.
-    private mutating func mapRemainingColumns(of table: CustomerTable) {
+    private mutating func mapRemainingColumns(of table: ImportTable) {
         for column in header.indices
         where claims[column] == nil && header[column].hasPrefix(Self.fieldPrefix) {
             let key = Text(String(header[column].dropFirst(Self.fieldPrefix.count)))
@@ -168,8 +170,7 @@ struct CustomerColumns: Sendable {
             let found = try? target(named: Self.fieldPrefix + key.string, label: "")
             if let found, isFree(found) { claims[column] = found }
         }
-        let skipped: [String] = hasOwnUserNumbers(table) ? Self.userIDNames : []
-        claim(.part(.telegramId), Self.idNames.filter { !skipped.contains($0) })
+        findID(in: table)
         for (part, names) in Self.otherNames where part != .firstName && part != .lastName {
             claim(.part(part), [names[0]])
         }
@@ -180,26 +181,6 @@ struct CustomerColumns: Sendable {
         for (part, names) in Self.otherNames { claim(.part(part), names) }
     }
 
-    /// Whether the user IDs are another program's row numbers. A private chat has the ID of its
-    /// user, so if the two differ, the smaller number is not Telegram's.
-    private func hasOwnUserNumbers(_ table: CustomerTable) -> Bool {
-        let free = keys.indices.filter { claims[$0] == nil }
-        guard let userColumn = free.first(where: { Self.userIDNames.contains(keys[$0]) }),
-            let chatColumn = free.first(where: { Self.chatIDNames.contains(keys[$0]) })
-        else { return false }
-        var table = table
-        // The faults that are discarded here are reported when the rows are checked.
-        for _ in 0..<Self.comparedRows {
-            guard let record = try? table.next() else { break }
-            if let user = try? CustomerCells.telegramID(record[userColumn]),
-                let chat = try? CustomerCells.telegramID(record[chatColumn])
-            {
-                return user.rawValue < chat.rawValue
-            }
-        }
-        return false
-    }
-
     private mutating func claim(_ target: Target, _ names: [String]) {
         for name in names where !name.isEmpty {
             for column in keys.indices
@@ -208,9 +189,4 @@ struct CustomerColumns: Sendable {
             }
         }
     }
-}
-
-extension String {
-    /// As much of a cell as a response repeats.
-    var excerpt: String { String(String.UnicodeScalarView(unicodeScalars.prefix(100))) }
 }

@@ -11,13 +11,19 @@ package struct CustomerFile: Sendable {
         package var mapping: [String: String] = [:]
         package var dateOrder: WrittenDay.Order?
         package var decimalMark: WrittenAmount.Mark?
+        /// Whether a value means opted out, by column and value.
+        package var optOutValues: [String: [String: Bool]] = [:]
+        /// Whether the cluster's feature level has imported activity.
+        package var storesActivity = true
+        /// Days since 1970.
+        package var today: Int64 = 0
 
         package init() {}
     }
 
     /// The valid rows, in batches.
     package struct Rows: Sendable {
-        fileprivate var table: CustomerTable
+        fileprivate var table: ImportTable
         fileprivate var reader: CustomerRowReader
         /// The lines of the valid rows that are still to come.
         fileprivate var lines: ArraySlice<Int>
@@ -57,9 +63,6 @@ package struct CustomerFile: Sendable {
     /// The export's column that marks the customer of a connected chat, and has its number.
     package static let customerNumberColumn = "chatCustomerId"
     private static let sampleRows = 10
-    private static let columnSamples = 3
-    /// A column's samples come from this many rows.
-    private static let sampledRows = 1000
 
     package var preview = API.CustomerImportPreview()
     /// The customers of the valid rows, in order.
@@ -69,23 +72,29 @@ package struct CustomerFile: Sendable {
     private var lines: [Int] = []
     /// The customers whom any row unsubscribes, including a rejected one.
     private var optedOut: Set<TelegramID> = []
-    private let table: CustomerTable
+    private let table: ImportTable
     private let fields: [CustomerField]
     private var reader: CustomerRowReader
+    private var optOuts: [OptOutColumn]
+    private var warnings: ImportWarnings
 
     /// Checks every row. The first valid row of an ID counts, and later ones are rejected. It
     /// unsubscribes the customer if any of their rows says so.
     package init(_ bytes: [UInt8], schema: CustomerSchema, _ options: Options) throws(Problem) {
         let idNames = options.mapping.filter { $1 == CustomerColumns.Part.telegramId.rawValue }.keys
-        table = try CustomerTable(bytes, idNames: idNames.filter { !$0.hasPrefix("#") })
-        let columns = try CustomerColumns(table, fields: schema.fields, mapping: options.mapping)
+        table = try ImportTable.ofCustomers(bytes, idNames: idNames.filter { !$0.hasPrefix("#") })
+        let columns = try CustomerColumns(table, fields: schema.fields, options)
         reader = try CustomerRowReader(table, columns, tags: schema.tags, options)
         (self.schema, fields) = (schema, columns.fields)
-        preview.columns = zip(table.header.cells, columns.targets).enumerated().map {
-            .init(number: $0 + 1, header: $1.0.excerpt, target: columns.word(for: $1.1))
-        }
+        (optOuts, warnings) = (columns.optOuts, columns.warnings)
+        let targets = columns.targets
+        preview.columns = table.columns { columns.word(for: targets[$0]) }
         try checkRows()
-        preview.columns.removeAll { $0.header.isEmpty && $0.samples.isEmpty }
+        for check in reader.splitNumbers { check.warn(in: table, &warnings) }
+        if let activity = reader.activity {
+            activity.days.warn(about: table.name(of: activity.column), &warnings)
+        }
+        (preview.optOuts, preview.warnings) = (optOuts.map(\.listed), warnings.list)
         extendSchema()
     }
 
@@ -111,12 +120,13 @@ package struct CustomerFile: Sendable {
                     hint: "Split it into several files.")
             }
             preview.rows += 1
-            if preview.rows <= Self.sampledRows { addSamples(of: record) }
             do throws(CustomerRowReader.Rejection) {
                 let user = try reader.user(of: record)
-                if reader.unsubscribes(record) { optedOut.insert(user) }
+                let unclear = readOptOuts(record, of: user)
                 if let first = firstLines[user] {
                     reject(record, .init(fault: .duplicateID, column: reader.idColumn), first)
+                } else if let unclear {
+                    reject(record, .init(fault: .invalidBoolean, column: unclear))
                 } else {
                     accept(try reader.read(record, of: user), record)
                     firstLines[user] = record.line
@@ -131,12 +141,24 @@ package struct CustomerFile: Sendable {
         }
     }
 
-    private mutating func addSamples(of record: CSVReader.Record) {
-        for (column, cell) in zip(preview.columns.indices, record.cells)
-        where !cell.isEmpty && preview.columns[column].samples.count < Self.columnSamples {
-            guard !preview.columns[column].samples.contains(cell.excerpt) else { continue }
-            preview.columns[column].samples.append(cell.excerpt)
+    /// Returns the column whose value rejects the row, if there is one.
+    private mutating func readOptOuts(_ record: CSVReader.Record, of user: TelegramID) -> Int? {
+        var unclear: Int?
+        for place in optOuts.indices {
+            let column = optOuts[place].column
+            if let isOut = optOuts[place].read(CSV.unguarded(record[column])) {
+                if isOut { optedOut.insert(user) }
+            } else {
+                warn(.unknownOptOutValue, record, column)
+                if optOuts[place].isStrict { unclear = unclear ?? column }
+            }
         }
+        return unclear
+    }
+
+    private mutating func warn(_ doubt: Doubt, _ record: CSVReader.Record, _ column: Int) {
+        warnings.add(
+            doubt, column: table.name(of: column), line: record.line, value: record[column])
     }
 
     private mutating func accept(_ row: CustomerRowReader.Row, _ record: CSVReader.Record) {
@@ -146,6 +168,16 @@ package struct CustomerFile: Sendable {
         users.append(customer.user)
         lines.append(line)
         preview.valid += 1
+        if let column = reader.idColumn, !table.isCustomerExport, !customer.user.isOfConnectedChat,
+            !CustomerColumns.plausibleIDs.contains(customer.user.rawValue)
+        {
+            warn(.implausibleID, record, column)
+        }
+        if let column = reader.activity?.column, customer.activeAt == nil,
+            !CustomerCells.isMissing(record[column])
+        {
+            warn(.unreadableActivity, record, column)
+        }
         guard preview.sample.count < Self.sampleRows else { return }
         let values = row.values.map { place, text in
             (fields[place].key.string, API.FieldValue(text, of: fields[place].kind))
@@ -156,7 +188,9 @@ package struct CustomerFile: Sendable {
                 line: line, telegramId: telegramID, name: customer.name.string,
                 username: customer.username.string, language: customer.language.string, tags: tags,
                 fields: Dictionary(uniqueKeysWithValues: values),
-                unsubscribed: false))
+                unsubscribed: false,
+                lastActiveAt: customer.activeAt.map { RFC3339.text(milliseconds: $0.milliseconds) })
+        )
     }
 
     private mutating func reject(
@@ -166,8 +200,7 @@ package struct CustomerFile: Sendable {
         preview.rejectedCount += 1
         guard preview.rejected.count < Self.maxRejected else { return }
         let (fault, value) = (rejection.fault, record[rejection.column].excerpt)
-        var column = table.header[rejection.column].excerpt
-        if column.isEmpty, let place = rejection.column { column = "#\(place + 1)" }
+        let column = rejection.column.map(table.name) ?? ""
         let cell = value.isEmpty ? "The cell" : "\"\(value)\""
         let subject =
             rejection.column != nil

@@ -4,16 +4,6 @@ import Wire
 extension API {
     /// What an import of customers would do.
     package struct CustomerImportPreview: Encodable, Sendable {
-        /// A column of the file, and where its cells go.
-        package struct Column: Encodable, Sendable {
-            /// From 1.
-            package var number: Int
-            package var header: String
-            package var target: String
-            /// Its first different values.
-            package var samples: [String] = []
-        }
-
         /// A valid row, as it was understood.
         package struct Row: Encodable, Sendable {
             package var line: Int
@@ -24,6 +14,7 @@ extension API {
             package var tags: [String]
             package var fields: [String: FieldValue]
             package var unsubscribed: Bool
+            package var lastActiveAt: String?
         }
 
         /// A field that the import adds to the project.
@@ -39,7 +30,9 @@ extension API {
             package var choices: [String]
         }
 
-        package var columns: [Column] = []
+        package var columns: [ImportColumn] = []
+        package var optOuts: [OptOutValues] = []
+        package var warnings: [ImportWarning] = []
         /// The sum of `valid` and `rejectedCount`.
         package var rows = 0
         package var valid = 0

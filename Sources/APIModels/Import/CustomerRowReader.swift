@@ -33,6 +33,8 @@ struct CustomerRowReader: Sendable {
 
     private(set) var words: Words
     let idColumn: Int?
+    private(set) var activity: ActivityColumn?
+    private(set) var splitNumbers: [SplitNumbers] = []
     private let numberColumn: Int?
     private let header: CSVReader.Record
     private let isExport: Bool
@@ -43,24 +45,35 @@ struct CustomerRowReader: Sendable {
 
     /// Reads the whole table once if it has dates or numbers, to learn how they are written.
     init(
-        _ table: CustomerTable, _ columns: CustomerColumns, tags: [CustomerTag],
+        _ table: ImportTable, _ columns: CustomerColumns, tags: [CustomerTag],
         _ options: CustomerFile.Options
     ) throws(Problem) {
-        (header, isExport, fields) = (table.header, table.isExport, columns.fields)
+        (header, isExport, fields) = (table.header, table.isCustomerExport, columns.fields)
         idColumn = columns.targets.firstIndex(of: .part(.telegramId))
         numberColumn = table.header.cells.firstIndex(of: CustomerFile.customerNumberColumn)
         targets = columns.targets.enumerated().filter { $1 != .ignore }.map { ($0, $1) }
         existingTags = CustomerVocabulary(tags.map(\.name))
         words = Words(tags: existingTags, choices: fields.map { CustomerVocabulary($0.choices) })
-        formats = fields.map { _ in ColumnFormat(options, isExport: table.isExport) }
+        formats = fields.map { _ in ColumnFormat(options, isExport: table.isCustomerExport) }
         let surveyed = targets.compactMap { column, target -> (column: Int, place: Int)? in
             guard case .field(let place) = target else { return nil }
             return [.date, .number].contains(columns.fields[place].kind) ? (column, place) : nil
         }
+        activity = columns.targets.firstIndex(of: .part(.lastActiveAt)).map {
+            ActivityColumn($0, options)
+        }
+        for (column, place) in surveyed where fields[place].kind == .number && !isExport {
+            if let check = SplitNumbers(column, of: table) { splitNumbers.append(check) }
+        }
         var (table, rows) = (table, 0)
-        while !surveyed.isEmpty, rows < CustomerFile.maxRows, let record = try table.next() {
+        while !surveyed.isEmpty || activity != nil, rows < CustomerFile.maxRows,
+            let record = try table.next()
+        {
             rows += 1
-            for (column, place) in surveyed where !record.exceeds(header) {
+            guard !record.exceeds(header) else { continue }
+            activity?.note(record)
+            for place in splitNumbers.indices { splitNumbers[place].note(record, places: 2) }
+            for (column, place) in surveyed {
                 formats[place].note(CSV.unguarded(record[column]), of: fields[place])
             }
         }
@@ -76,17 +89,6 @@ struct CustomerRowReader: Sendable {
             return try CustomerCells.telegramID(record[idColumn])
         } catch {
             throw Rejection(fault: error, column: isOfChat ? numberColumn : idColumn)
-        }
-    }
-
-    /// Whether a row says that its customer gets no broadcasts, whatever its other cells contain.
-    func unsubscribes(_ record: CSVReader.Record) -> Bool {
-        targets.contains { column, target in
-            guard target == .part(.unsubscribed) || target == .part(.subscribed) else {
-                return false
-            }
-            // `read` rejects a cell that is neither yes nor no.
-            return (try? CustomerCells.boolean(record[column])) == (target == .part(.unsubscribed))
         }
     }
 
@@ -127,12 +129,12 @@ struct CustomerRowReader: Sendable {
         return Self.nulls.contains(cell) || (!isFreeText && Self.dashes.contains(cell))
     }
 
-    private func read(
+    private mutating func read(
         _ cell: String, as part: CustomerColumns.Part, _ row: inout Row, _ name: inout Name,
         _ words: inout Words
     ) throws(RowFault) {
         switch part {
-        case .telegramId: break
+        case .telegramId, .unsubscribed, .subscribed: break
         case .name: name.whole = try checkedName(cell)
         case .firstName: name.first = try checkedName(cell)
         case .lastName: name.last = try checkedName(cell)
@@ -145,7 +147,8 @@ struct CustomerRowReader: Sendable {
                 let place = try words.tags.add(tag, limit: ProfileLimits.tags, full: .tooManyTags)
                 if !row.tags.contains(place) { row.tags.append(place) }
             }
-        case .unsubscribed, .subscribed: _ = try CustomerCells.boolean(cell)
+        case .lastActiveAt:
+            row.customer.activeAt = activity?.time(cell).map { LogTime(milliseconds: $0) }
         }
     }
 

@@ -2,7 +2,7 @@ import Base
 import Routing
 
 /// Finds the link that a cell of a table names by its ID, code, URL or name, in any letter case.
-struct LinkFinder {
+struct LinkFinder: Sendable {
     private var byID: [String: LinkID] = [:]
     private var byCode: [String: [Link]] = [:]
     private var byName: [String: [Link]] = [:]
@@ -41,7 +41,7 @@ struct LinkFinder {
         return isSameLink || code.isEmpty ? id : code
     }
 
-    private static func key(_ text: String) -> String {
+    static func key(_ text: String) -> String {
         text.plain.lowercased().split(whereSeparator: \.isWhitespace).joined(separator: " ")
     }
 }

@@ -4,6 +4,9 @@ import Wire
 
 /// The columns of a file of ad spend, under the names that people and ad platforms give them.
 struct SpendColumns {
+    /// What a column can mean. The raw value is its name in a mapping.
+    enum Target: String, CaseIterable { case day, amount, currency, link, ignore }
+
     /// Each list has keys of `CSVReader.key(ofColumn:)`. An earlier one is preferred.
     /// Next to a date, a column "Day" has the day of the week.
     private static let dayNames = [
@@ -14,6 +17,10 @@ struct SpendColumns {
         "reportingstarts", "datestart", "berichtsstart", "iniciodelinforme",
         "датаначалаотчетности", "报告开始日期",
     ]
+    /// Only for a file with none of the names above.
+    private static let rarerDayNames = [
+        "日付", "日", "날짜", "일", "giorno", "dzień", "tarih", "tanggal", "stattimeday", "подням",
+    ]
     private static let endNames = [
         "reportingends", "datestop", "berichtsende", "findelinforme", "датаокончанияотчетности",
         "окончаниеотчетности", "报告结束日期",
@@ -22,16 +29,22 @@ struct SpendColumns {
         "amountspent", "spend", "adspend", "spent", "cost", "costs", "totalcost", "totalspent",
         "amount", "ausgegebenerbetrag", "kosten", "betrag", "importegastado", "coste", "costo",
         "custo", "valorusado", "montantdépensé", "coût", "расход", "расходы", "суммазатрат",
-        "стоимость", "сумма", "已花费金额", "花费金额", "花费", "费用", "消耗", "金额",
+        "стоимость", "сумма", "已花费金额", "花费金额", "花费", "费用", "消耗", "金额", "spentbudget", "budgetspent",
+        "totalspend",
+        "потраченнаясумма", "потрачено", "затраты", "расходсндс", "витрати", "витраченасума",
+        "ausgaben", "gasto", "valorgasto", "importospeso", "dépenses", "koszt", "wydanakwota",
+        "harcanantutar", "maliyet", "biaya", "总消耗", "費用", "消化金額", "金額", "비용", "지출금액",
     ]
     private static let currencyNames = [
         "currency", "currencycode", "währung", "währungscode", "moneda", "moeda", "devise",
-        "валюта", "кодвалюты", "币种", "货币", "货币代码", "códigodemoneda", "divisa",
+        "валюта", "кодвалюты", "币种", "货币", "货币代码", "códigodemoneda", "divisa", "通貨", "通貨コード",
     ]
     private static let linkNames = [
         "link", "linkid", "linkcode", "code", "linkname", "campaign", "campaignname", "name",
         "kampagne", "kampagnenname", "campaña", "campanha", "campagne", "ссылка", "кампания",
         "названиекампании", "链接", "广告系列", "广告系列名称", "nombredelacampaña", "namederkampagne",
+        "nomedacampanha", "nomdelacampagne", "campagna", "kampania", "kampanya", "кампанія",
+        "назвакампанії", "推广系列名称", "キャンペーン", "キャンペーン名", "캠페인", "adtitle",
     ]
     private static let adNames = [
         "adsetname", "adname", "namederanzeigengruppe", "namederanzeige",
@@ -39,10 +52,12 @@ struct SpendColumns {
         "названиеобъявления", "广告组名称", "广告名称",
     ]
 
-    let day: Int
-    let amount: Int
+    let day: Int?
+    let amount: Int?
     /// The last day that a row covers, in Meta's reports.
     let end: Int?
+    /// Where that day would be in a report whose names are unknown.
+    let possibleEnd: Int?
     /// In Meta's reports, a column that is empty in the row with the sum of all others.
     let summary: Int?
     let currency: Int?
@@ -54,30 +69,99 @@ struct SpendColumns {
     /// The name of a column that the header has twice.
     let repeated: String?
 
-    /// Nil unless the row names a day and an amount.
-    init?(header: [String]) {
+    /// Finds the table. If its columns have unknown names, the header is the row of words above the
+    /// first date and amount, so that a person can map them.
+    static func table(in bytes: [UInt8]) throws(Problem) -> ImportTable {
+        let byNames = CSVReader {
+            let columns = SpendColumns(header: $0)
+            return columns.day != nil && columns.amount != nil
+        }
+        var byValues = CSVReader { ImportTable.isWide($0) && !$0.contains(where: isAmount) }
+        byValues.isData = { cells in
+            guard let day = cells.firstIndex(where: isDay) else { return false }
+            return cells.indices.contains { $0 != day && isAmount(cells[$0]) }
+        }
+        guard let table = try ImportTable.find(in: bytes, readers: [byNames, byValues]) else {
+            throw .invalidFile(
+                "The file has no header row above rows with a date and an amount.", .required,
+                field: "header", hint: "Name the columns day, link, amount and currency.")
+        }
+        return table
+    }
+
+    /// Applies a person's mapping, then the known names, and then looks for the only dates.
+    static func of(
+        _ table: ImportTable, mapping: [String: String], _ warnings: inout ImportWarnings
+    )
+        throws(Problem) -> SpendColumns
+    {
+        var chosen: [Int: Target] = [:]
+        for (name, word) in mapping.sorted(by: { $0.key < $1.key }) {
+            let column = try table.column(named: name)
+            guard let target = Target(rawValue: word) else {
+                let words = Target.allCases.map(\.rawValue).joined(separator: ", ")
+                throw .invalidParameter(
+                    "mapping", .choice, "has the target \"\(word.excerpt)\". Use one of \(words).")
+            }
+            guard chosen[column] == nil, target == .ignore || !chosen.values.contains(target) else {
+                throw .invalidParameter(
+                    "mapping", .unique, "uses \"\(name.excerpt)\" or \"\(word)\" twice.")
+            }
+            chosen[column] = target
+        }
+        let named = SpendColumns(header: table.header.cells, chosen: chosen)
+        guard named.day == nil else { return named }
+        let dated = table.header.cells.indices.prefix(ImportTable.maxColumns).filter {
+            chosen[$0] == nil && table.mostValues(in: $0, are: isDay)
+        }
+        guard dated.count == 1 else { return named }
+        chosen[dated[0]] = .day
+        warnings.add(.guessedColumn, column: table.name(of: dated[0]))
+        return SpendColumns(header: table.header.cells, chosen: chosen)
+    }
+
+    func target(of column: Int) -> Target {
+        let places: [(Int?, Target)] = [
+            (day, .day), (amount, .amount), (currency, .currency), (link, .link),
+        ]
+        return places.first { $0.0 == column }?.1 ?? .ignore
+    }
+
+    private static func isDay(_ cell: String) -> Bool { WrittenDay(cell.excerpt) != nil }
+
+    private static func isAmount(_ cell: String) -> Bool {
+        guard let unit = WrittenAmount(cell.excerpt)?.unit else { return false }
+        return unit.isEmpty || !Currency.all(writtenAs: unit).isEmpty
+    }
+
+    private init(header: [String], chosen: [Int: Target] = [:]) {
         let parts = header.map(Self.split)
         var repeated: String?
-        func find(_ names: [String]) -> Int? {
+        func find(_ names: [String], as target: Target? = nil) -> Int? {
+            if let column = chosen.first(where: { $0.value == target })?.key { return column }
             for name in names {
-                let found = parts.indices.filter { parts[$0].key == name }
+                let found = parts.indices.filter { parts[$0].key == name && chosen[$0] == nil }
                 if found.count > 1 { repeated = header[found[1]] }
                 if let first = found.first { return first }
             }
             return nil
         }
-        guard let day = find(Self.dayNames + Self.startNames), let amount = find(Self.amountNames)
-        else { return nil }
-        (self.day, self.amount, amountUnit) = (day, amount, parts[amount].unit)
+        let day = find(Self.dayNames + Self.startNames + Self.rarerDayNames, as: .day)
+        let amount = find(Self.amountNames, as: .amount)
+        (self.day, self.amount, amountUnit) = (day, amount, amount.map { parts[$0].unit } ?? "")
         // With a column for the day, the reporting period may be that of the whole report.
-        end = Self.startNames.contains(parts[day].key) ? find(Self.endNames) : nil
-        currency = find(Self.currencyNames)
-        let link = find(Self.linkNames)
+        let dayKey = day.map { parts[$0].key } ?? ""
+        let end = Self.startNames.contains(dayKey) ? find(Self.endNames) : nil
+        let isDaily = (Self.dayNames + Self.rarerDayNames).contains(dayKey)
+        self.end = end
+        possibleEnd = end != nil || isDaily ? nil : day.map { $0 + 1 }
+        currency = find(Self.currencyNames, as: .currency)
+        let link = find(Self.linkNames, as: .link)
         let ad = parts.firstIndex { Self.adNames.contains($0.key) }
         let isMeta = parts.contains { Self.endNames.contains($0.key) }
         self.link = link
         let isExport = parts.map(\.key).starts(with: ["day", "link", "name", "code"])
-        code = isExport ? find(["code"]) : nil
+        code = isExport && link == 1 ? find(["code"]) : nil
         summary = isMeta ? link ?? ad ?? day : nil
         self.repeated = repeated
     }

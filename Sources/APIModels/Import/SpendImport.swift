@@ -14,6 +14,12 @@ package struct SpendImport: Sendable {
         package var decimalMark: WrittenAmount.Mark?
         /// Whether rows that name no link of the project are left out instead of refused.
         package var skipsUnknownLinks = false
+        /// Targets such as `amount`, by header or by a column number such as `#3`.
+        package var mapping: [String: String] = [:]
+        /// By a campaign's name, or by its first line such as `#12`. Nil gives it no link.
+        package var campaigns: [String: LinkID?] = [:]
+        /// The project's campaigns.
+        package var remembered: [CampaignLink] = []
 
         package init() {}
     }
@@ -23,16 +29,19 @@ package struct SpendImport: Sendable {
         let line: Int
         let link: LinkID
         let currency: Currency
-        let day: Cell<WrittenDay>
-        let amount: Cell<WrittenAmount>
+        let day: String
+        let amount: (text: String, value: WrittenAmount)
+        let filledCells: Int
     }
-    private typealias Cell<Value> = (text: String, value: Value)
 
+    /// How far ahead a day may be. A later one is a typing error or a misread date.
+    package static let daysAhead: Int64 = 366
+    /// An earlier day causes a warning.
+    private static let usualDaysBack: Int64 = 366
     /// The size limit of a file.
     package static let maxBytes = 8 << 20
     /// The limit of a file's rows.
     static let maxRows = 50_000
-    private static let pieceBytes = 64 << 10
     /// What platforms write where they have no value.
     private static let blanks: Set<String> = ["", "-", "--", "–", "—"]
     private static let totalWords: Set<String> = [
@@ -45,42 +54,84 @@ package struct SpendImport: Sendable {
     /// The lines of totals, of rows without an amount, and of skipped unknown links.
     private(set) var skippedLines: [Int] = []
     private(set) var unknownLinks: Set<String> = []
+    private(set) var shownColumns: [API.ImportColumn] = []
+    private(set) var warnings = ImportWarnings()
+    private(set) var campaigns: CampaignFinder
+    private var days: RecentDays
+    private let table: ImportTable
+    private let today: Int64
     private let options: Options
 
-    /// Reads a file for a project with these links. `lastDay` is the latest day that is accepted.
-    package init(_ file: [UInt8], links: [Link], lastDay: Int64, _ options: Options)
-        throws(Problem)
-    {
-        self.options = options
-        let finder = LinkFinder(links)
-        var reader = CSVReader { SpendColumns(header: $0) != nil }
-        var rows: [Row] = []
-        for start in stride(from: 0, through: file.count, by: Self.pieceBytes) {
-            let records: [CSVReader.Record]
-            do {
-                let piece = file[start...].prefix(Self.pieceBytes)
-                records = try reader.read(piece, isLast: piece.count < Self.pieceBytes)
-            } catch {
-                throw Problem(error, columns: "the columns day and amount (or date, spend, cost)")
-            }
-            guard let columns = try columns(of: reader.header) else { continue }
-            for record in records {
-                guard rows.count + skippedLines.count < Self.maxRows else {
-                    throw Self.tooMany("\(Self.maxRows) rows")
-                }
-                let isFirst = rows.isEmpty && skippedLines.isEmpty
-                if let row = try row(record, columns, finder, isFirst: isFirst) {
-                    rows.append(row)
-                } else {
-                    skippedLines.append(record.line)
-                }
-            }
-        }
-        try addUp(rows, lastDay: lastDay)
+    /// What the project should remember when the file is imported.
+    package var newCampaigns: [CampaignLink] { campaigns.changes }
+
+    /// The latest day that is accepted.
+    package static func lastDay(today: Int64) -> Int64 {
+        min(today + daysAhead, AdSpend.days.upperBound - 1)
     }
 
-    private func columns(of header: CSVReader.Record?) throws(Problem) -> SpendColumns? {
-        guard let header, let columns = SpendColumns(header: header.cells) else { return nil }
+    /// Reads a file for a project with these links. A problem has the columns and campaigns that
+    /// were found, so that a person can correct them.
+    package init(_ file: [UInt8], links: [Link], today: Int64, _ options: Options) throws(Problem) {
+        (self.options, self.today) = (options, today)
+        campaigns = CampaignFinder(links, options)
+        days = RecentDays(order: options.dateOrder, today: today)
+        table = try SpendColumns.table(in: file)
+        let columns = try SpendColumns.of(table, mapping: options.mapping, &warnings)
+        shownColumns = table.columns { columns.target(of: $0).rawValue }
+        do throws(Problem) {
+            try check(columns)
+            try addUp(readRows(columns), columns)
+        } catch {
+            var problem = error
+            (problem.columns, problem.campaigns) = (shownColumns, campaigns.listed)
+            throw problem
+        }
+    }
+
+    private mutating func readRows(_ columns: SpendColumns) throws(Problem) -> [Row] {
+        var (rest, rows, hashes) = (table, [Row](), Set<Int>())
+        var split = columns.amount.flatMap {
+            columns.target(of: $0 + 1) == .ignore ? SplitNumbers($0, of: table) : nil
+        }
+        while let record = try rest.next() {
+            guard rows.count + skippedLines.count < Self.maxRows else {
+                throw Self.tooMany("\(Self.maxRows) rows")
+            }
+            let isFirst = rows.isEmpty && skippedLines.isEmpty
+            guard let row = try row(record, columns, isFirst: isFirst) else {
+                skippedLines.append(record.line)
+                continue
+            }
+            rows.append(row)
+            days.note(row.day, line: row.line)
+            split?.note(record, places: Int(row.currency.exponent))
+            if !hashes.insert(record.cells.hashValue).inserted,
+                row.amount.text.contains(where: { $0.isNumber && $0 != "0" })
+            {
+                warn(.repeatedRow, columns.amount, row.line, row.amount.text)
+            }
+            if let end = columns.possibleEnd, record[end] != row.day, days.isDate(record[end]) {
+                warn(.severalDays, end, row.line, record[end])
+            }
+        }
+        split?.warn(in: table, &warnings)
+        if let day = columns.day { days.warn(about: table.name(of: day), &warnings) }
+        return rows
+    }
+
+    private mutating func warn(_ doubt: Doubt, _ column: Int?, _ line: Int, _ value: String) {
+        warnings.add(doubt, column: column.map(table.name) ?? "", line: line, value: value)
+    }
+
+    private func check(_ columns: SpendColumns) throws(Problem) {
+        let header = table.header
+        guard columns.day != nil, columns.amount != nil else {
+            throw .invalidFile(
+                "The file has no known column for the \(columns.day == nil ? "day" : "amount").",
+                .required, field: "header",
+                hint: "Name the columns day and amount, or give the parameter mapping.")
+        }
         if let name = columns.repeated {
             throw .invalidFile(
                 "is in the header twice.", .unique, field: "header", line: header.line, value: name,
@@ -91,21 +142,20 @@ package struct SpendImport: Sendable {
                 "The file has no column link or campaign.", .required, field: "link",
                 hint: "Add one, or name the link of all rows in the parameter link.")
         }
-        return columns
     }
 
     /// Nil for a row that is skipped.
     private mutating func row(
-        _ record: CSVReader.Record, _ columns: SpendColumns, _ finder: LinkFinder, isFirst: Bool
+        _ record: CSVReader.Record, _ columns: SpendColumns, isFirst: Bool
     ) throws(Problem) -> Row? {
         let (dayText, amountText) = (record[columns.day], record[columns.amount])
-        let day = WrittenDay(dayText, order: options.dateOrder)
-        let name = finder.cell(id: record[columns.link], code: record[columns.code])
-        let named = finder.links(named: name)
+        let isDate = days.isDate(dayText)
+        let name = campaigns.finder.cell(id: record[columns.link], code: record[columns.code])
+        let named = campaigns.links(named: name, line: record.line)
         // Meta puts the sum of all campaigns first, without a name.
         let isSummary = isFirst && columns.summary != nil && record[columns.summary].isEmpty
         let isTotal =
-            (day == nil || named.isEmpty) && Self.isTotal(record, columns, hasLink: !named.isEmpty)
+            (!isDate || named.isEmpty) && Self.isTotal(record, columns, hasLink: !named.isEmpty)
         guard !Self.isBlank(amount: amountText), !isSummary, !isTotal else { return nil }
         func problem(
             _ text: String, _ detail: String, _ rule: Problem.Rule, _ field: String, _ hint: String
@@ -120,19 +170,24 @@ package struct SpendImport: Sendable {
                 "is not UTF-8 or UTF-16 text.", .format, field: "encoding", line: record.line,
                 value: text, hint: "Save the file as CSV UTF-8.")
         }
+        if options.link == nil, campaigns.note(name, line: record.line) {
+            warn(.movedCampaign, columns.link, record.line, name)
+        }
         guard let link = options.link ?? named.first else {
             guard options.skipsUnknownLinks, !name.unicodeScalars.contains("\u{fffd}") else {
                 throw problem(
                     name, "is not the code, name or ID of a link of this project.", .reference,
-                    "link", "Correct it, or leave such rows out with unknownLinks=skip.")
+                    "link",
+                    "Map it with campaignLinks, or leave such rows out with unknownLinks=skip.")
             }
+            warn(.unknownLink, columns.link, record.line, name)
             unknownLinks.insert(String(name.prefix(100)))
             return nil
         }
         guard options.link != nil || named.count == 1 else {
             throw problem(name, "matches several links.", .unique, "link", "Use the link's URL.")
         }
-        guard let day else {
+        guard isDate else {
             throw problem(dayText, "is not a date.", .format, "day", "Write it like 2026-03-01.")
         }
         guard columns.end == nil || record[columns.end] == dayText else {
@@ -161,8 +216,9 @@ package struct SpendImport: Sendable {
                     "currency", "Use one code such as USD, XTR or USDT.")
         }
         return Row(
-            line: record.line, link: link, currency: currency, day: (dayText, day),
-            amount: (amountText, amount))
+            line: record.line, link: link, currency: currency, day: dayText,
+            amount: (amountText, amount),
+            filledCells: record.cells.count { !Self.blanks.contains($0) })
     }
 
     /// The currencies that agree with all of a row's codes and symbols.
@@ -208,15 +264,18 @@ package struct SpendImport: Sendable {
         }
     }
 
-    private mutating func addUp(_ rows: [Row], lastDay: Int64) throws(Problem) {
-        let allOrders = Set(WrittenDay.Order.allCases)
-        let orders = rows.reduce(allOrders) { $0.intersection($1.day.value.orders) }
+    private mutating func addUp(_ rows: [Row], _ columns: SpendColumns) throws(Problem) {
         let marks = rows.reduce(Set(WrittenAmount.Mark.allCases)) {
             $0.intersection($1.amount.value.marks)
         }
         var places: [SpendEntry: Int] = [:]
+        var parts: [UnlabelledTotals.Row] = []
         for row in rows {
-            let day = try Self.day(of: row, orders.isEmpty ? allOrders : orders, lastDay: lastDay)
+            let day = try day(of: row)
+            // It is already tomorrow in some time zones.
+            if day < today - Self.usualDaysBack || day > today + 1 {
+                warn(.distantDay, columns.day, row.line, row.day)
+            }
             let key = SpendEntry(link: row.link, day: day, amount: nil)
             let place = places[key] ?? entries.count
             if place == entries.count {
@@ -227,22 +286,28 @@ package struct SpendImport: Sendable {
                 entries.append(key)
             }
             let sum = try Self.add(row, marks, to: entries[place].amount)
+            let units = (sum?.units ?? 0) - (entries[place].amount?.units ?? 0)
+            parts.append(
+                .init(
+                    link: row.link, entry: place, units: Int128(units), filledCells: row.filledCells
+                ))
             entries[place] = SpendEntry(link: row.link, day: day, amount: sum)
+        }
+        for place in UnlabelledTotals.find(in: parts) {
+            warn(.possibleTotal, columns.amount, rows[place].line, rows[place].amount.text)
         }
     }
 
-    private static func day(of row: Row, _ orders: Set<WrittenDay.Order>, lastDay: Int64)
-        throws(Problem) -> Int64
-    {
-        guard let day = row.day.value.day(inColumnOf: orders) else {
+    private mutating func day(of row: Row) throws(Problem) -> Int64 {
+        guard let day = days.day(row.day) else {
             throw .invalidFile(
                 "is ambiguous: the day or the month may come first.", .required, field: "dateOrder",
-                line: row.line, value: row.day.text, hint: "Give dateOrder=dmy or dateOrder=mdy.")
+                line: row.line, value: row.day, hint: "Give dateOrder=dmy or dateOrder=mdy.")
         }
-        guard day >= AdSpend.days.lowerBound, day <= lastDay else {
+        guard day >= AdSpend.days.lowerBound, day <= Self.lastDay(today: today) else {
             throw .invalidFile(
                 "is before 2000 or more than a year ahead.", .range, field: "day", line: row.line,
-                value: row.day.text, hint: "Correct the date.")
+                value: row.day, hint: "Correct the date.")
         }
         return day
     }

@@ -6,15 +6,28 @@ package struct WrittenDay: Sendable {
     /// The order of day, month and year in a date that has only numbers.
     package enum Order: String, CaseIterable, Sendable { case dmy, mdy, ymd }
 
+    /// In English, Russian, Ukrainian, German, Spanish, Portuguese, French, Italian and Turkish.
     private static let months = [
-        "january", "february", "march", "april", "may", "june", "july", "august", "september",
-        "october", "november", "december",
-    ]
+        "january января січня januar enero janeiro janvier gennaio ocak",
+        "february февраля лютого febrero fevereiro février febbraio şubat",
+        "march марта березня märz mrz marzo março mars mart",
+        "april апреля квітня abril avril aprile nisan",
+        "may мая май травня mayo maio maggio mayıs",
+        "june июня июнь червня junio junho juin giugno haziran",
+        "july июля июль липня julio julho juillet luglio temmuz",
+        "august августа серпня agosto août ağustos",
+        "september сентября вересня septiembre setembro septembre settembre eylül",
+        "october октября жовтня oktober octubre outubro octobre ottobre ekim",
+        "november ноября листопада noviembre novembro novembre kasım",
+        "december декабря грудня dezember diciembre dezembro décembre dicembre aralık",
+    ].map { (names: String) in names.split(separator: " ").map(String.init) }
     private static let weekdays = [
         "monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday",
     ]
-    /// The words around the numbers in "1st", and in Chinese, Japanese, Korean and Russian dates.
-    private static let fillers = ["st", "nd", "rd", "th", "年", "月", "日", "년", "월", "일", "г"]
+    /// The words around the numbers in "1st", and in the dates of other languages.
+    private static let fillers = [
+        "st", "nd", "rd", "th", "年", "月", "日", "년", "월", "일", "г", "р", "de",
+    ]
 
     /// Days since 1970, for each order in which the text is a date.
     private var readings: [Order: Int64] = [:]
@@ -27,8 +40,9 @@ package struct WrittenDay: Sendable {
         var month: Int64?
         for word in date.split(whereSeparator: { !$0.isLetter }) {
             let abbreviates = { (name: String) in word.count >= 3 && name.hasPrefix(word) }
-            if month == nil, let place = Self.months.firstIndex(where: abbreviates) {
-                month = Int64(place + 1)
+            let places = Self.months.indices.filter { Self.months[$0].contains(where: abbreviates) }
+            if month == nil, places.count == 1 {
+                month = Int64(places[0] + 1)
             } else if !Self.weekdays.contains(where: abbreviates),
                 !Self.fillers.contains(String(word))
             {
@@ -42,7 +56,7 @@ package struct WrittenDay: Sendable {
         if let month { numbers.insert("\(month)", at: min(1, numbers.count)) }
         guard numbers.count == 3 else { return nil }
         var fixed: Order?
-        if numbers[0].count == 4 || date.contains("年") {
+        if numbers[0].count == 4 || date.contains("年") || date.contains("년") {
             fixed = .ymd
         } else if month != nil || (given == nil && date.contains(".")) {
             // No country writes the month first with dots.
@@ -56,6 +70,9 @@ package struct WrittenDay: Sendable {
 
     /// The orders in which the text is a date. A column's dates share one.
     package var orders: Set<Order> { Set(readings.keys) }
+
+    /// The earliest day that the text can mean.
+    var earliest: Int64? { readings.values.min() }
 
     /// Days since 1970; nil if that depends on the order and `column` does not settle it.
     package func day(inColumnOf column: Set<Order>) -> Int64? {

@@ -129,6 +129,11 @@ struct ConfigurationExport {
         }
         let segments = try exportedSegments(of: id, bot, client)
         if !segments.isEmpty { members.append(.init("segments", .array(segments))) }
+        let campaigns = try client.itemsIfSupported("/api/v1/projects/\(id)/spend/campaigns").map {
+            let code = linkCodes[$0["link"]?.string ?? ""] ?? ""
+            return JSONValue.object([$0.member("name"), .init("link", .text(Text(code)))])
+        }
+        if !campaigns.isEmpty { members.append(.init("campaigns", .array(campaigns))) }
         destinations[bot] = try DestinationExport(of: id, outcomeTypes: outcomeTypes, client)
         if let list = destinations[bot]?.document {
             members.append(.init(Text(DestinationExport.part), list))

@@ -75,8 +75,14 @@ final class ConfigurationImport {
         try apply(links, applyLink)
         let withMenus = projects.filter { $0["menu"] != nil }
         let segmented = projects.filter { !$0.list("segments").isEmpty }
-        if !isDryRun, !(withMenus + segmented).isEmpty { current = try ConfigurationExport(client) }
+        let advertised = projects.filter { !$0.list("campaigns").isEmpty }
+        if !isDryRun, !(withMenus + segmented + advertised).isEmpty {
+            current = try ConfigurationExport(client)
+        }
         for project in withMenus { try applyMenu(of: project) }
+        for project in advertised {
+            for campaign in project.list("campaigns") { try applyCampaign(campaign, of: project) }
+        }
         for project in segmented {
             for segment in project.list("segments") { try applySegment(segment, of: project) }
         }
@@ -321,6 +327,21 @@ final class ConfigurationImport {
             for _ in 0..<plannedHooks[bot, default: 0] { trial.addHook(of: project) }
             try send(.post, "/api/v1/projects/\(project)/hooks", wanted.value)
             if isDryRun { plannedHooks[bot, default: 0] += 1 }
+        }
+    }
+
+    private func applyCampaign(_ wanted: Item, of project: Item) throws {
+        let (bot, name) = (project.text("botUsername"), wanted.text("name"))
+        let known = current.project(bot: bot)?["campaigns"]?.elements
+        let found = known?.first { $0["name"]?.text == Text(name) }
+        guard found?.says(wanted.value) != true, let code = wanted["link"] else { return }
+        try step("campaign of \(bot)", name, found == nil ? "created" : "changed", wanted) {
+            let id = try link(code)
+            let item = JSONValue.object([
+                wanted.value.member("name"), .init("link", id.isNull ? "" : id),
+            ])
+            let path = "/api/v1/projects/\(try projectID(bot, wanted))/spend/campaigns"
+            try send(.post, path, ["items": .array([item])])
         }
     }
 

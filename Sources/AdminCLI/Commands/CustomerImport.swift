@@ -28,6 +28,7 @@ struct CustomerImport {
         if let pairs = command.arguments.all["map"] {
             query.append(("mapping", try Self.mapping(pairs)))
         }
+        query.append(("optOutValues", try Self.optOutValues(command.arguments)))
         path =
             "/api/v1/projects/\(project)/customers/import?"
             + query.compactMap { name, value in value.map { "\(name)=\(URLEncoding.string($0))&" } }
@@ -44,6 +45,23 @@ struct CustomerImport {
             let (column, target) = (pair[..<sign], pair[sign...].dropFirst())
             return JSONValue.Member(Text(column.unpadded), .text(Text(target.unpadded)))
         }
+        return String(decoding: JSONValue.object(members).serialized(), as: UTF8.self)
+    }
+
+    private static func optOutValues(_ arguments: Arguments) throws -> String? {
+        var columns: [String: [JSONValue.Member]] = [:]
+        for (option, isOut) in [("opted-in", false), ("opted-out", true)] {
+            for pair in arguments.all[option] ?? [] {
+                guard let sign = pair.firstIndex(of: "=") else {
+                    throw Arguments.Problem(
+                        description: "--\(option) must be COLUMN=VALUE, such as Status=paused")
+                }
+                let value = Text(pair[sign...].dropFirst().unpadded)
+                columns[pair[..<sign].unpadded, default: []].append(.init(value, .bool(isOut)))
+            }
+        }
+        guard !columns.isEmpty else { return nil }
+        let members = columns.map { JSONValue.Member(Text($0.key), .object($0.value)) }
         return String(decoding: JSONValue.object(members).serialized(), as: UTF8.self)
     }
 
@@ -64,7 +82,9 @@ struct CustomerImport {
         let fields = list("columns").compactMap { $0["target"]?.string }
             .filter { $0.hasPrefix("fields.") }.map { String($0.prefix { $0 != ":" }) }
         let paths = ["line", "telegramId", "name", "username", "language", "tags", "unsubscribed"]
-        output.list(list("sample"), (paths + fields).map { .init($0.uppercased(), $0) })
+        let activity = ["lastActiveAt"].filter { name in list("sample").contains { $0[name] != nil }
+        }
+        output.list(list("sample"), (paths + activity + fields).map { .init($0.uppercased(), $0) })
         output.print("")
         for tag in list("newTags") { output.print("new tag: \(TextTable.cell(tag))") }
         for field in list("newFields") {
@@ -77,6 +97,15 @@ struct CustomerImport {
                     + TextTable.cell(field["choices"]))
         }
         let count = { (name: String) in preview[name]?.int ?? 0 }
+        for column in list("optOuts") {
+            let values = (column["values"]?.elements ?? []).filter { $0["optedOut"] == true }
+            for value in values {
+                output.print(
+                    "opted out: \(TextTable.cell(column["header"]))="
+                        + "\(TextTable.cell(value["value"])) (\(TextTable.cell(value["count"])))")
+            }
+        }
+        showWarnings(list("warnings"))
         showRejected(list("rejected"), of: count("rejectedCount"))
         output.print(
             "\(count("rows")) rows: \(count("valid") - count("existing")) new customers, "
@@ -88,6 +117,7 @@ struct CustomerImport {
     private struct Tally {
         var counts: [String: Int64] = [:]
         var rejected: [JSONValue] = []
+        var warnings: [JSONValue] = []
         var processed: Int64 = 0
     }
 
@@ -112,8 +142,14 @@ struct CustomerImport {
         let count = { (name: String) in tally.counts[name] ?? 0 }
         if output.isJSON {
             let counts = Self.counts.map { JSONValue.Member(Text($0), .int(count($0))) }
-            output.show(.object(counts + [.init("rejected", .array(tally.rejected))]))
+            output.show(
+                .object(
+                    counts + [
+                        .init("rejected", .array(tally.rejected)),
+                        .init("warnings", .array(tally.warnings)),
+                    ]))
         } else {
+            showWarnings(tally.warnings)
             showRejected(tally.rejected, of: count("rejectedCount"))
             output.print(
                 "\(count("created")) created, \(count("updated")) updated, "
@@ -131,7 +167,9 @@ struct CustomerImport {
         if tally.processed == 0 { (tally.rejected, tally.counts["rejectedCount"]) = ([], 0) }
         let progress = ProgressLine()
         var (last, rejected) = (JSONValue.null, [JSONValue]())
+        var warnings = tally.warnings
         defer {
+            tally.warnings = warnings
             progress.clear()
             tally.rejected += rejected
             tally.processed = last["processed"]?.int ?? tally.processed
@@ -140,6 +178,7 @@ struct CustomerImport {
         progress.show("Reading the file")
         try client.upload(path + "skip=\(tally.processed)", bytes, type: "text/csv") { line in
             last = line
+            warnings = line["warnings"]?.elements ?? warnings
             rejected += line["rejected"]?.elements ?? []
             progress.show("Importing", line["processed"]?.int ?? 0, of: line["total"]?.int ?? 0)
         }
@@ -153,6 +192,14 @@ struct CustomerImport {
         }
         guard last["done"]?.bool == true else {
             throw AdminFailure("the response ended before the import did", code: EX_PROTOCOL)
+        }
+    }
+
+    private func showWarnings(_ warnings: [JSONValue]) {
+        for warning in warnings {
+            let count = warning["count"]?.int ?? 1
+            let rows = count > 1 ? " (\(count) rows)" : ""
+            Terminal.complain("warning: \(TextTable.cell(warning["detail"]))\(rows)")
         }
     }
 

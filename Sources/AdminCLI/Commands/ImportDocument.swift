@@ -31,7 +31,7 @@ struct ImportDocument {
     /// The fields of a project that have operations of their own.
     static let parts = [
         "members", "pools", "desk", "moderation", "customerSchema", "menu", "segments", "hooks",
-        DestinationExport.part, "outcomeTypes", TranslationExport.part, "archived",
+        DestinationExport.part, "outcomeTypes", TranslationExport.part, "archived", "campaigns",
     ]
 
     private let file: JSONFile
@@ -125,6 +125,11 @@ struct ImportDocument {
         try checkList("pools", of: project, namedBy: "name")
         try checkList("hooks", of: project, namedBy: "url", isUnique: false)
         try checkList(DestinationExport.part, of: project, namedBy: "name")
+        try checkList("campaigns", of: project, namedBy: "name")
+        try checkList("campaigns", of: project, namedBy: "link", isUnique: false)
+        for campaign in project.list("campaigns") {
+            try checkFields(of: campaign, among: ["name", "link"])
+        }
         try checkList("segments", of: project, namedBy: "name")
         for segment in project.list("segments") {
             try checkFields(of: segment, among: ["name", "filter", "outdated"])

@@ -238,12 +238,14 @@ extension CommandSpec {
         .init(
             "customer import PROJECT FILE", "Add and update customers from a CSV file",
             details: "A TARGET is telegramId, name, firstName, lastName, username, language, tags, "
-                + "unsubscribed, subscribed, ignore, fields.KEY or fields.KEY:TYPE. Missing tags, "
-                + "fields and choices are created. If rows are rejected, the others are imported "
-                + "and the exit code is 65.",
+                + "unsubscribed, subscribed, lastActiveAt, ignore, fields.KEY or fields.KEY:TYPE. "
+                + "Missing tags, fields and choices are created. If rows are rejected, the others "
+                + "are imported and the exit code is 65. Warnings never stop the import.",
             [
                 Option("--dry-run", "Only show the column mapping, a preview and rejected rows"),
                 Option("--map COLUMN=TARGET", "Map a column, by header or as #3; repeatable"),
+                Option("--opted-out COLUMN=VALUE", "This value unsubscribes; repeatable"),
+                Option("--opted-in COLUMN=VALUE", "This value does not unsubscribe; repeatable"),
                 Option("--date-order ORDER", "Read dates as dmy, mdy or ymd"),
                 Option("--decimal-mark MARK", "Read decimals after a point or a comma"),
             ],

@@ -25,6 +25,8 @@ extension API {
             @Null var completedAt: String?
             var name: String
             var username: String
+            /// The last activity according to an imported list.
+            var importedActiveAt: String?
             var language: String
             /// Absent unless the customer chose one in a menu.
             var chosenLanguage: String?
@@ -215,6 +217,9 @@ extension API.CustomerData.OneSession {
         }
         name = session.name.string
         username = session.username.string
+        importedActiveAt = session.importedActiveAt.map {
+            RFC3339.text(milliseconds: $0.milliseconds)
+        }
         language = session.language.string
         chosenLanguage = session.chosenLanguage.isEmpty ? nil : session.chosenLanguage.string
         suggestion = session.suggestion?.text.string

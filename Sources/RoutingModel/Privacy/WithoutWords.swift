@@ -118,7 +118,7 @@ extension Session {
         (topic, lastKey, editedAt, withheldThrough) = (0, nil, nil, 0)
         (packedProfile, routingTag, refusedCalls) = ([], nil, [])
         (broadcastBox, replyLanguage, isImported) = (.none, nil, false)
-        chosenLanguage = ""
+        (chosenLanguage, importedActiveAt) = ("", nil)
         deletedMessages = DeletedMessages()
         recentBotMessages = RecentBotMessages()
     }

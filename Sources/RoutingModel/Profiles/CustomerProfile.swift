@@ -83,6 +83,13 @@ extension Session {
     /// Whether the session was never open: it only holds a profile, or messages that a bot sent.
     public var isHolder: Bool { isBotOnly && version == 1 }
 
+    /// The customer's last activity in milliseconds since 1970, if this is their latest session; 0
+    /// if there was none.
+    public var activeAt: Int64 {
+        let own = last?.at ?? (isHolder ? nil : openedAt)
+        return max(own?.milliseconds ?? 0, importedActiveAt?.milliseconds ?? 0)
+    }
+
     /// Whether it is a holder without any history, which is no conversation to show.
     public var isEmptyHolder: Bool { isHolder && historyCount == 0 }
 

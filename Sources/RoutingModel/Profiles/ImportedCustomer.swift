@@ -26,6 +26,8 @@ public struct ImportedCustomer: Hashable, Sendable {
     public var values: [CustomerProfile.Value] = []
     /// Whether to unsubscribe the customer. False never subscribes them again.
     public var isUnsubscribed = false
+    /// When the customer was last active elsewhere (level 6). The command encodes it.
+    public var activeAt: LogTime?
 
     /// A row with only an ID.
     public init(user: TelegramID) { self.user = user }

@@ -214,4 +214,6 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case evictedByChange = 243
     /// An `AuditLine` about a sign-in, a sign-out or failed sign-ins: (log index).
     case signInAudit = 244
+    /// The links of ad campaigns: (project).
+    case campaignLinks = 245
 }

@@ -120,6 +120,7 @@ extension Session {
         static let suggestion = Extras(rawValue: 1 << 34)
         static let awaitsColleague = Extras(rawValue: 1 << 35)
         static let agentTrail = Extras(rawValue: 1 << 36)
+        static let importedActiveAt = Extras(rawValue: 1 << 38)
     }
 
     private var extras: Extras {
@@ -142,6 +143,7 @@ extension Session {
         if case .some = menuProgress { extras.insert(.menu) }
         if hasStaleContactButton { extras.insert(.staleContactButton) }
         if isImported { extras.insert(.imported) }
+        if importedActiveAt != nil { extras.insert(.importedActiveAt) }
         if hasRating { extras.insert(.rating) }
         if hasBroadcastMark { extras.insert(.broadcast) }
         if previousAgent != nil { extras.insert(.previousAgent) }
@@ -196,6 +198,7 @@ extension Session {
         if noteChangedIndex != 0 { writer.put(noteChangedIndex) }
         if let suggestion { writer.put(suggestion) }
         if !packedAgents.isEmpty { writer.text(Text(packedAgents)) }
+        if let importedActiveAt { writer.put(importedActiveAt) }
     }
 
     private func encodeConnectedChat(into writer: inout ByteWriter) {
@@ -248,6 +251,7 @@ extension Session {
         if found.contains(.noteChanged) { noteChangedIndex = try reader.zigzag() }
         if found.contains(.suggestion) { suggestion = try Suggestion(from: &reader) }
         if found.contains(.agentTrail) { packedAgents = try reader.text().utf8 }
+        if found.contains(.importedActiveAt) { importedActiveAt = try LogTime(from: &reader) }
         if found.contains(.changedAt) {
             changedAt = LogTime(milliseconds: openedAt.milliseconds &+ (try reader.zigzag()))
         }

@@ -190,6 +190,8 @@ public struct Session: Hashable, Sendable {
     /// Whether an import made the customer known or named them, and Telegram has not described them
     /// since (level 5).
     package var isImported = false
+    /// When the customer was last active according to an imported list (level 6).
+    public package(set) var importedActiveAt: LogTime?
     /// The encoded `profile`, which most messages only copy; empty if there is none.
     package var packedProfile: [UInt8] = []
     /// The encoded `outcomes`, likewise.

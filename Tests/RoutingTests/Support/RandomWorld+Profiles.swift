@@ -46,6 +46,9 @@ extension RandomWorld {
             customer.tags = change.addTags
             customer.values = change.values.filter { !$0.text.isEmpty }
             customer.isUnsubscribed = dice.once(in: 4)
+            if world.state.level >= .sixth, customer.name.isEmpty {
+                customer.activeAt = LogTime(milliseconds: Int64(world.index))
+            }
             return .profile(.importCustomer(project, by: agents[0], customer))
         }
         return .profile(.change(chat, by: nil, change))
@@ -58,9 +61,12 @@ extension Samples {
         (customer.name, customer.username, customer.language) = ("n", "u", "de")
         (customer.tags, customer.values) = ([1], [.init(field: 3, text: "a")])
         customer.isUnsubscribed = true
+        var active = ImportedCustomer(user: TelegramID(9))
+        active.activeAt = LogTime(milliseconds: 4)
         return [
             .profile(.importCustomer(ProjectID(1), by: AgentID(2), customer)),
             .profile(.recordImport(ProjectID(1), by: AgentID(2), rows: 3)),
+            .profile(.importCustomer(ProjectID(1), by: AgentID(2), active)),
         ]
     }
 

@@ -16,6 +16,11 @@ extension RandomWorld {
         let link = links.isEmpty ? LinkID(1) : dice.pick(links)
         let amount = Money.usd(Int64(dice.roll(0...2)))
         let entry = SpendEntry(link: link, day: Int64(dice.roll(20_000...20_002)), amount: amount)
+        if world.state.level >= .sixth, entry.day > 20_000 {
+            let campaign = CampaignLink(
+                name: Text("c\(entry.day)"), link: entry.amount == nil ? nil : link)
+            return .adSpend(.mapCampaigns(project, by: nil, [campaign], [entry]))
+        }
         return .adSpend(.set(project, by: nil, [entry]))
     }
 }
@@ -30,6 +35,7 @@ extension Samples {
         ]
         return [
             .adSpend(.set(ProjectID(1), by: AgentID(2), entries)),
+            .adSpend(.mapCampaigns(ProjectID(1), by: nil, [.init(name: "c", link: LinkID(3))], [])),
             .outcomes(.setTypes(ProjectID(1), by: nil, types)),
         ]
     }

@@ -18,7 +18,7 @@ import Wire
                 id: LinkID(Int64(place + 1)), createdAt: LogTime(milliseconds: 0),
                 settings: LinkSettings(code: link.code, name: link.name, project: ProjectID(9)))
         }
-        return try SpendImport(bytes, links: links, lastDay: 21_000, options).entries.map {
+        return try SpendImport(bytes, links: links, today: 20_634, options).entries.map {
             "\($0.link) \(SpendEntry.text(ofDay: $0.day)) \($0.amount?.description ?? "none")"
         }
     }

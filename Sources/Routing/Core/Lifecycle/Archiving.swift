@@ -99,7 +99,10 @@ extension RoutingState {
     private mutating func setLifecycle(_ new: Lifecycle, ofLink slot: Int) {
         linkList[slot].lifecycle = new
         linkList[slot].version += 1
-        if new == .deleted { releaseCode(linkList[slot].settings.code) }
+        if new == .deleted {
+            releaseCode(linkList[slot].settings.code)
+            didRemove(linkList[slot].id, from: linkList[slot].settings.project)
+        }
         draft.links.note(slot)
     }
 

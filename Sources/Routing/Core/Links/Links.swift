@@ -52,6 +52,7 @@ extension RoutingState {
         if before.code != settings.code { releaseCode(before.code) }
         codes[settings.code] = id
         linkList[slot].settings = settings
+        if settings.project != before.project { didRemove(id, from: before.project) }
         if let terms { linkList[slot].terms = terms }
         if level >= .second { linkList[slot].version += 1 }
         draft.links.note(slot)

@@ -25,7 +25,7 @@ extension RoutingState {
         guard try profile(of: known, with: customer, in: project) == nil, let known else {
             return true
         }
-        return known.described(by: customer) != nil
+        return known.described(by: customer) != nil || known.isLessRecent(than: customer)
     }
 
     /// Applies `ProfileCommand.importCustomer`.
@@ -55,7 +55,9 @@ extension RoutingState {
             session = described
         }
         if let changed { replaceProfile(of: &session, with: changed, in: slot) }
-        let isChanged = known == nil || described != nil || changed != nil
+        let isMoreRecent = session.isLessRecent(than: customer)
+        if isMoreRecent { session.importedActiveAt = customer.activeAt }
+        let isChanged = known == nil || described != nil || changed != nil || isMoreRecent
         if isChanged { store(session) }
         let isChangedElsewhere = didImport(customer, as: chat)
         let result: ImportResult =
@@ -96,6 +98,11 @@ extension RoutingState {
 }
 
 extension Session {
+    /// A row only ever moves the last activity forward.
+    fileprivate func isLessRecent(than customer: ImportedCustomer) -> Bool {
+        activeAt < (customer.activeAt?.milliseconds ?? 0)
+    }
+
     /// The session with the names and language of a row; nil if that changes nothing. What Telegram
     /// has said about the customer is never replaced.
     fileprivate func described(by customer: ImportedCustomer) -> Session? {

@@ -33,7 +33,8 @@ extension ProfileCommand: CommandFamily {
         case .change(_, let by, _): CommandTraits(.fourth, by: by)
         case .detach: CommandTraits(.fourth, isIdempotent: true)
         case .purge: CommandTraits(.fifth, isIdempotent: true)
-        case .importCustomer(_, let by, _): CommandTraits(.fifth, by: by)
+        case .importCustomer(_, let by, let customer):
+            CommandTraits(customer.activeAt == nil ? .fifth : .sixth, by: by)
         case .recordImport(let project, let by, let rows):
             Self.traits(ofImportInto: project, by: by, rows: rows)
         case .tagChat(let id, let by, _):
@@ -63,7 +64,7 @@ extension ProfileCommand: CommandFamily {
         case .importCustomer(let project, let by, var customer):
             guard customer.isValid else { return .advance }
             (customer.name, customer.username, customer.values) = ("", "", [])
-            customer.isUnsubscribed = false
+            (customer.isUnsubscribed, customer.activeAt) = (false, nil)
             return .profile(.importCustomer(project, by: by, customer))
         case .recordImport: return .advance
         }
@@ -120,6 +121,7 @@ extension ProfileCommand: CommandFamily {
     }
 
     enum Tag: UInt8, CaseIterable {
+        case importActiveCustomer = 43
         case importCustomer = 136
         case recordImport = 137
         case tagChat = 169
@@ -138,7 +140,11 @@ extension ProfileCommand: CommandFamily {
         case .purge(let ids): put(.purge, ids, into: &writer)
         case .tagChat(let id, let by, let tags): put(.tagChat, id, by, tags, into: &writer)
         case .importCustomer(let project, let by, let customer):
-            put(.importCustomer, project, by, customer, into: &writer)
+            if let time = customer.activeAt {
+                put(.importActiveCustomer, project, by, customer, time, into: &writer)
+            } else {
+                put(.importCustomer, project, by, customer, into: &writer)
+            }
         case .recordImport(let project, let by, let rows):
             put(.recordImport, project, by, rows, into: &writer)
         }
@@ -154,6 +160,11 @@ extension ProfileCommand: CommandFamily {
         case .purge: self = .purge(try r.take())
         case .tagChat: self = .tagChat(try r.take(), by: try r.take(), try r.take())
         case .importCustomer: self = .importCustomer(try r.take(), by: try r.take(), try r.take())
+        case .importActiveCustomer:
+            let (project, by): (ProjectID, AgentID) = (try r.take(), try r.take())
+            var customer: ImportedCustomer = try r.take()
+            customer.activeAt = try LogTime(from: &r)
+            self = .importCustomer(project, by: by, customer)
         case .recordImport: self = .recordImport(try r.take(), by: try r.take(), rows: try r.take())
         }
     }

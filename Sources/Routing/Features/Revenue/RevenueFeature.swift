@@ -8,6 +8,7 @@ struct RevenueFeature: Feature {
     var outcomeTypes: [ProjectID: OutcomeTypes] = [:]
     /// Only for the projects that have any.
     var spend: [ProjectID: AdSpend] = [:]
+    var campaigns: [ProjectID: [CampaignLink]] = [:]
     /// Hashes of transaction IDs and their sessions, for the projects that have some.
     var transactions: [ProjectID: PackedPairs] = [:]
     var destinations: [ConversionDestinationID: ConversionDestination] = [:]
@@ -46,6 +47,11 @@ struct RevenueFeature: Feature {
         .adSpend: .loaded(.majorAndMinor, journal: .omit, customerData: false) {
             state, row throws(WireError) in try state.loadSpend(row)
         },
+        .campaignLinks: .loaded(.major, journal: .omit, customerData: false) {
+            state, row throws(WireError) in
+            state.features.revenue.campaigns[ProjectID(row.major)] = try [CampaignLink](
+                alone: row.value)
+        },
         .conversionDestination: .loaded(.major, journal: .omit, customerData: false) {
             state, row throws(WireError) in
             let id = ConversionDestinationID(row.major)
@@ -81,7 +87,9 @@ struct RevenueFeature: Feature {
     }
     static func archive(_ project: ProjectID, in state: inout RoutingState) {}
     /// `removeDestinations` and `removeSpend` follow over several entries.
-    static func delete(_ project: ProjectID, in state: inout RoutingState) {}
+    static func delete(_ project: ProjectID, in state: inout RoutingState) {
+        state.storeCampaigns([], of: project)
+    }
     static func restoreBackup(lost: Int64, in state: inout RoutingState) {}
     static func resetTime(in state: inout RoutingState) {
         for id in state.features.revenue.queues.keys.sorted() { state.endBackoffs(of: id) }

@@ -1,12 +1,16 @@
 import Wire
 
-/// The command of ad spend.
+/// The commands of ad spend.
 public enum SpendCommand: Hashable, Sendable {
     /// Replaces what some links cost on some days. It returns the number of entries that changed.
     case set(ProjectID, by: AgentID?, [SpendEntry])
+    /// Level 6: also sets or removes the links of campaigns.
+    case mapCampaigns(ProjectID, by: AgentID?, [CampaignLink], [SpendEntry])
 
     /// The reason of the refusal when a project would exceed `AdSpend.maxEntries`.
     public static let full: Text = "too much spend"
+    /// Likewise for `CampaignLink.maxCount`.
+    public static let tooManyCampaigns: Text = "too many campaigns"
 }
 
 extension Command {
@@ -19,6 +23,9 @@ extension SpendCommand: CommandFamily {
         switch self {
         case .set(let id, let by, let entries):
             CommandTraits(.fifth, by: by, audit: (.changedSpend, .adSpend(entries, of: id)))
+        case .mapCampaigns(let id, let by, let campaigns, let entries):
+            CommandTraits(
+                .sixth, by: by, audit: (.changedSpend, .adSpend(entries, campaigns, of: id)))
         }
     }
 
@@ -30,22 +37,29 @@ extension SpendCommand: CommandFamily {
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {
         case .set(let id, let by, let entries): state.setSpend(entries, of: id, by: by)
+        case .mapCampaigns(let id, let by, let campaigns, let entries):
+            state.mapCampaigns(campaigns, entries, of: id, by: by)
         }
     }
 
     enum Tag: UInt8, CaseIterable {
+        case mapCampaigns = 45
         case set = 47
     }
 
     func encode(into writer: inout ByteWriter) {
         switch self {
         case .set(let id, let by, let entries): put(.set, id, by, entries, into: &writer)
+        case .mapCampaigns(let id, let by, let campaigns, let entries):
+            put(.mapCampaigns, id, by, campaigns, entries, into: &writer)
         }
     }
 
     init(_ tag: Tag, from r: inout ByteReader) throws(WireError) {
         switch tag {
         case .set: self = .set(try r.take(), by: try r.take(), try r.take())
+        case .mapCampaigns:
+            self = .mapCampaigns(try r.take(), by: try r.take(), try r.take(), try r.take())
         }
     }
 }
@@ -77,7 +91,7 @@ extension RoutingState {
         }
     }
 
-    fileprivate mutating func setSpend(_ entries: [SpendEntry], of id: ProjectID, by: AgentID?)
+    mutating func setSpend(_ entries: [SpendEntry], of id: ProjectID, by: AgentID?)
         -> Outcome
     {
         if let refusal = refusalToConfigure(id, by: by) { return .refused(refusal) }
@@ -112,9 +126,15 @@ extension RoutingState {
 }
 
 extension AuditSubject {
-    fileprivate static func adSpend(_ entries: [SpendEntry], of project: ProjectID) -> AuditSubject
-    {
+    fileprivate static func adSpend(
+        _ entries: [SpendEntry], _ campaigns: [CampaignLink] = [], of project: ProjectID
+    ) -> AuditSubject {
         .part(of: project) { state, facts in
+            let names = Set(campaigns.map(\.name))
+            for campaign in state.campaignLinks(of: project) where names.contains(campaign.name) {
+                guard let id = campaign.link, let link = state.link(id) else { continue }
+                facts.add(Text("spendCampaign \(campaign.name)"), link.settings.code)
+            }
             let stored = state.adSpend(of: project)
             for entry in entries.prefix(AdSpend.maxChanges) {
                 guard let amount = stored.amount(of: entry.link, on: entry.day),

@@ -38,8 +38,11 @@ struct CustomerImportHandlers: Handlers {
         let project = try call.activeProject().id
         guard call.exchange.request.body.count <= CustomerFile.maxBytes else { throw Self.tooLarge }
         guard node.level >= .fifth else { throw .needsLevel }
+        var options = try call.importOptions
+        options.storesActivity = node.level >= .sixth
+        options.today = Zone.utc.day(of: logTime.milliseconds)
         let request = Request(
-            project: project, options: try call.importOptions,
+            project: project, options: options,
             isPreview: try call.number("preview", default: 0, in: 0...1) == 1,
             skip: try call.number("skip", default: 0, in: 0...CustomerFile.maxRows),
             receivedAt: Int64(appliedIndex.rawValue))
@@ -136,14 +139,10 @@ extension APICall {
             options.dateOrder = try choice("dateOrder", of: WrittenDay.Order.allCases, \.rawValue)
             options.decimalMark = try choice(
                 "decimalMark", of: WrittenAmount.Mark.allCases, \.rawValue)
-            guard let json = parameter("mapping") else { return options }
-            // Any failure of the parser has the same remedy.
-            guard let members = (try? JSONValue.parse(Array(json.utf8)))?.members,
-                members.allSatisfy({ $0.value.string != nil })
-            else {
-                throw .invalidParameter("mapping", .format, "must be a JSON object of strings.")
+            options.mapping = try object("mapping", of: "strings", \.string)
+            options.optOutValues = try object("optOutValues", of: "objects of booleans") {
+                $0.dictionary(\.bool)
             }
-            for member in members { options.mapping[member.name.string] = member.value.string }
             return options
         }
     }

@@ -35,6 +35,8 @@ final class CustomerImportRun: ContextUser {
         var rejectedCount = 0
         /// Those that no earlier line has.
         var rejected: [API.RejectedRow] = []
+        /// Only in the first line.
+        var warnings: [API.ImportWarning]?
         var done = false
         var error: Problem?
     }
@@ -69,6 +71,7 @@ final class CustomerImportRun: ContextUser {
         batchRows = max(1, min(Self.maxBatchRows, Self.maxBatchCells / max(1, columns)))
         cursor = Cursor(file.rows(in: call.state.customerSchema(of: project)))
         progress = Progress(total: users.count, processed: skip)
+        progress.warnings = file.preview.warnings
         if skip == 0 {
             progress.rejected = file.preview.rejected
             progress.rejectedCount = file.preview.rejectedCount
@@ -228,7 +231,7 @@ final class CustomerImportRun: ContextUser {
 
     private func report(then next: (() -> Void)?) {
         let line = progress
-        progress.rejected = []
+        (progress.rejected, progress.warnings) = ([], nil)
         let send = { [call] (json: [UInt8]) in
             call.respond(
                 part: json + [UInt8(ascii: "\n")], contentType: "application/x-ndjson", then: next)

@@ -12,20 +12,17 @@ struct SpendHandlers: Handlers {
     let context: APIContext
     let fileSender: FileSender
 
-    /// How far ahead a day may be. A later one is a typing error or a misread date.
-    private static let daysAhead: Int64 = 366
-
     func addRoutes(to routes: Routes) {
         routes.api(.get, "/projects/*/spend", scope: .read, list)
         routes.api(.post, "/projects/*/spend", scope: .manage, set)
+        routes.api(.get, "/projects/*/spend/campaigns", scope: .read, listCampaigns)
+        routes.api(.post, "/projects/*/spend/campaigns", scope: .manage, dryRun: true, mapCampaigns)
         routes.api(.post, "/projects/*/spend/import", scope: .manage, upload: admit) {
             call throws(Problem) in try call.withBodyHash(importFile)
         }
     }
 
-    private var lastDay: Int64 {
-        min(Zone.utc.day(of: logTime.milliseconds) + Self.daysAhead, AdSpend.days.upperBound - 1)
-    }
+    private var today: Int64 { Zone.utc.day(of: logTime.milliseconds) }
 
     private func links(of project: ProjectID) -> [LinkID: Link] {
         let links = state.links.filter { $0.settings.project == project }
@@ -84,8 +81,21 @@ struct SpendHandlers: Handlers {
     private func set(_ call: APICall) throws(Problem) {
         let project = try call.managedProject().id
         let entries = try call.body(API.SpendBody.self)
-            .entries(of: project, lastDay: lastDay, in: state)
+            .entries(of: project, lastDay: SpendImport.lastDay(today: today), in: state)
         submit(entries, of: project, call) { API.SpendResult(entries, changed: $0) }
+    }
+
+    private func listCampaigns(_ call: APICall) throws(Problem) {
+        let campaigns = state.campaignLinks(of: try call.managedProject().id)
+        call.respond(items: campaigns, next: nil) { API.Campaign($0) }
+    }
+
+    private func mapCampaigns(_ call: APICall) throws(Problem) {
+        let project = try call.managedProject().id
+        let changes = try call.body(API.CampaignsBody.self).changes(of: project, in: state)
+        call.perform(
+            .adSpend(.mapCampaigns(project, by: call.caller.agent, changes, [])),
+            refused: Self.problem)
     }
 
     private func admit(_ byteCount: Int, _ call: APICall) throws(Problem) -> UploadShare {
@@ -105,15 +115,15 @@ struct SpendHandlers: Handlers {
         let options = try importOptions(call, of: project)
         let isPreview = try call.number("preview", default: 0, in: 0...1) == 1
         try call.hold(quotas.reports)
-        let (links, lastDay) = (links(of: project), lastDay)
+        let (links, today) = (links(of: project), today)
         call.offLoop(in: workers.reports) { () -> Result<SpendImport, Problem> in
             Result { () throws(Problem) in
-                try SpendImport(file, links: Array(links.values), lastDay: lastDay, options)
+                try SpendImport(file, links: Array(links.values), today: today, options)
             }
         } completion: { result throws(Problem) in
             let read = try result.get()
             guard isPreview else {
-                return submit(read.entries, of: project, call) {
+                return submit(read.entries, read.newCampaigns, of: project, call) {
                     API.SpendResult(read, changed: $0, links)
                 }
             }
@@ -136,17 +146,44 @@ struct SpendHandlers: Handlers {
             "decimalMark", of: WrittenAmount.Mark.allCases, \.rawValue)
         options.skipsUnknownLinks =
             try call.choice("unknownLinks", of: ["refuse", "skip"], { $0 }) == "skip"
+        options.mapping = try call.object("mapping", of: "strings", \.string)
+        options.remembered = state.campaignLinks(of: project)
+        let chosen = try call.object("campaignLinks", of: "strings", \.string)
+        guard chosen.isEmpty || node.level >= .sixth else { throw .needsLevel }
+        guard chosen.count <= CampaignLink.maxChanges else {
+            throw .invalidParameter(
+                "campaignLinks", .count, "can have at most \(CampaignLink.maxChanges) campaigns.")
+        }
+        for (name, id) in chosen {
+            let link = Int64(id).map { LinkID($0) }
+            guard link.map({ state.canHaveCampaigns($0, in: project) }) ?? id.isEmpty else {
+                throw .invalidParameter(
+                    "campaignLinks", .reference, "must have the IDs of links of this project.")
+            }
+            options.campaigns.updateValue(link, forKey: name)
+        }
         return options
     }
 
     private func submit(
-        _ entries: [SpendEntry], of project: ProjectID, _ call: APICall,
+        _ entries: [SpendEntry], _ campaigns: [CampaignLink] = [], of project: ProjectID,
+        _ call: APICall,
         result: @escaping (_ changed: Int) -> API.SpendResult
     ) {
+        let by = call.caller.agent
+        let command: SpendCommand =
+            campaigns.isEmpty
+            ? .set(project, by: by, entries) : .mapCampaigns(project, by: by, campaigns, entries)
         call.submit(
-            .adSpend(.set(project, by: call.caller.agent, entries)),
-            refused: { $0 == .invalid(SpendCommand.full) ? Self.full : nil },
-            done: { call.respond(result(Int($0))) })
+            .adSpend(command), refused: Self.problem, done: { call.respond(result(Int($0))) })
+    }
+
+    private static func problem(_ refusal: Refusal) -> Problem? {
+        if refusal == .invalid(SpendCommand.full) { return full }
+        guard refusal == .invalid(SpendCommand.tooManyCampaigns) else { return nil }
+        return .invalid(
+            "A project can remember at most \(CampaignLink.maxCount) campaigns.", .limit,
+            field: "campaigns", hint: "Remove campaigns that have ended.")
     }
 
     private static let full = Problem.invalid(

@@ -216,9 +216,8 @@ struct CustomerTables: ReportAggregate {
 extension CustomerRecord {
     /// An initializer would take a copy of the session.
     fileprivate static func of(_ session: Session) -> CustomerRecord {
-        let last = session.last?.at ?? (session.isHolder ? nil : session.openedAt)
         var record = CustomerRecord(
-            session: session.id, user: session.user, activeAt: last?.milliseconds ?? 0,
+            session: session.id, user: session.user, activeAt: session.activeAt,
             link: session.customersFirstTouch?.link, language: session.spokenLanguage,
             name: session.name, username: session.username, isReachable: session.unreachable == nil,
             isKnown: !session.isKnownOnlyFromBot)

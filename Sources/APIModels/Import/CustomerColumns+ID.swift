@@ -1,0 +1,71 @@
+import Routing
+
+// Finds the column of Telegram IDs by its name and its values.
+extension CustomerColumns {
+    /// Smaller numbers are usually row numbers, and larger ones phone numbers.
+    static let plausibleIDs: Range<Int64> = 100_000..<12_000_000_000
+    private static let userIDNames = ["userid", "用户id"]
+    private static let chatIDNames = ["chatid", "聊天id"]
+    /// Names that mean the ID only if the values agree, because they often head usernames.
+    private static let possibleIDNames = [
+        "telegram", "tg", "телеграм", "телеграмм", "тг", "电报", "platform", "messenger",
+        "messengeruser", "telegramuser", "telegramaccount", "вtelegram", "вмессенджере",
+        "detelegram", "dotelegram",
+    ].flatMap { (name: String) in [name, name + "id", "id" + name] }
+
+    mutating func findID(in table: ImportTable) {
+        guard !claims.contains(.part(.telegramId)) else { return }
+        let skipped: [String] = hasOwnUserNumbers(table) ? Self.userIDNames : []
+        let named = freeColumns(Self.idNames.filter { !skipped.contains($0) })
+        let isPlausible = { (column: Int) in
+            table.mostValues(in: column) {
+                Self.id($0).map(Self.plausibleIDs.contains) ?? CustomerCells.isScientific($0)
+            }
+        }
+        let possible = freeColumns(Self.possibleIDNames).filter(isPlausible)
+        var found = named.first
+        if let first = found, Self.certainIDNames.contains(keys[first]) {
+            claims[first] = .part(.telegramId)
+            return
+        }
+        if found.map(isPlausible) != true {
+            found = possible.first ?? named.first(where: isPlausible) ?? found
+        } else if let first = found, Self.countsUp(table.values(in: first)) {
+            found = possible.first ?? first
+        }
+        guard let found else { return }
+        claims[found] = .part(.telegramId)
+        if found != named.first { warnings.add(.guessedColumn, column: table.name(of: found)) }
+        for other in possible where table.values(in: other) != table.values(in: found) {
+            warnings.add(.otherIDColumn, column: table.name(of: other))
+        }
+    }
+
+    private func freeColumns(_ names: [String]) -> [Int] {
+        names.flatMap { name in keys.indices.filter { keys[$0] == name && claims[$0] == nil } }
+    }
+
+    /// Whether the user IDs are another program's row numbers. A private chat has the ID of its
+    /// user, so if the two differ, the smaller number is not Telegram's.
+    private func hasOwnUserNumbers(_ table: ImportTable) -> Bool {
+        let userColumn = freeColumns(Self.userIDNames).min()
+        let chatColumn = freeColumns(Self.chatIDNames).min()
+        guard let userColumn, let chatColumn else { return false }
+        for record in table.sample {
+            if let user = Self.id(record[userColumn]), let chat = Self.id(record[chatColumn]) {
+                return user < chat
+            }
+        }
+        return false
+    }
+
+    private static func countsUp(_ cells: [String]) -> Bool {
+        let ids = cells.compactMap(id)
+        return ids.count > 1 && zip(ids, ids.dropFirst()).allSatisfy { $0 + 1 == $1 }
+    }
+
+    /// The fault that is discarded here is reported when the rows are checked.
+    private static func id(_ cell: String) -> Int64? {
+        try? CustomerCells.telegramID(cell).rawValue
+    }
+}

@@ -1,0 +1,88 @@
+extension API {
+    /// Something in an imported file that may have been misread. It never stops an import.
+    package struct ImportWarning: Encodable, Sendable {
+        let code: Doubt
+        let column: String
+        /// The first cell concerned. Both are absent if the warning is about a whole column.
+        let line: Int?
+        let value: String?
+        /// The number of cells concerned, or 1.
+        var count = 1
+        let detail: String
+    }
+}
+
+/// The cause of a warning. The raw value is the API's `code`.
+enum Doubt: String, Encodable, Sendable {
+    case guessedColumn = "guessed_column"
+    case implausibleID = "implausible_id"
+    case otherIDColumn = "other_id_column"
+    case possibleOptOut = "possible_opt_out"
+    case unknownOptOutValue = "unknown_opt_out_value"
+    case unreadableActivity = "unreadable_activity"
+    case assumedDateOrder = "assumed_date_order"
+    case distantDay = "distant_day"
+    case severalDays = "several_days"
+    case splitNumber = "split_number"
+    case possibleTotal = "possible_total"
+    case repeatedRow = "repeated_row"
+    case unknownLink = "unknown_link"
+    case movedCampaign = "moved_campaign"
+
+    /// Completes a sentence about the cell or column, and says what to do.
+    fileprivate var explanation: String {
+        switch self {
+        case .guessedColumn: "was chosen because of its values. Check the mapping."
+        case .implausibleID:
+            "looks more like a row number or a phone number than a Telegram ID. Check the mapping."
+        case .otherIDColumn: "may have the real Telegram IDs. If so, map it to telegramId."
+        case .possibleOptOut:
+            "may say who opted out, but unsubscribes nobody. If it does, map it to unsubscribed or "
+                + "subscribed."
+        case .unknownOptOutValue:
+            "is not understood, so it unsubscribes nobody. Say whether it means opted out."
+        case .unreadableActivity:
+            "is not one clear date in the past, so it is left out. Correct it, or give the date "
+                + "order."
+        case .assumedDateOrder:
+            "may begin with the day or the year. The reading nearest to today was assumed. Give "
+                + "the date order."
+        case .distantDay: "is in the future or more than a year ago. Check the date and its order."
+        case .severalDays:
+            "may be the end of a period, whose amount counts for its first day. Export the report "
+                + "by day."
+        case .splitNumber:
+            "may be one number, but was read as two cells. If so, put quotation marks around it."
+        case .possibleTotal:
+            "equals the sum of other rows, and is counted too. If it is a total, remove the row."
+        case .repeatedRow: "is in a row that repeats an earlier one. Both are counted."
+        case .unknownLink: "has no link, so its row is left out. Map the campaign to a link."
+        case .movedCampaign:
+            "had another link, which keeps the spend that was imported before. Delete that spend "
+                + "for the days of this file."
+        }
+    }
+}
+
+/// Collects one warning for each cause and column.
+struct ImportWarnings: Sendable {
+    private(set) var list: [API.ImportWarning] = []
+
+    mutating func remove(_ code: Doubt, column: String) {
+        list.removeAll { $0.code == code && $0.column == column }
+    }
+
+    mutating func add(
+        _ code: Doubt, column: String, line: Int? = nil, value: String? = nil, count: Int = 1
+    ) {
+        if let known = list.firstIndex(where: { $0.code == code && $0.column == column }) {
+            list[known].count += count
+            return
+        }
+        let start = line.map { "Line \($0): \"\(value?.excerpt ?? "")\" in the" } ?? "The"
+        list.append(
+            API.ImportWarning(
+                code: code, column: column, line: line, value: value?.excerpt, count: count,
+                detail: "\(start) column \"\(column)\" \(code.explanation)"))
+    }
+}

@@ -1,0 +1,60 @@
+import Routing
+
+/// Finds the rows of ad spend that are probably sums of other rows, although no word says so.
+enum UnlabelledTotals {
+    struct Row {
+        let link: LinkID
+        /// The same for the rows of one link and day.
+        let entry: Int
+        let units: Int128
+        /// A total leaves the names of its parts empty, so it has fewer than they have.
+        let filledCells: Int
+    }
+
+    private struct Sum {
+        var units: Int128 = 0
+        var count = 0
+
+        mutating func add(_ row: Row) {
+            units += row.units
+            count += 1
+        }
+
+        func without(_ row: Row) -> Sum { Sum(units: units - row.units, count: count - 1) }
+
+        /// Each part may have been rounded by half a unit.
+        func matches(_ row: Row, parts: Int) -> Bool {
+            count >= parts && abs(units - row.units) <= min(Int128(count / 2), row.units / 100)
+        }
+    }
+
+    /// The places of those rows.
+    static func find(in rows: [Row]) -> [Int] {
+        var (all, ofLink, ofEntry) = (Sum(), [LinkID: Sum](), [Int: Sum]())
+        for row in rows where row.units > 0 {
+            all.add(row)
+            ofLink[row.link, default: Sum()].add(row)
+            ofEntry[row.entry, default: Sum()].add(row)
+        }
+        return rows.indices.filter { place in
+            let row = rows[place]
+            guard row.units > 0, let entry = ofEntry[row.entry], let link = ofLink[row.link] else {
+                return false
+            }
+            let isAdded = entry.count > 1
+            if isAdded,
+                [entry, link, all].contains(where: { $0.without(row).matches(row, parts: 2) })
+            {
+                return true
+            }
+            return [-1, 1].contains { step in
+                var (parts, next) = (Sum(), place + step)
+                while rows.indices.contains(next), rows[next].filledCells > row.filledCells {
+                    parts.add(rows[next])
+                    next += step
+                }
+                return parts.matches(row, parts: isAdded ? 1 : 2)
+            }
+        }
+    }
+}
