@@ -3568,6 +3568,58 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/projects/{id}/spend/campaigns:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: listCampaigns
+      tags: [administration]
+      summary: List remembered campaigns
+      description: The links that imports of ad spend use for campaign names. Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: All campaigns, by name.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Campaigns'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: setCampaigns
+      tags: [administration]
+      summary: Set the links of campaigns
+      description: >-
+        Adds, changes or removes some campaigns, and leaves the others and all stored spend as they are. A project can
+        remember 1,000. Requires the `manage` permission and feature level 6.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/CampaignChange'}}}
+      responses:
+        '204':
+          description: The campaigns are set.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
   /api/v1/projects/{id}/spend/import:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -3582,8 +3634,22 @@ paths:
 
         If a row is refused, nothing is imported. The problem then has `line` and `value`, and its `field` is a column
         (`day`, `link`, `amount`, `currency`), the parameter that would settle an ambiguity, `header`, `encoding` or
-        `file`.
+        `file`. If a header was found, the problem also has `columns` and `campaigns`.
       parameters:
+        - name: mapping
+          in: query
+          description: >-
+            A JSON object that gives columns their targets, such as `{"Paid":"amount","#5":"ignore"}`. A key is a
+            header, or `#` and a column's number. A target is `day`, `amount`, `currency`, `link` or `ignore`.
+          schema: {type: string}
+        - name: campaignLinks
+          in: query
+          description: >-
+            A JSON object that gives up to 200 campaigns their link IDs, such as `{"Winter sale":"42"}`. A key is a
+            name, or `#` and the campaign's `line` in the preview. A successful import remembers those that the file
+            has, if their names have at most 400 bytes. An empty ID means no link, for this request only. Requires
+            feature level 6.
+          schema: {type: string}
         - name: link
           in: query
           description: The link of all rows. Any column for the link is then ignored.
@@ -4697,8 +4763,16 @@ paths:
           description: >-
             A JSON object that gives columns their targets, such as `{"Town":"fields.city","#5":"ignore"}`. A key is a
             header, or `#` and a column's number. A target is `telegramId`, `name`, `firstName`, `lastName`, `username`,
-            `language`, `tags`, `unsubscribed`, `subscribed`, `ignore`, `fields.KEY` or, for a new field that is not
-            text, `fields.KEY:TYPE`. The other columns are mapped by their headers.
+            `language`, `tags`, `unsubscribed`, `subscribed`, `lastActiveAt` (feature level 6), `ignore`, `fields.KEY`
+            or, for a new field that is not text, `fields.KEY:TYPE`. The other columns are mapped by their headers and
+            values.
+          schema: {type: string}
+        - name: optOutValues
+          in: query
+          description: >-
+            A JSON object that says which values of a column mean opted out, such as
+            `{"Status":{"paused":true,"new":false}}`. Columns are named as in `mapping`, and values as in the preview's
+            `optOuts`. Other values keep their usual meaning, and those without one cause a warning.
           schema: {type: string}
         - name: dateOrder
           in: query
@@ -6630,7 +6704,7 @@ paths:
       summary: Check a change without making it
       description: >-
         Validates a request that creates or changes an agent, project, member list, desk, moderation rule list, pool,
-        menu draft, segment, outcome type list, translation setting,
+        menu draft, segment, outcome type list, translation setting, campaign,
         outgoing webhook, conversion destination
         or link, and fails as that request would. A segment's tags, fields and link
         are not looked up. The request may refer to planned objects that do not exist yet. The IDs of each kind of planned
@@ -8387,6 +8461,8 @@ components:
           type: string
         line: {type: integer, description: The line of an imported file that is wrong.}
         value: {type: string, description: The start of the offending cell in that line.}
+        columns: {type: array, items: {$ref: '#/components/schemas/ImportColumn'}}
+        campaigns: {type: array, items: {$ref: '#/components/schemas/ImportCampaign'}}
         rule:
           description: |
             The kind of check that the request failed. Present for `invalid`, `invalid_token`, `private_address`,
@@ -13321,23 +13397,79 @@ components:
         properties:
           currency: {type: string}
           amount: {type: string}
+    Campaign:
+      type: object
+      required: [name, link]
+      properties:
+        name: {type: string, description: Up to 400 bytes. Letter case and repeated spaces do not matter.}
+        link: {type: string, description: 'The link ID. In a request, an empty string removes the campaign.'}
+    Campaigns:
+      type: object
+      required: [index, items, next]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        items: {type: array, items: {$ref: '#/components/schemas/Campaign'}}
+        next: {$ref: '#/components/schemas/Next'}
+    CampaignChange:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/Campaign'}}
+    ImportCampaign:
+      description: A campaign in a file of ad spend whose link is missing, chosen or remembered.
+      type: object
+      required: [name, line, isRemembered]
+      properties:
+        name: {type: string, description: Its first 100 characters.}
+        line: {type: integer, description: Its first row.}
+        link: {$ref: '#/components/schemas/ID'}
+        isRemembered: {type: boolean, description: Whether the project had the campaign before this request.}
+    ImportColumn:
+      description: A column of an imported file.
+      type: object
+      additionalProperties: false
+      required: [number, header, target, samples]
+      properties:
+        number: {type: integer, description: From 1.}
+        header: {type: string}
+        target: {type: string, description: As in the parameter `mapping`.}
+        samples: {type: array, items: {type: string}, description: The first different values.}
+    ImportWarning:
+      description: Something that may have been misread. It never stops an import.
+      type: object
+      required: [code, column, count, detail]
+      properties:
+        code: {type: string, description: docs/reference/api.md lists the codes. Later releases may add some.}
+        column: {type: string, description: The column's header.}
+        line: {type: integer, description: The first row concerned. Absent for a whole column.}
+        value: {type: string, description: The start of the cell in that row.}
+        count: {type: integer, description: 'The rows concerned, or 1 for a whole column.'}
+        detail: {type: string, description: 'What is doubtful, and what to do.'}
+    OptOutValues:
+      description: A column that says who opted out, with its first 50 different values.
+      type: object
+      required: [number, header, values]
+      properties:
+        number: {type: integer}
+        header: {type: string}
+        values:
+          type: array
+          items:
+            type: object
+            required: [value, count]
+            properties:
+              value: {type: string, description: 'Empty for a missing value, and `(date)` for every date.'}
+              count: {type: integer}
+              optedOut: {type: boolean, description: Absent if the value is not understood.}
     CustomerImportPreview:
       type: object
       additionalProperties: false
       required: [columns, rows, valid, existing, unsubscribed, sample, newTags, newFields, newChoices, rejectedCount,
         rejected]
       properties:
-        columns:
-          type: array
-          items:
-            type: object
-            additionalProperties: false
-            required: [number, header, target, samples]
-            properties:
-              number: {type: integer, description: From 1.}
-              header: {type: string}
-              target: {type: string, description: As in the parameter `mapping`.}
-              samples: {type: array, items: {type: string}, description: The first different values.}
+        columns: {type: array, items: {$ref: '#/components/schemas/ImportColumn'}}
+        optOuts: {type: array, items: {$ref: '#/components/schemas/OptOutValues'}}
+        warnings: {type: array, items: {$ref: '#/components/schemas/ImportWarning'}}
         rows: {type: integer, description: The sum of `valid` and `rejectedCount`.}
         valid: {type: integer}
         existing: {type: integer, description: The valid rows of customers whom the project already has.}
@@ -13358,6 +13490,7 @@ components:
               tags: {type: array, items: {type: string}}
               fields: {type: object, additionalProperties: {type: [string, number, boolean]}}
               unsubscribed: {type: boolean}
+              lastActiveAt: {$ref: '#/components/schemas/Time'}
         newTags: {type: array, items: {type: string}}
         newFields:
           type: array
@@ -13393,6 +13526,10 @@ components:
             The first line has the rejected rows of the preview, unless `skip` is positive. A later line has the rows
             that do not fit beside their customer's stored values (`profile_full`).
           items: {$ref: '#/components/schemas/RejectedRow'}
+        warnings:
+          type: array
+          description: Only in the first line.
+          items: {$ref: '#/components/schemas/ImportWarning'}
         done: {type: boolean, description: True in the last line of a complete import.}
         error: {$ref: '#/components/schemas/Problem'}
     RejectedRow:
@@ -13414,7 +13551,9 @@ components:
         firstLine: {type: integer, description: 'For `duplicate_id`, the line that is imported.'}
     SpendResult:
       type: object
-      description: Only an import has the fields from `sample` on. Each of those lists has at most 20 elements.
+      description: >-
+        Only an import has the fields from `sample` on. `sample`, `skippedLines` and `unknownLinks` have at most 20
+        elements, and `campaigns` 200.
       required: [entries, changed, totals, firstDay, lastDay]
       properties:
         entries: {type: integer, description: The pairs of a link and a day in the request.}
@@ -13426,6 +13565,9 @@ components:
         skippedRows: {type: integer, description: 'Totals, rows without an amount, and rows of skipped unknown links.'}
         skippedLines: {type: array, items: {type: integer}}
         unknownLinks: {type: array, items: {type: string}}
+        columns: {type: array, items: {$ref: '#/components/schemas/ImportColumn'}}
+        campaigns: {type: array, items: {$ref: '#/components/schemas/ImportCampaign'}}
+        warnings: {type: array, items: {$ref: '#/components/schemas/ImportWarning'}}
     Returns:
       type: object
       description: >-
@@ -13727,6 +13869,9 @@ components:
               name: {type: string}
               username: {type: string}
               language: {type: string}
+              importedActiveAt:
+                $ref: '#/components/schemas/Time'
+                description: The last activity according to an imported list, if any.
               chosenLanguage: {type: string, description: 'The language that the customer chose in a menu, if any.'}
               suggestion: {type: string, description: 'The text of the suggested reply, if one is on offer.'}
               tags: {type: array, items: {type: string}}

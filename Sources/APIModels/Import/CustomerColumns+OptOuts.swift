@@ -65,20 +65,21 @@ extension CustomerColumns {
             }
         }
         for (place, trial) in trials.enumerated() {
-            let (key, yesMeansOut) = (
-                keys[trial.column], Self.yesMeansOut(under: keys[trial.column])
-            )
+            let key = keys[trial.column]
+            let yesMeansOut = Self.yesMeansOut(under: key)
             let values = trial.listed.values.filter {
                 !$0.value.isEmpty && $0.value != OptOutColumn.anyDate
             }
             let unknown = values.filter { $0.optedOut == nil }.map { $0.value.lowercased() }
+            let hasDates = trial.listed.values.contains { $0.value == OptOutColumn.anyDate }
+            let isHinted = unknown.contains {
+                OptOutWords.isHint(key) || OptOutWords.isHint(status: $0)
+            }
             if withOptOuts.contains(place) || yesMeansOut == true
                 || (yesMeansOut == false && !values.isEmpty)
             {
                 adopt(candidates[place])
-            } else if unknown.contains(where: {
-                OptOutWords.isHint(key) || OptOutWords.isHint(status: $0)
-            }) {
+            } else if isHinted || (hasDates && OptOutWords.isOfLeaving(key)) {
                 warnings.add(.possibleOptOut, column: table.name(of: trial.column))
             }
         }

@@ -29,6 +29,7 @@ enum OptOutWords {
         subscri optin optout opted consent block banned stop mailing подпис отпис блок соглас \
         рассылк 订阅 退订
         """)
+    private static let leavingParts = words("unsub optout optedout block banned stop отпис блок 退订")
     private static let hintCells = words(
         "blocked banned stopped kicked left inactive disabled заблокирован неактивен")
     private static let otherChannels = words(
@@ -45,6 +46,9 @@ enum OptOutWords {
     static func isHint(_ key: String) -> Bool {
         hintParts.contains { key.contains($0) } && !key.hasSuffix("id") && !key.hasSuffix("name")
     }
+
+    /// Whether a header suggests that its dates are those of leaving, not of joining.
+    static func isOfLeaving(_ key: String) -> Bool { leavingParts.contains { key.contains($0) } }
 
     /// Whether a status may be an opt-out, as may any numeric code.
     static func isHint(status key: String) -> Bool { hintCells.contains(key) || Int(key) != nil }

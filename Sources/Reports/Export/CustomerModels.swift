@@ -217,9 +217,7 @@ extension API.CustomerData.OneSession {
         }
         name = session.name.string
         username = session.username.string
-        importedActiveAt = session.importedActiveAt.map {
-            RFC3339.text(milliseconds: $0.milliseconds)
-        }
+        importedActiveAt = session.importedActiveAt?.text(in: zone)
         language = session.language.string
         chosenLanguage = session.chosenLanguage.isEmpty ? nil : session.chosenLanguage.string
         suggestion = session.suggestion?.text.string

@@ -31,3 +31,18 @@ def spend(world: World, op: Operation) -> None:
         world.send("POST", f"/api/v1/projects/{project}/spend/import", table(links[:20], DAYS), CSV)
         op.worst("a page of 1,000 entries", project, query={"limit": 1000})
         op.worst("all entries as CSV", project, query={"format": "csv"})
+
+
+@case("setCampaigns", "listCampaigns")
+def campaigns(world: World, op: Operation) -> None:
+    project = world.projects[1]
+    link = world.call("POST", "/links", {"name": "Ad", "project": project})["id"]
+    items = [{"name": f"{number:0400}", "link": link} for number in range(1001)]
+    for start in range(0, 1000 if op.name == "listCampaigns" else 800, 200):
+        world.call("POST", f"/projects/{project}/spend/campaigns",
+                   {"items": items[start:start + 200]})
+    if op.name == "setCampaigns":
+        op.worst("the last 200 of 1,000 campaigns", project, body={"items": items[800:1000]})
+        op.over("201 campaigns", project, body={"items": items[800:]})
+    else:
+        op.worst("1,000 campaigns", project)

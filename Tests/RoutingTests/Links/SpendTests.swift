@@ -38,6 +38,21 @@ import Wire
         #expect(try shop.world.rebuilt() == shop.world.state)
     }
 
+    @Test func `A campaign is stored only with its spend, and goes with its link`() throws {
+        var shop = Shop()
+        let campaigns = [CampaignLink(name: "Winter", link: shop.link)]
+        let early = SpendEntry(link: shop.link, day: 1, amount: .usd(1))
+        let refused = Command.adSpend(.mapCampaigns(shop.project, by: nil, campaigns, [early]))
+        #expect(shop.world.apply(refused) == .refused(.invalid("items")))
+        #expect(shop.world.state.campaignLinks(of: shop.project).isEmpty)
+        shop.world.done(.adSpend(.mapCampaigns(shop.project, by: nil, campaigns, [])))
+        #expect(try shop.world.rebuilt().campaignLinks(of: shop.project) == campaigns)
+        for state in [Lifecycle.archived, .deleted] {
+            shop.world.done(.lifecycle(.setLifecycle(.link(shop.link), by: nil, state)))
+        }
+        #expect(!shop.world.rows.keys.contains { $0.table == RowTable.campaignLinks.rawValue })
+    }
+
     @Test func `A repetition writes nothing`() {
         var shop = Shop()
         shop.world.done(shop.set([100, 0]))

@@ -138,7 +138,8 @@ export function activityCondition(part, days = 30) {
     const input = h('input.customers-days', { value: days, inputmode: 'numeric' });
     return {
         title, part: () => part,
-        controls: [named(input, 'days', title), h('span', t('customers.days'))],
+        controls: [named(input, 'days', title),
+            h('span', t(part === 'inactiveForDays' ? 'customers.daysOrNever' : 'customers.days'))],
         read: () => {
             const value = Number(digits(input.value));
             return input.value.trim() && (value >= 1 && value <= MAX_DAYS

@@ -24,6 +24,9 @@ await loadStyles('/assets/admin/links/links.css');
 /** Shows the links, one link, or a project's report ("compare") or ad spend ("spend"). */
 export async function openLinks(page, item, tab) {
     if (item && !['compare', 'spend'].includes(item)) return openLink(page, item, tab);
+    if (item === 'spend' && tab === 'import' && managedProjects().length) {
+        return (await queued(() => import('./spendimport.js'))).openImport(page);
+    }
     const draw = () => {
         setParameters({ status: '' });
         again(() => openLinks(page));

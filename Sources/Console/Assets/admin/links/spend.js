@@ -8,13 +8,21 @@ import { loadTexts, t } from '../../lib/i18n.js';
 import { moneyText, readAmount } from '../../lib/money.js';
 import { alertOf, tell, trouble } from '../../lib/notice.js';
 import { listAll } from '../agents/accounts.js';
+import { periodName } from '../charts/periods.js';
 import { loadMoreButton, managedProjects, projectFilter, table } from '../page.js';
 import { noProject, tableSection } from '../reports/view.js';
 import { csvAddress, toLocal } from '../zone.js';
+import { rememberedCampaigns } from './campaigns.js';
 import { currencyField, ratesCard, refuse } from './rates.js';
-import { dayName, importDialog } from './spendimport.js';
 
 await loadTexts('spend');
+
+/** The name of a date such as "2026-03-01". */
+export const dayName = (day) => periodName(`${day}T00:00`, 'day');
+
+/** The links of a project that can get spend. */
+export const linksOf = async (project) => (await listAll('/links', 'all'))
+    .filter((each) => each.project === project && each.status !== 'deleted');
 
 /** Fills the page with `head`, the exchange rates and the spend of one project. */
 export async function spendPage(page, head) {
@@ -39,9 +47,8 @@ export async function spendPage(page, head) {
 async function content(project, changed) {
     const [path, ratesPath] = ['spend', 'outcome-types'].map((name) =>
         `/projects/${project}/${name}`);
-    const [first, settings, allLinks] = await Promise.all([
-        get(path), get(ratesPath), listAll('/links', 'all')]);
-    const links = allLinks.filter((each) => each.project === project && each.status !== 'deleted');
+    const [first, settings, links, campaigns] = await Promise.all([
+        get(path), get(ratesPath), linksOf(project), get(`${path}/campaigns`)]);
     const { items } = first.data;
     let { next } = first.data;
     const list = h('div.report-section.spend-list');
@@ -69,9 +76,13 @@ async function content(project, changed) {
         tableSection(t('spend.title'), csvAddress(path, []), 'ad-spend.csv',
             h('div.spend-actions',
                 button('plus', t('spend.add'), () => edit(path, links, fresh, changed)),
-                button('clip', t('spend.import.title'), () => importDialog(path, links, changed))),
+                button('clip', t('spend.import.title'), () => {
+                    location.hash = `#/admin/links/spend/import?project=${project}`;
+                })),
             list),
-    ];
+        campaigns.data.items.length > 0
+            && rememberedCampaigns(`${path}/campaigns`, campaigns.data.items, links, changed),
+    ].filter(Boolean);
 }
 
 function row(path, item, changed) {

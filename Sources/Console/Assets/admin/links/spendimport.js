@@ -1,30 +1,36 @@
-// Imports ad spend from a CSV file. The server reads the file, first for a preview.
+// The import of ad spend.
 
 import { post } from '../../lib/api.js';
-import { field, formDialog, select } from '../../lib/dialog.js';
+import { field, select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { labelled, number } from '../../lib/format.js';
-import { has, loadTexts, locale, t } from '../../lib/i18n.js';
+import { loadTexts, t } from '../../lib/i18n.js';
 import { moneyText } from '../../lib/money.js';
-import { tell } from '../../lib/notice.js';
-import { periodName } from '../charts/periods.js';
+import { alertOf, tell, trouble } from '../../lib/notice.js';
+import { columnChooser } from '../import/columns.js';
+import { importPage } from '../import/page.js';
 import { table } from '../page.js';
-import { currencyField, refuse } from './rates.js';
+import { campaignChooser, linkOptions } from './campaigns.js';
+import { currencyField } from './rates.js';
+import { dayName, linksOf } from './spend.js';
 
-await loadTexts('spend');
+await Promise.all([loadTexts('importing'), loadTexts('spend')]);
 
-const LIST = new Intl.ListFormat(locale);
+/** @typedef {import('../import/page.js').Kind<Required<API.SpendResult>>} Kind */
+
+const MAX_FILE_BYTES = 8 << 20;
 const SAMPLE_ROWS = 5;
 
-/** The name of a date such as "2026-03-01". */
-export const dayName = (day) => periodName(`${day}T00:00`, 'day');
-
-function summary(result) {
-    const { entries, changed, totals, sample, skippedRows, skippedLines, unknownLinks } = result;
+/**
+ * @param {Required<API.SpendResult>} result
+ * @param {() => void} start
+ */
+function preview(result, start) {
+    const { entries, changed, totals, sample, skippedRows, skippedLines } = result;
     const lines = skippedLines.join(', ') + (skippedRows > skippedLines.length ? ', …' : '');
     const total = totals.map(({ amount, currency }) => moneyText(amount, currency)).join(' + ');
-    return [
-        entries > 0 && h('p', t('spend.import.summary', {
+    return h('div.import-steps',
+        entries > 0 && h('p', { role: 'status' }, t('spend.import.summary', {
             entries: number(entries), changed: number(changed), total: total || '0',
             first: dayName(result.firstDay), last: dayName(result.lastDay),
         })),
@@ -34,78 +40,70 @@ function summary(result) {
                 [dayName(day), labelled(link), amount ? moneyText(amount, currency) : '0']),
             [t('spend.import.empty'), t('spend.import.emptyHint')]),
         skippedRows > 0 && h('p.hint', t('spend.import.skipped', { lines })),
-        unknownLinks.length > 0
-            && h('p.hint', t('spend.import.unknown', { list: LIST.format(unknownLinks) })),
-    ].filter(Boolean);
+        entries > 0 && h('div.import-start', h('p.hint', t('spend.import.rules')),
+            h('button.primary', { type: 'button', onclick: start }, t('spend.import.verb'))));
 }
 
-/** Opens the dialog for the spend at `path`, of a project with these links. */
-export function importDialog(path, links, changed) {
-    const file = h('input', { type: 'file', required: true, accept: '.csv,.tsv,.txt' });
+const targets = () => Object.entries({
+    day: t('spend.day'), link: t('spend.import.linkColumn'), amount: t('spend.amount'),
+    currency: t('spend.currency'),
+}).map(([value, name]) => h('option', { value }, name));
+
+/** @type {Kind['editor']} */
+async function editor(project, changed) {
+    const links = await linksOf(project);
+    const campaigns = campaignChooser(links, changed);
+    const chooser = columnChooser(targets, [], (column) => {
+        if (column) campaigns.forget();
+        changed();
+    });
+    const link = select([['', t('importing.fromFile')], ...linkOptions(links)], '',
+        { name: 'link', onchange: changed });
     const currency = currencyField(t('spend.import.currency'), '');
-    const choice = (name, values) => select([['', t('spend.import.fromFile')],
-        ...values.map((value) => [value, t(`spend.import.choice.${name}.${value}`)])], '');
-    const controls = {
-        link: select([['', t('spend.import.fromFile')],
-            ...links.map((each) => [each.id, labelled(each)])], ''),
-        dateOrder: choice('dateOrder', ['dmy', 'mdy', 'ymd']),
-        decimalMark: choice('decimalMark', ['point', 'comma']),
+    currency.input.name = 'currency';
+    currency.input.addEventListener('input', changed);
+    return {
+        path: `/projects/${project}/spend/import`,
+        node: h('div.import-steps', chooser.node,
+            h('div.import-controls', field(t('spend.import.link'), link), currency.node,
+                chooser.dateOrder, chooser.decimalMark),
+            campaigns.node),
+        query: () => ({
+            ...chooser.query(), link: link.value, currency: currency.code(),
+            campaignLinks: campaigns.query(), unknownLinks: 'skip',
+        }),
+        show(result) {
+            chooser.show(result);
+            campaigns.show(result.campaigns);
+        },
+        preview,
     };
-    const skips = h('input', { type: 'checkbox' });
-    const preview = h('div.spend-preview', { role: 'status' });
-    /** The request whose preview is shown, and a counter of changes to the form. */
-    let shown = null;
-    let edits = 0;
-
-    async function request() {
-        const values = Object.entries(controls).map(([name, { value }]) => [name, value]);
-        const query = new URLSearchParams([...values, ['currency', currency.code()],
-            ['unknownLinks', skips.checked && 'skip']].filter(([, value]) => value));
-        // A copy, so that the import is of the previewed bytes even if the file is saved again.
-        const bytes = await file.files[0].arrayBuffer().catch(() => null);
-        return bytes && { url: `${path}/import?${query}`, body: new Blob([bytes]) };
-    }
-
-    async function send({ said, button }) {
-        if (shown) {
-            const { data } = await post(shown.url, shown.body);
-            tell(t('spend.import.done', { changed: number(data.changed) }));
-            changed();
-            return true;
-        }
-        const [mine, asked] = [edits, await request()];
-        if (!asked) return refuse(said, file, t('spend.import.unreadable'));
-        const { data } = await post(`${asked.url}&preview=1`, asked.body);
-        if (mine !== edits) return false;
-        shown = asked;
-        preview.replaceChildren(...summary(data));
-        button.textContent = t('spend.import.verb');
-        return false;
-    }
-
-    const submit = (form) => send(form).catch((problem) => {
-        const { rule, line, value } = problem.body ?? {};
-        if (problem.field === 'currency' && !line) {
-            return refuse(form.said, currency.input, t('spend.badCurrency'));
-        }
-        const key = `spend.import.error.${problem.field}.${rule}`;
-        if (problem.code !== 'invalid' || !has(key)) throw problem;
-        const control = { ...controls, currency: currency.input }[problem.field] ?? file;
-        return refuse(form.said, control, t(key, { line: String(line), value }));
-    });
-
-    const node = formDialog(t('spend.import.title'), [
-        field(t('spend.import.file'), file, t('spend.import.fileHint')),
-        h('div.spend-options',
-            field(t('spend.import.link'), controls.link), currency.node,
-            field(t('spend.import.dateOrder'), controls.dateOrder),
-            field(t('spend.import.decimalMark'), controls.decimalMark)),
-        h('label.check', skips, t('spend.import.skip')), preview,
-    ], { verb: t('spend.import.preview'), submit });
-    node.addEventListener('input', () => {
-        edits += 1;
-        shown = null;
-        preview.replaceChildren();
-        node.querySelector('[type=submit]').textContent = t('spend.import.preview');
-    });
 }
+
+/** @type {Kind['run']} */
+function run({ url, body }, listAddress) {
+    const node = h('section.card');
+    async function start() {
+        node.replaceChildren(h('p', { role: 'status' }, t('importing.running')));
+        try {
+            const { data } = await post(url, body);
+            tell(t('spend.import.done', { changed: number(data.changed) }));
+            if (node.isConnected) location.assign(listAddress);
+        } catch (problem) {
+            if (node.isConnected) node.replaceChildren(trouble(problem, start));
+            else alertOf(problem);
+        }
+    }
+    return { node, start };
+}
+
+/** @param {HTMLElement} page */
+export const openImport = (page) => importPage(page, {
+    title: t('spend.import.title'), intro: t('spend.import.intro'),
+    fileHint: t('spend.import.fileHint'), maxBytes: MAX_FILE_BYTES,
+    listName: t('link.tab.spend'), listAddress: '#/admin/links/spend',
+    // Without a line, the fault is in the typed currency.
+    errorKey: (fault, line) => (fault.startsWith('currency') && !line
+        ? 'spend.badCurrency' : `spend.import.error.${fault}`),
+    editor, run,
+});

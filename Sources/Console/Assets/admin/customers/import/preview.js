@@ -1,7 +1,7 @@
 // What an import would do, and the button that starts it.
 
 import { h } from '../../../lib/dom.js';
-import { languageName, number } from '../../../lib/format.js';
+import { calendarDate, languageName, number } from '../../../lib/format.js';
 import { loadTexts, locale, t } from '../../../lib/i18n.js';
 import { storedValue, valueText } from '../../../lib/profiles.js';
 import { pill, table, tiles } from '../../page.js';
@@ -27,6 +27,8 @@ function sampleTable(sample, fields) {
             return text && h('span.customers-value', { dir: 'auto', title: text }, text);
         }]),
         [t('importing.part.unsubscribed'), (row) => row.unsubscribed && t('profile.yes')],
+        [t('importing.part.lastActiveAt'),
+            ({ lastActiveAt }) => lastActiveAt && calendarDate(lastActiveAt)],
     ].filter(([, cell]) => rows.some(cell));
     return table(t('importing.sample'), columns.map(([name]) => name),
         rows.map((row) => columns.map(([, cell]) => cell(row))),
