@@ -46,7 +46,7 @@ package enum ConversionSkip: Error, Hashable, CaseIterable {
         case .tooOld: "Meta accepts no event older than 7 days"
         case .noAmount: "a Purchase needs an amount in an ISO 4217 currency, or a rate to one"
         case .noRate: "the amounts have several currencies, and an exchange rate is missing"
-        case .alreadySent: "Meta already has this event for the outcome or its order"
+        case .alreadySent: "the destination already has this event for the outcome or its order"
         }
     }
 }
@@ -138,6 +138,10 @@ extension ConversionFacts {
             if settings.kind == .meta {
                 try adjustForMeta(outcome, conversion, destination.id, among: sessions, at: now)
                 amount = amount.flatMap(types.inISOCurrency)
+            } else if conversion.isRepeat, !settings.sendsNetAmounts,
+                outcome.isReported(as: name, to: destination.id)
+            {
+                throw .alreadySent
             }
         } else {
             guard subject.outcome == nil else { throw .corrected }

@@ -51,6 +51,17 @@ import Wire
         try shop.check()
     }
 
+    @Test func `A sale in a session without an agent counts for whoever records it`() throws {
+        var shop = Shop()
+        shop.world.done(.setMembers(shop.project, by: nil, []))
+        let session = shop.visit("ad").session
+        let time = shop.world.time
+        shop.world.pass(milliseconds: 60_000)
+        shop.apply(.outcomes(.record(session, by: shop.chief, .sale(at: time))))
+        #expect(shop.outcomes.map(\.credit.agent) == [shop.chief])
+        try shop.check()
+    }
+
     @Test func `A holder keeps its agent, and its retention counts from the recording`() throws {
         var shop = Shop { $0.sessionRetentionMilliseconds = 10 * Self.day }
         let before = shop.world.time

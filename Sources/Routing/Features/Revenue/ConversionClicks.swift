@@ -22,10 +22,10 @@ public struct ConversionClicks {
         return choose([.init(touches: touches ?? [touch])])
     }
 
-    /// The click of a single outcome.
+    /// The click of a single outcome. A refund has its sale's. A correction does not change it,
+    /// because the destination may have the sale already.
     public func click(of outcome: CustomerOutcome) -> ReportableClick {
-        let later = journey.touchesUntilRecording(of: outcome)
-        return choose([.init(touches: journey.touches(for: outcome), later: later)])
+        choose(journey.choices(for: outcome))
     }
 
     /// The click of an order whose net amount is reported.

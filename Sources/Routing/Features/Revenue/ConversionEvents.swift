@@ -70,7 +70,7 @@ extension RoutingState {
         where !destination.settings.sendsNetAmounts
             && reportedOutcome(from: nil, to: refund, for: destination, types) != nil
         {
-            queue(subject, in: session, for: destination) { _ in }
+            queue(subject, in: session, for: destination) { $0.isRepeat = true }
         }
     }
 
@@ -95,10 +95,10 @@ extension RoutingState {
         // It is queued when its sale comes, and would otherwise risk being sent twice.
         if level >= .sixth, new.followsSale, new.credit == OutcomeCredit() { return nil }
         guard let old, old.type == new.type else { return new }
-        if old.happenedAt != new.happenedAt,
-            settings.kind == .meta || (old.neverHadTouch && !new.neverHadTouch)
-        {
-            return new
+        if old.happenedAt != new.happenedAt {
+            if old.neverHadTouch, !new.neverHadTouch { return new }
+            // Meta may have found it too old. Below level 5, no mark says that it was accepted.
+            if settings.kind == .meta, old.attributionMilliseconds != nil { return new }
         }
         guard level >= .fifth, settings.kind == .meta else { return nil }
         let gainsAmount = old.amount?.currency.isISO != true && new.amount != nil

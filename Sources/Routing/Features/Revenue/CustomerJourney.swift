@@ -100,6 +100,11 @@ public struct CustomerJourney: Sendable {
         return lacksSale ? [] : order.outcomes.flatMap(ownChoices)
     }
 
+    /// The same for a single outcome.
+    func choices(for outcome: CustomerOutcome) -> [Choice] {
+        decisiveOutcome(for: outcome).map(ownChoices) ?? []
+    }
+
     private func ownChoices(for outcome: CustomerOutcome) -> [Choice] {
         (outcome.formerBases + [outcome.basis]).map {
             Choice(touches: touches(on: $0, of: outcome), later: touches(after: $0, of: outcome))

@@ -18,6 +18,10 @@ extension RoutingState {
         if isPast {
             let newest = outcome.dating.flatMap { sessions[$0.latestSession] } ?? session
             chain = sessionChain(from: newest, backTo: time).read
+            // Retention may have deleted a session between that chain and the outcome's own.
+            if chain[chain.count - 1].openedAt > time, session.openedAt <= time {
+                chain.append(session)
+            }
         }
         let then = chain[chain.count - 1]
         var credit = OutcomeCredit()
@@ -42,8 +46,11 @@ extension RoutingState {
         } else if then.previous != nil {
             credit.agent = then.agentTrail.inherited ?? then.earlierOwner ?? outcome.credit.agent
         }
-        if credit.agent == nil, outcome.source == .agent, outcome.dating == nil {
-            credit.agent = outcome.recordedBy
+        if credit.agent == nil, outcome.source == .agent,
+            outcome.dating == nil || session.openedAt <= time
+        {
+            let serving = isPast ? session.servingAgent(at: time, level: level) : nil
+            credit.agent = serving ?? outcome.recordedBy
         }
         return credit
     }

@@ -1,12 +1,13 @@
 import Wire
 
 // Meta cannot take an event back, and recognises a repetition for only 48 hours. From level 5, an
-// outcome therefore remembers which events Meta has accepted for it.
+// outcome therefore remembers which events Meta has accepted for it. From level 6, it does
+// the same for postbacks without net amounts.
 extension CustomerOutcome {
     /// The limit of an outcome's marks. The oldest is dropped.
     fileprivate static let maxReportMarks = 16
 
-    /// Whether a Meta destination has accepted an event of this name for the outcome.
+    /// Whether a destination has accepted an event of this name for the outcome.
     public func isReported(as name: Text, to destination: ConversionDestinationID) -> Bool {
         reportMarks.contains(Self.reportMark(name, destination))
     }
@@ -22,7 +23,8 @@ extension RoutingState {
     /// Call when a destination has accepted a conversion, whose session is still in memory.
     mutating func markReported(_ conversion: Conversion, to id: ConversionDestinationID) {
         guard level >= .fifth, let settings = conversionDestination(id)?.settings,
-            settings.kind == .meta, let subject = conversion.subject,
+            settings.kind == .meta || (level >= .sixth && !settings.sendsNetAmounts),
+            let subject = conversion.subject,
             let name = settings.name(of: subject.trigger),
             var session = sessions[subject.session], !session.isErased,
             var outcome = subject.outcome.flatMap(session.outcome),

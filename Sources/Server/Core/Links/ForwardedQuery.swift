@@ -115,10 +115,10 @@ struct ForwardedQuery {
     /// One of `names` needs a plain "=", which a correctly encoded value does not contain.
     private func startsParameter(_ bytes: Bytes) -> Bool {
         if Self.starts(bytes, with: Self.utm) { return true }
-        for name in names where !name.isEmpty && bytes.starts(with: name.utf8) {
-            if bytes.dropFirst(name.utf8.count).first == UInt8(ascii: "=") { return true }
+        return names.contains { name in
+            !name.isEmpty && bytes.dropFirst(name.utf8.count).first == UInt8(ascii: "=")
+                && Self.starts(bytes, with: name.lowercased.utf8)
         }
-        return false
     }
 
     /// Cleans the parameters that Roundhouse reads. Others may be opaque, so they stay as they are.
