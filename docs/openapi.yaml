@@ -3524,6 +3524,8 @@ paths:
         - {$ref: '#/components/parameters/BOM'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/CalendarRange'}
+        - {$ref: '#/components/parameters/CalendarZone'}
       responses:
         '200':
           description: The entries, newest day first.
@@ -4614,6 +4616,8 @@ paths:
           schema: {type: string}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/CalendarRange'}
+        - {$ref: '#/components/parameters/CalendarZone'}
       responses:
         '200':
           description: The counts by step.
@@ -6324,6 +6328,8 @@ paths:
           schema: {type: string, format: date-time}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/CalendarRange'}
+        - {$ref: '#/components/parameters/CalendarZone'}
       responses:
         '200':
           description: The conversions, in the order of their sessions.
@@ -7605,7 +7611,8 @@ paths:
       summary: Retrieve the rating report
       description: >-
         Counts the questions for a rating that were asked in the time range, each with its last score. The range can be
-        up to 10,000 intervals long. The counts outlast erasure and retention. Requires the `manage` permission.
+        up to 10,000 days long, or 10,000 hours if hourly.
+        The counts outlast erasure and retention. Requires the `manage` permission.
       parameters:
         - name: from
           in: query
@@ -7618,7 +7625,7 @@ paths:
         - name: interval
           in: query
           description: The length of a period.
-          schema: {type: string, enum: [hour, day], default: day}
+          schema: {type: string, enum: [hour, day, week, month], default: day}
         - name: format
           in: query
           description: '`csv` returns a row for the total, and one for each agent, link and period.'
@@ -7627,6 +7634,7 @@ paths:
         - {$ref: '#/components/parameters/BOM'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/CalendarRange'}
       responses:
         '200':
           description: The report.
@@ -7677,6 +7685,8 @@ paths:
         - {$ref: '#/components/parameters/Cursor'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/CalendarRange'}
+        - {$ref: '#/components/parameters/CalendarZone'}
       responses:
         '200':
           description: A page of comments.
@@ -7732,6 +7742,7 @@ paths:
         - {$ref: '#/components/parameters/BOM'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/CalendarRange'}
       responses:
         '200':
           description: A page of assignment records.
@@ -7776,6 +7787,11 @@ paths:
         - {$ref: '#/components/parameters/BOM'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/CalendarRange'}
+        - name: previousFrom
+          in: query
+          description: The start of the period in `before`, as an RFC 3339 timestamp earlier than the time range.
+          schema: {type: string}
       responses:
         '200':
           description: The statistics.
@@ -7798,10 +7814,11 @@ paths:
     get:
       operationId: countNumberSeries
       tags: [administration]
-      summary: Retrieve project statistics by hour or day
+      summary: Retrieve project statistics over time
       description: >-
-        Returns the statistics of the project or of one agent for each hour or day in `zone`. The first and last periods
-        are cut to the time range, which can be up to 10,000 intervals long. Requires the `manage` permission. Each
+        Returns the statistics of the project or of one agent for each `interval` in `zone`. The first and last periods
+        are cut to the time range, which can be up to 10,000 days long, or 10,000 hours if hourly.
+        Requires the `manage` permission. Each
         account can run two reports per node at a time.
       parameters:
         - {$ref: '#/components/parameters/CustomerKind'}
@@ -7817,7 +7834,7 @@ paths:
         - name: interval
           in: query
           description: The length of a period. When clocks change, a day has 23 or 25 hours.
-          schema: {type: string, enum: [hour, day], default: day}
+          schema: {type: string, enum: [hour, day, week, month], default: day}
         - name: agent
           in: query
           description: An agent's ID. Returns that agent's statistics instead of the project's.
@@ -7830,6 +7847,7 @@ paths:
         - {$ref: '#/components/parameters/BOM'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/CalendarRange'}
       responses:
         '200':
           description: The statistics.
@@ -7873,9 +7891,9 @@ paths:
         - name: interval
           in: query
           description: >-
-            Adds `periods`, the clicks in every hour or day of the `zone` between `from` and `to`. Requires `from`.
-            Without `to`, the series ends now. A series covers at most 10,000 intervals.
-          schema: {type: string, enum: [hour, day]}
+            Adds `periods`, the clicks in every interval of the `zone` between `from` and `to`. Requires `from`.
+            Without `to`, the series ends now. A series covers at most 10,000 days, or 10,000 hours if hourly.
+          schema: {type: string, enum: [hour, day, week, month]}
         - {$ref: '#/components/parameters/Touch'}
         - {$ref: '#/components/parameters/IgnoreCase'}
         - {name: format, in: query, schema: {type: string, enum: [json, csv], default: json}}
@@ -7883,19 +7901,21 @@ paths:
           in: query
           description: >-
             The part of the report to return when `format` is `csv`. `breakdown` and `groups` return `items`, and
-            `totals` returns `clicks`. `periods` is by day unless `interval` is `hour`.
+            `totals` returns `clicks`. `periods` is by day unless `interval` is given.
             `revenue`, `revenueGroups` and `revenueAgents` return the `links`, `groups` and `agents` of `outcomes`, with
             the columns `count.KEY`, `gross.CURRENCY`, `refunds.CURRENCY` and `net.CURRENCY`. `revenueDays` returns its
             `days`. With ad spend or a reporting currency, the columns `spend.CURRENCY` and `returns.FIELD` follow.
+            `revenueWeeks` and `revenueMonths` return its `weeks` and `months` in the same way.
           schema:
             type: string
             enum: [breakdown, totals, funnel, attribution, groups, periods, revenue, revenueGroups, revenueAgents,
-              revenueDays]
+              revenueDays, revenueWeeks, revenueMonths]
             default: breakdown
         - {$ref: '#/components/parameters/Zone'}
         - {$ref: '#/components/parameters/BOM'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/CalendarRange'}
       responses:
         '200':
           description: The report.
@@ -7939,9 +7959,9 @@ paths:
         - name: interval
           in: query
           description: >-
-            Adds `periods`, the clicks in every hour or day of the `zone` between `from` and `to`. Requires `from`.
-            Without `to`, the series ends now. A series covers at most 10,000 intervals.
-          schema: {type: string, enum: [hour, day]}
+            Adds `periods`, the clicks in every interval of the `zone` between `from` and `to`. Requires `from`.
+            Without `to`, the series ends now. A series covers at most 10,000 days, or 10,000 hours if hourly.
+          schema: {type: string, enum: [hour, day, week, month]}
         - {$ref: '#/components/parameters/Touch'}
         - {$ref: '#/components/parameters/IgnoreCase'}
         - {name: format, in: query, schema: {type: string, enum: [json, csv], default: json}}
@@ -7949,19 +7969,21 @@ paths:
           in: query
           description: >-
             The part of the report to return when `format` is `csv`. `breakdown` has one row per link. The other parts
-            cover all links combined. `periods` is by day unless `interval` is `hour`.
+            cover all links combined. `periods` is by day unless `interval` is given.
             `revenue`, `revenueGroups` and `revenueAgents` return the `links`, `groups` and `agents` of `outcomes`, with
             the columns `count.KEY`, `gross.CURRENCY`, `refunds.CURRENCY` and `net.CURRENCY`. `revenueDays` returns its
             `days`. With ad spend or a reporting currency, the columns `spend.CURRENCY` and `returns.FIELD` follow.
+            `revenueWeeks` and `revenueMonths` return its `weeks` and `months` in the same way.
           schema:
             type: string
             enum: [breakdown, totals, funnel, attribution, groups, periods, revenue, revenueGroups, revenueAgents,
-              revenueDays]
+              revenueDays, revenueWeeks, revenueMonths]
             default: breakdown
         - {$ref: '#/components/parameters/Zone'}
         - {$ref: '#/components/parameters/BOM'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/CalendarRange'}
       responses:
         '200':
           description: The report.
@@ -8181,7 +8203,19 @@ components:
       name: zone
       in: query
       description: >-
-        The IANA time zone, such as `Asia/Kathmandu`, in which the response prints times and groups by hour or day.
+        The IANA time zone, such as `Asia/Kathmandu`, in which the response prints times and starts its days.
+      schema: {type: string, default: UTC}
+    CalendarRange:
+      name: calendarRange
+      in: query
+      description: >-
+        A whole calendar week, month or year in `zone`. Weeks start on Monday. It replaces the parameters for the start
+        and end of the range, and cannot be combined with them.
+      schema: {type: string, enum: [thisWeek, lastWeek, thisMonth, lastMonth, thisYear, lastYear]}
+    CalendarZone:
+      name: zone
+      in: query
+      description: The IANA time zone of `calendarRange`.
       schema: {type: string, default: UTC}
     IgnoreCase:
       name: ignoreCase
@@ -12917,11 +12951,12 @@ components:
       description: >-
         A property by which clicks are grouped. `source`, `medium`, `campaign`, `term` and `content` are UTM parameters.
         `referrer` is the referring host. `network` is the visitor's /24 or /48 network. `system` is the operating
-        system. `hour` and `day` are in the report's `zone`. An hour includes its offset, as in
-        `2026-10-25T02:00+01:00`, so an hour that occurs twice has two rows.
+        system. Units of time are in the report's `zone`. An hour includes its offset, as in
+        `2026-10-25T02:00+01:00`, so an hour that occurs twice has two rows. A week is named as in ISO 8601, such as
+        `2026-W53`, and a month as `2026-12`.
       type: string
       enum: [source, medium, campaign, term, content, referrer, network, language, browser, system, device, node,
-        hour, day]
+        hour, day, week, month]
     ClickCount:
       type: object
       required: [total, human, unique, unidentified]
@@ -12974,10 +13009,10 @@ components:
           type: array
           items: {$ref: '#/components/schemas/ClickCount'}
           description: >-
-            The click counts for the 1,000 most frequent values of `by`. For `hour` and `day`, the counts cover the
+            The click counts for the 1,000 most frequent values of `by`. For units of time, the counts cover the
             newest 10,000 values in chronological order. All other values are combined under `(rest)`.
             Clicks that retention has deleted keep only their time, and otherwise appear under `(deleted)`.
-        interval: {type: [string, 'null'], enum: [hour, day, null]}
+        interval: {type: [string, 'null'], enum: [hour, day, week, month, null]}
         periods: {$ref: '#/components/schemas/ClickPeriods'}
         outcomes: {$ref: '#/components/schemas/RevenueReport'}
     RevenueReport:
@@ -13046,6 +13081,24 @@ components:
             properties:
               day: {type: string}
               figures: {$ref: '#/components/schemas/RevenueFigures'}
+        weeks:
+          description: The sums of `days` by ISO week, such as `2026-W53`.
+          type: array
+          items:
+            type: object
+            required: [week, figures]
+            properties:
+              week: {type: string}
+              figures: {$ref: '#/components/schemas/RevenueFigures'}
+        months:
+          description: The sums of `days` by month, such as `2026-12`.
+          type: array
+          items:
+            type: object
+            required: [month, figures]
+            properties:
+              month: {type: string}
+              figures: {$ref: '#/components/schemas/RevenueFigures'}
         links:
           description: >-
             The links with outcomes or ad spend. `link` is null for the outcomes without a link in the attribution window.
@@ -13060,7 +13113,7 @@ components:
           description: >-
             The outcomes by the property `by` of the credited click; empty without `by`. Values beyond the first 1,000
             are combined under `(rest)`. Outcomes appear under `(deleted)` once retention has deleted their click or
-            session, and under `(unattributed)` if they credit no link. For `hour` and `day`, the groups are the newest
+            session, and under `(unattributed)` if they credit no link. For units of time, the groups are the newest
             10,000 periods in which outcomes happened, in chronological order.
           type: array
           items:
@@ -13101,7 +13154,7 @@ components:
         returns: {$ref: '#/components/schemas/Returns'}
     ClickPeriods:
       description: >-
-        Every hour or day of the range in chronological order, including those without clicks. The first and the last
+        Every interval of the range in chronological order, including those without clicks. The first and the last
         period may be partial. Empty without the parameter `interval`. The periods add up to the report's `clicks`.
       type: array
       items:
@@ -13176,7 +13229,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/ClickCount'}
           description: The clicks on all links by the values of `by`, like the `items` of a link's report.
-        interval: {type: [string, 'null'], enum: [hour, day, null]}
+        interval: {type: [string, 'null'], enum: [hour, day, week, month, null]}
         periods: {$ref: '#/components/schemas/ClickPeriods'}
         outcomes: {$ref: '#/components/schemas/RevenueReport'}
         items:
@@ -14034,7 +14087,7 @@ components:
         agent: {type: [string, 'null'], description: The ID of the requested agent.}
         from: {$ref: '#/components/schemas/Time'}
         to: {$ref: '#/components/schemas/Time'}
-        interval: {type: string, enum: [hour, day]}
+        interval: {type: string, enum: [hour, day, week, month]}
         whole: {type: boolean, description: As in `Numbers`.}
         exactPercentiles: {type: boolean, description: As in `Numbers`.}
         periods:
@@ -14090,7 +14143,9 @@ components:
         all: {$ref: '#/components/schemas/Figures', description: The statistics for the whole project.}
         before:
           type: object
-          description: The success rate in the preceding period of equal length.
+          description: >-
+            The success rate in the preceding period, which has the same length. With `calendarRange`, it is the
+            preceding week, month or year. `previousFrom` overrides its start.
           required: [inTime, judged, successRate]
           properties:
             inTime: {type: integer, minimum: 0}

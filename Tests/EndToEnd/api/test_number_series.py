@@ -72,7 +72,7 @@ def test_a_series_is_for_managers_and_refuses_bad_parameters(new_desk):
     desk = new_desk("Ana")
     path = f"/api/v1/projects/{desk.id}/numbers/series"
     assert desk.browser("Ana").attempt("GET", path).status == 403
-    for query in ("interval=week", "agent=ana", "agent=-1", "zone=Mars",
+    for query in ("interval=year", "agent=ana", "agent=-1", "zone=Mars",
                   "interval=hour&from=2020-01-01T00:00:00Z", "from=9999-01-01T00:00:00Z"):
         assert desk.admin.attempt("GET", f"{path}?{query}").status == 422, query
 

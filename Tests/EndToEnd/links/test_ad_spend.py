@@ -95,6 +95,32 @@ def test_costs_and_return_name_missing_rates_and_mark_converted_figures(shop):
     assert shop.returns(zone="America/New_York", to=local_day["from"]) == {}
 
 
+def test_spend_and_returns_by_week_and_month(shop):
+    for day, amount in [("2020-12-27", "1"), ("2020-12-28", "2"), ("2021-01-03", "4"),
+                        ("2021-01-04", "8"), ("2024-12-30", "16")]:
+        shop.spend("ad", day, amount)
+
+    def table(unit, more=""):
+        query = f"format=csv&what=revenue{unit.title()}s&zone=America/St_Johns{more}"
+        body = shop.admin.send("GET", f"{shop.path}/links/report?{query}").body
+        return {row[unit]: row["spend.USD"] for row in csv.DictReader(body.decode().splitlines())}
+
+    assert table("week") == {
+        "2020-W52": "1.00", "2020-W53": "6.00", "2021-W01": "8.00", "2025-W01": "16.00"}
+    assert table("month") == {"2020-12": "3.00", "2021-01": "12.00", "2024-12": "16.00"}
+    assert table("week", "&to=2021-01-01T00:00:00-03:30")["2020-W53"] == "2.00"
+
+    month = shop.record(shop.visit("ad"), "sale", "90", "USD")["at"][:7]
+    shop.spend("ad", f"{month}-01", "10")
+    shop.spend("ad", f"{month}-28", "20")
+    last = shop.report()["outcomes"]["months"][-1]
+    assert (last["month"], last["figures"]["returns"]["roas"]) == (month, "3.0000")
+    # In this order, one of them has the entries even if the month ends meanwhile.
+    assert {item["day"] for name in ("thisMonth", "lastMonth")
+            for item in shop.admin.get(f"{shop.path}/spend", calendarRange=name)["items"]} == {
+        f"{month}-01", f"{month}-28"}
+
+
 def test_spend_rates_refunds_and_click_ids_survive_the_leader(new_cluster):
     cluster, user = new_cluster(nodes=3), new_user()
     shop = Shop(cluster)

@@ -169,6 +169,8 @@ def test_the_google_file_has_each_reportable_conversion_once(new_desk, three_nod
         "exportedConversions", ["2020-01-02", "2020-02-01"])
     refused = shop.admin.attempt("GET", f"{shop.file}?from=2020-01-01T00:00:00Z")
     assert (refused.status, refused.json()["field"]) == (422, "from")
+    leap_year = "from=2024-01-01T00:00:00%2B06:00&to=2025-01-01T00:00:00%2B05:00"
+    assert shop.admin.attempt("GET", f"{shop.file}?{leap_year}").status == 200
     assert shop.desk.browser("Ana").attempt("GET", shop.file).status == 403
 
 

@@ -77,7 +77,7 @@ def test_series_and_sources_for_one_link_and_for_all(desk):
     assert head == "from,to,total,human,other,unique,unidentified"
     assert [row.split(",")[:3] for row in rows] == [
         [each["from"], each["to"], str(each["clicks"]["total"])] for each in both["periods"]]
-    for query in ("interval=day", "format=csv&what=periods", f"interval=week&from={span['from']}",
+    for query in ("interval=day", "format=csv&what=periods", f"interval=year&from={span['from']}",
                   "interval=hour&from=2000-01-01T00:00:00Z"):
         assert desk.admin.attempt("GET", f"{path_of(desk, 'ad')}/report?{query}").status == 422
 

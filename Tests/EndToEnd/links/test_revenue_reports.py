@@ -192,6 +192,9 @@ def test_csv_days_and_the_command_line(shop):
         "LINK NET USD NET TON NET XTR LEAD SALE REFUND", "ad 10000000000000.29 - 250 1 4 0",
         "poster -5.00 - - 0 1 1", "(unattributed) - 0.000000001 - 0 1 0",
         "(total) 9999999999995.29 0.000000001 250 1 6 1"]
+    found = shop.desk.admin.get(f"/api/v1/projects/{shop.desk.id}/links/report")["outcomes"]
+    assert [line.split()[0] for line in printed("--by", "month")] == [
+        "MONTH", *[each["month"] for each in found["months"]], "(total)"]
     assert printed("--by", "campaign")[2] == "letter 0.30 - - 1 2 0"
 
 

@@ -33,6 +33,11 @@ function pointOut(page, key) {
         .then(({ reveal }) => reveal(page, key), alertNotLoaded);
 }
 
+async function loadPage({ load }) {
+    if (parameter('zone')) await (await queued(() => import('./zone.js'))).loadOffsets();
+    return load();
+}
+
 /** Builds the area inside `main`; gives { routed, close }. */
 export function openAdmin(main) {
     const content = h('div.content');
@@ -54,7 +59,7 @@ export function openAdmin(main) {
             isAllowed ? loadingNote() : refusal(current() ? 'denied' : 'missing'));
         content.replaceChildren(page);
         if (!isAllowed) return;
-        const open = await current().load().catch((error) => { console.error(error); });
+        const open = await loadPage(current()).catch((error) => { console.error(error); });
         if (mine !== turn) return;
         if (!open) {
             // A browser remembers a failed import until the page is loaded again.

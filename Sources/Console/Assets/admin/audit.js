@@ -9,7 +9,7 @@ import { state } from '../state/store.js';
 import { changeList } from './auditfields.js';
 import { managedProjects, pageHead, parameter, setParameters } from './page.js';
 import { pagedTable } from './paged.js';
-import { zone, zoneField, zoned } from './zone.js';
+import { reportZoneField, zone, zoned } from './zone.js';
 
 await loadStyles('/assets/admin/records.css');
 
@@ -69,7 +69,7 @@ function showLog(page, names) {
     const intro = isSignIns ? t('audit.signInsIntro') : t('audit.intro');
     page.replaceChildren(pageHead(t('nav.page.audit'), intro, entries.download),
         h('div.filters', isAdmin && logField(page, names, isSignIns ? 'signIns' : ''),
-            !isSignIns && field(t('common.project'), project), zoneField(entries.reload)),
+            !isSignIns && field(t('common.project'), project), reportZoneField(entries.reload)),
         entries.node);
     return entries.reload();
 }

@@ -3,38 +3,46 @@
 import { field, select } from '../lib/dialog.js';
 import { h } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
+import { calendarDates, dayCount, shifted } from './calendar.js';
 import { parameter, setParameters } from './page.js';
-import { fromLocal, toLocal, zone, zoneField } from './zone.js';
+import { fromLocal, reportZoneField, toLocal, zone } from './zone.js';
 
-const DAY = 86_400_000;
-/** The first and last day of each preset, counted back from today. */
-const PRESETS = {
+/** The first and last day of each rolling preset, counted back from today. */
+const ROLLING = {
     today: [0, 0], yesterday: [1, 1], week: [6, 0], month: [29, 0], quarter: [89, 0],
 };
+/** The unit of each calendar preset, and how many of them it lies back. */
+const CALENDAR = {
+    thisWeek: ['week', 0], lastWeek: ['week', 1], thisMonth: ['month', 0], lastMonth: ['month', 1],
+    thisYear: ['year', 0], lastYear: ['year', 1],
+};
+const PRESETS = Object.keys({ ...ROLLING, ...CALENDAR });
 
-const shifted = (date, days) => new Date(Date.parse(date) + days * DAY).toISOString().slice(0, 10);
 const today = () => toLocal(Date.now()).slice(0, 10);
 const midnight = (date) => fromLocal(`${date}T00:00`);
 const isDate = (text) => /^(19[7-9]|2\d\d)\d-\d\d-\d\d$/.test(text) && Date.parse(text) > 0;
 
 /**
- * The controls for a range and its time zone. Returns { nodes, days(), query(), previous() }.
- * `query` gives `from`, `to` and `zone` for the API, and `previous` the same for the preceding
- * period of equally many days.
+ * The controls for a range and its time zone. Returns { nodes, days(), unit(), query(),
+ * previous() }. `unit` is that of a calendar preset. `query` gives `from`, `to` and `zone` for the
+ * API, and `previous` the same for the preceding unit, or otherwise for equally many days.
  */
 export function rangeFilter(changed, initial = 'week') {
     const [first, last] = ['from', 'to'].map((name) => h('input', {
         type: 'date', value: parameter(name) ?? '', required: true, onchange: edited,
     }));
     const isCustom = isDate(first.value) && isDate(last.value) && first.value <= last.value;
-    const named = Object.hasOwn(PRESETS, parameter('range') ?? '') ? parameter('range') : initial;
-    const preset = select([...Object.keys(PRESETS), 'custom']
+    const named = PRESETS.includes(parameter('range')) ? parameter('range') : initial;
+    const preset = select([...PRESETS, 'custom']
         .map((name) => [name, t(`range.preset.${name}`)]), isCustom ? 'custom' : named);
     let dates = [first.value, last.value];
+    const unit = () => CALENDAR[preset.value]?.[0];
 
     function applyPreset() {
-        if (preset.value !== 'custom') {
-            dates = PRESETS[preset.value].map((back) => shifted(today(), -back));
+        if (unit()) {
+            dates = calendarDates(unit(), today(), CALENDAR[preset.value][1]);
+        } else if (preset.value !== 'custom') {
+            dates = ROLLING[preset.value].map((back) => shifted(today(), -back));
         }
         [first.value, last.value] = dates;
     }
@@ -58,16 +66,17 @@ export function rangeFilter(changed, initial = 'week') {
         publish();
     }
 
-    const days = () => (Date.parse(dates[1]) - Date.parse(dates[0])) / DAY + 1;
-    const query = (back = 0) => new URLSearchParams({
-        from: midnight(shifted(dates[0], -back)), to: midnight(shifted(dates[1], 1 - back)),
-        zone: zone(),
+    const days = () => dayCount(...dates);
+    const query = ([start, end]) => new URLSearchParams({
+        from: midnight(start), to: midnight(shifted(end, 1)), zone: zone(),
     });
+    const previous = () => query(unit()
+        ? calendarDates(unit(), dates[0], 1) : dates.map((date) => shifted(date, -days())));
     preset.addEventListener('change', chosen);
     applyPreset();
     return {
         nodes: [field(t('range.period'), preset), field(t('range.from'), first),
-            field(t('range.to'), last), zoneField(chosen)],
-        days, query: () => query(), previous: () => query(days()),
+            field(t('range.to'), last), reportZoneField(chosen)],
+        days, unit, query: () => query(dates), previous,
     };
 }

@@ -9,7 +9,7 @@ import { explain, trouble } from '../lib/notice.js';
 import { empty, managedProjects, pageHead, projectFilter } from './page.js';
 import { step } from './projects/reorder.js';
 import { whatIfReport } from './whatifreport.js';
-import { fromLocal, toLocal, zone, zoneField } from './zone.js';
+import { fromLocal, reportZoneField, toLocal, zone } from './zone.js';
 
 await loadStyles('/assets/admin/whatif.css');
 
@@ -123,7 +123,7 @@ function spanFields() {
     });
     return {
         fields: [field(t('range.from'), from, t('whatif.fromHint')),
-            field(t('range.to'), to, t('whatif.toHint')), zoneField()],
+            field(t('range.to'), to, t('whatif.toHint')), reportZoneField()],
         value,
         problem: () => {
             const start = Date.parse(value().from);

@@ -1,15 +1,20 @@
-// The time zone of reports: the viewer's own, unless they choose another.
+// The time zone of reports: that of the address, or else the viewer's choice, or else their own.
 
 import { get } from '../lib/api.js';
 import { field, select } from '../lib/dialog.js';
 import { locale, t } from '../lib/i18n.js';
 import { choice, choose } from '../lib/theme.js';
+import { fragment } from '../lib/typed.js';
+import { state } from '../state/store.js';
+import { parameter, setParameters } from './page.js';
 
 const DAY = 86_400_000;
 const OWN = new Intl.DateTimeFormat().resolvedOptions().timeZone;
 const formats = new Map();
 /** The node's offsets by zone. The browser's own time zone data can be older or newer. */
 const offsets = new Map();
+/** The unescaped + of a name such as Etc/GMT+5 is read as a space. */
+const addressed = () => parameter('zone')?.replace(' ', '+');
 
 await loadOffsets();
 
@@ -18,19 +23,41 @@ export const zoneNames = () => Intl.supportedValuesOf?.('timeZone') ?? [];
 
 /** The IANA name of the zone in which reports show times. */
 export function zone() {
+    return addressed() && format(addressed()) ? addressed() : usualZone();
+}
+
+function usualZone() {
     return [choice('zone'), OWN].find((name) => name && format(name)) ?? 'UTC';
 }
 
 /** The control that shows and changes the zone. The browser remembers a change. */
-export function zoneField(changed) {
+export function zoneField(changed, hint) {
     const names = [...new Set([zone(), 'UTC', ...zoneNames(), ...(format(OWN) ? [OWN] : [])])];
     const control = select(names.sort().map((name) => [name, name]), zone());
     control.addEventListener('change', async () => {
         choose('zone', control.value === OWN ? '' : control.value);
+        if (addressed()) setParameters({ zone: control.value });
         await loadOffsets();
         if (control.isConnected) changed?.();
     });
-    return field(t('range.zone'), control);
+    return field(t('range.zone'), control, hint);
+}
+
+/** The same on a report, whose address carries the zone. */
+export function reportZoneField(changed) {
+    const isUnknown = addressed() && !format(addressed());
+    return withZoneInAddress(zoneField(changed, isUnknown ? t('range.unknownZone') : undefined));
+}
+
+/** Returns `node`, and adds the zone to the address once the caller has put it on the page. */
+export function withZoneInAddress(node) {
+    setTimeout(() => {
+        // The address changes before the route does.
+        const { path, query } = fragment();
+        const isOpen = path === state.route.path && String(query) === String(state.route.query);
+        if (node.isConnected && isOpen) setParameters({ zone: zone() });
+    });
+    return node;
 }
 
 /** The date and time of a moment in the zone. */
@@ -55,8 +82,13 @@ export function csvAddress(path, query) {
     return `/api/v1${path}?${new URLSearchParams([...query, ['bom', '1'], ['format', 'csv']])}`;
 }
 
-async function loadOffsets() {
-    const name = zone();
+/** Gets the node's offsets for the current zone and the viewer's usual one, once for each. */
+export function loadOffsets() {
+    return Promise.all([...new Set([zone(), usualZone()])].map(loadOffsetsOf));
+}
+
+async function loadOffsetsOf(name) {
+    if (offsets.has(name)) return;
     // The browser's data stands in if the node does not respond or lacks the zone.
     const answer = await get(`/time-zone?${new URLSearchParams({ zone: name })}`).catch(() => null);
     if (!answer) return;

@@ -28,7 +28,7 @@ export const state = {
     work: new Map(),
     gone: new Map(),
     project: localStorage.getItem('project') ?? '',
-    route: { area: 'mine', id: null, part: null },
+    route: { area: 'mine', id: null, part: null, query: new URLSearchParams() },
     link: 'connecting',
     isReadOnly: false,
     seen: new ReadMarks(listChanged),

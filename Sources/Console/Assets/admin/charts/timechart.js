@@ -1,9 +1,9 @@
-// Bars and lines over hours or days.
+// Bars and lines over hours, days, weeks or months.
 
 import { h, set, svg } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { figure } from './figure.js';
-import { periodName, periodTicks } from './periods.js';
+import { areComparable, periodLabel, periodTicks } from './periods.js';
 import { shown } from './units.js';
 
 /** The styles of series, from back to front. */
@@ -28,15 +28,17 @@ export function timeChart({ periods, previous, interval, unit, series, ...frame 
     const now = Date.now();
     const times = periods.map((period) => period.from);
     const values = (list, value) => times.map((_, at) =>
-        (list[at] && Date.parse(list[at].from) <= now ? value(list[at]) : null));
+        (list[at] && Date.parse(list[at].from) <= now ? value(list[at], at) : null));
     const drawn = [
         ...series.map((each) => ({ ...each, values: values(periods, each.value) })),
         {
             name: t('chart.previous', { name: series[0].name }), style: 'dashed',
-            values: values(previous, (each) => (isComplete(each) ? series[0].value(each) : null)),
+            values: values(previous, (each, at) => (isComplete(each)
+                && areComparable(each, periods[at], interval) ? series[0].value(each) : null)),
         },
     ];
-    const text = (time) => periodName(time, interval);
+    const byStart = new Map([...previous, ...periods].map((each) => [each.from, each]));
+    const text = (time) => periodLabel(byStart.get(time), interval);
     const describe = (at) => [
         h('p.title', text(times[at])),
         drawn.map((each) => h('p', swatch(each.style),

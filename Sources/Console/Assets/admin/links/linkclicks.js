@@ -5,7 +5,7 @@ import { h } from '../../lib/dom.js';
 import { t, textOr } from '../../lib/i18n.js';
 import { drawEach } from '../../lib/placeholder.js';
 import { loadMoreButton, table } from '../page.js';
-import { zone, zoned } from '../zone.js';
+import { withZoneInAddress, zone, zoned } from '../zone.js';
 import { deviceName } from './linkparts.js';
 
 const PAGE = 50;
@@ -33,7 +33,8 @@ export async function clickList(link) {
     }
 
     await load();
-    return h('div.link-clicks', h('p.hint', t('link.click.hint', { zone: zone() })), body, more);
+    return withZoneInAddress(
+        h('div.link-clicks', h('p.hint', t('link.click.hint', { zone: zone() })), body, more));
 }
 
 function row(click) {

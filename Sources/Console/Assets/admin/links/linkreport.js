@@ -15,7 +15,7 @@ import {
 } from '../reports/view.js';
 import { csvAddress } from '../zone.js';
 import { deviceName } from './linkparts.js';
-import { dailyCharts, rateNotes, returnsSection } from './returns.js';
+import { rateNotes, returnsSection, revenueOverTime } from './returns.js';
 import { outcomeSteps, revenueColumns, revenueSection } from './revenue.js';
 
 const PROPERTIES = ['source', 'medium', 'campaign', 'term', 'content', 'referrer', 'network',
@@ -87,7 +87,7 @@ function report(pathOf, groupsOf, { footer, home }) {
             data.outcomes && revenueSection(data.outcomes, {
                 before: before.outcomes, gap, isProject: Boolean(data.project), touch,
                 property: revenueProperty,
-                daily: dailyCharts(data, earlier, address({ what: 'revenueDays' })),
+                overTime: revenueOverTime(data, earlier, (what) => address({ what })),
                 by: { name: t(`link.by.${by}`), label: (value) => valueLabel(value, by) },
                 address: (what) => address({ what, by }),
             }),

@@ -1,9 +1,10 @@
-// Ad spend, its return, and revenue per day in a link report.
+// Ad spend, its return, and revenue over time in a link report.
 
 import { h } from '../../lib/dom.js';
 import { labelled } from '../../lib/format.js';
 import { loadTexts, locale, t } from '../../lib/i18n.js';
 import { moneyText } from '../../lib/money.js';
+import { calendarName } from '../calendar.js';
 import { timeChart } from '../charts/timechart.js';
 import { COUNT } from '../charts/units.js';
 import { table, tiles } from '../page.js';
@@ -12,7 +13,8 @@ import { tableSection } from '../reports/view.js';
 await loadTexts('link');
 
 const FIGURES = ['spend', 'net', 'roas', 'costPerLead', 'costPerSale'];
-const MAX_DAILY_CHARTS = 3;
+const MAX_CHARTS = 3;
+const CSV_PARTS = { day: 'revenueDays', week: 'revenueWeeks', month: 'revenueMonths' };
 const LIST = new Intl.ListFormat(locale);
 const RATIO = new Intl.NumberFormat(locale, { minimumFractionDigits: 2, maximumFractionDigits: 2 });
 
@@ -76,35 +78,41 @@ export function returnsSection({ paid, links }, href, isProject) {
     return section;
 }
 
-/** The days of a report's series, with their figures. The series itself may be by hour. */
-function daysOf({ periods, outcomes }) {
-    const figures = new Map(outcomes?.days?.map((each) => [each.day, each.figures]));
-    return periods.map((each) => ({ ...each, day: each.from.slice(0, 10) }))
-        .filter(({ day }, at, all) => day !== all[at - 1]?.day)
-        .map((each) => ({ ...each, figures: figures.get(each.day) }));
+/** The days, weeks or months of a report, with their figures. Its series may be by hour. */
+function periodsOf({ periods, outcomes }, unit) {
+    const figures = new Map(outcomes?.[`${unit}s`]?.map((each) => [each[unit], each.figures]));
+    return periods.map((each) => ({ ...each, name: calendarName(unit, each.from.slice(0, 10)) }))
+        .filter(({ name }, at, all) => name !== all[at - 1]?.name)
+        .map((each) => ({ ...each, figures: figures.get(each.name) }));
 }
 
-/** One chart in the reporting currency if every rate is there, and otherwise one per currency. */
-export function dailyCharts(data, earlier, href) {
-    const { total, currencies, days = [] } = data.outcomes;
-    if (!days.length) return [];
+/**
+ * One chart in the reporting currency if every rate is there, and otherwise one per currency.
+ * `address(part)` returns the address of a CSV file.
+ */
+export function revenueOverTime(data, earlier, address) {
+    const interval = data.interval === 'hour' ? 'day' : data.interval;
+    const { total, currencies, [`${interval}s`]: rows = [] } = data.outcomes;
+    if (!rows.length) return [];
+    const href = address(CSV_PARTS[interval]);
     const chart = (currency, sample, isConverted, series) => {
         const places = sample.split('.')[1]?.length ?? 0;
         const text = (value) => marked(moneyText(value.toFixed(places), currency), isConverted);
         return timeChart({
-            name: `revenue-day-${currency}`, title: t('link.returns.daily', { currency }),
-            hint: t('link.returns.dailyHint'), unit: { ...COUNT, text }, href, series,
-            interval: 'day', periods: daysOf(data), previous: daysOf(earlier),
+            name: `revenue-${interval}-${currency}`,
+            title: t(`link.returns.per.${interval}`, { currency }),
+            hint: t('link.returns.periodHint'), unit: { ...COUNT, text }, href, series,
+            interval, periods: periodsOf(data, interval), previous: periodsOf(earlier, interval),
         });
     };
     const line = (name, value) => ({
         name: t(`link.returns.figure.${name}`), style: name === 'net' ? 'bar' : 'line', value,
     });
-    const all = days.map(({ figures }) => figures.returns);
+    const all = rows.map(({ figures }) => figures.returns);
     if (!total.returns || [total.returns, ...all].some((each) => each.missingRates.length)) {
         const net = (figures, currency) =>
             figures?.revenue.find((each) => each.currency === currency)?.net ?? '0';
-        return currencies.slice(0, MAX_DAILY_CHARTS).map((currency) =>
+        return currencies.slice(0, MAX_CHARTS).map((currency) =>
             chart(currency, net(total, currency), false,
                 [line('net', ({ figures }) => Number(net(figures, currency)))]));
     }

@@ -30,10 +30,10 @@ const countOf = (figures, { key }) => Object.hasOwn(figures.counts, key) ? figur
 /**
  * The section for a report's `outcomes`. `before` has those of the comparable period. `touch` and
  * `property` are the controls, `by` is { name, label(value) } for the chosen property, and
- * `address(part)` returns the address of a CSV file. `daily` has the charts by day.
+ * `address(part)` returns the address of a CSV file. `overTime` has the charts by period.
  */
 export function revenueSection(outcomes, options) {
-    const { before, gap, isProject, touch, property, by, address, daily } = options;
+    const { before, gap, isProject, touch, property, by, address, overTime } = options;
     const chart = (name, part, heading, rows, control) =>
         revenueChart(outcomes, heading, rows, {
             name: `revenue-${name}`, title: t(`link.revenue.by.${name}`),
@@ -45,7 +45,7 @@ export function revenueSection(outcomes, options) {
         h('header', h('h2', t('link.revenue.title')), touch),
         h('p.hint', t('link.revenue.dates')),
         keyFigures(outcomes, before?.total ?? NOTHING, gap),
-        daily.length > 0 && h('div.report-charts', daily),
+        overTime.length > 0 && h('div.report-charts', overTime),
         h('div.report-charts',
             isProject && chart('link', 'revenue', t('link.revenue.link'),
                 outcomes.links.map(({ link, figures }) =>

@@ -50,7 +50,7 @@ export function openReports(page) {
         const ofKind = kinds.value && !kindFilter.hidden ? { kind: kinds.value } : {};
         const read = (...request) => readAll(...request, ofKind);
         const path = `/projects/${project.id()}/numbers`;
-        const totals = await read(path, current);
+        const totals = await read(path, current, { previousFrom: previous.from });
         const agent = totals.agents.find((each) => each.agent.id === parameter('agent'))?.agent.id;
         const asked = { interval, ...(agent && { agent }) };
         const [before, series, earlier] = await Promise.all([read(path, comparable),

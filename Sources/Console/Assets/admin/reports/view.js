@@ -15,7 +15,7 @@ await loadTexts('report');
 /** How a conversation that began with the bot went, by the API's field names. */
 export const BOT_OUTCOMES = ['alone', 'reachedPerson'];
 
-const INTERVALS = ['hour', 'day'];
+const INTERVALS = ['hour', 'day', 'week', 'month'];
 /** The longest ranges, in days: by hour by default, by hour at all, and what the API accepts. */
 const HOURLY_DAYS = 2;
 const MAX_HOURLY_DAYS = 31;
@@ -46,9 +46,10 @@ export function reportView(load) {
 
     /** Sets the interval for the range, and returns whether hours were wanted in vain. */
     function fitInterval() {
-        const usual = range.days() <= HOURLY_DAYS ? 'hour' : 'day';
+        const coarse = range.unit() === 'year' ? 'month' : 'day';
+        const usual = range.days() <= HOURLY_DAYS ? 'hour' : coarse;
         const wanted = INTERVALS.find((name) => name === parameter('interval')) ?? usual;
-        interval.value = range.days() > MAX_HOURLY_DAYS ? 'day' : wanted;
+        interval.value = wanted === 'hour' && range.days() > MAX_HOURLY_DAYS ? 'day' : wanted;
         return interval.value !== wanted;
     }
 
