@@ -47,25 +47,26 @@ struct CampaignFinder: Sendable {
         return remembered[key]?.link.map { [$0] } ?? finder.links(named: name)
     }
 
-    /// Takes note of a row that is no total. Returns whether its campaign changes its link.
-    mutating func note(_ name: String, line: Int) -> Bool {
+    /// Takes note of a row that is no total. Returns what is doubtful about its campaign.
+    mutating func note(_ name: String, line: Int) -> Doubt? {
         let key = LinkFinder.key(name)
         guard known[key] == nil, !key.isEmpty, !name.unicodeScalars.contains("\u{fffd}") else {
-            return false
+            return nil
         }
         let (links, old) = (links(named: name, line: line), remembered[key])
         known[key] = links
         let link = links.count == 1 ? links.first : nil
-        guard link == nil || old != nil || choice(key, line) != nil else { return false }
+        guard link == nil || old != nil || choice(key, line) != nil else { return nil }
         found.append(
             API.ImportCampaign(
                 name: name.excerpt, line: line, link: link.map { "\($0)" }, isRemembered: old != nil
             ))
         guard let link, link != old?.link, name.utf8.count <= CampaignLink.nameBytes else {
-            return false
+            let named = finder.links(named: name)
+            return link != nil && named.count == 1 && named != links ? .otherLink : nil
         }
         changes.append(CampaignLink(name: old?.name ?? Text(name), link: link))
-        return old != nil
+        return old == nil ? nil : .movedCampaign
     }
 
     private func choice(_ key: String, _ line: Int) -> LinkID?? {

@@ -36,6 +36,12 @@ extension CustomerColumns {
         guard let found else { return }
         claims[found] = .part(.telegramId)
         if found != named.first { warnings.add(.guessedColumn, column: table.name(of: found)) }
+        if keys[found] == "id", isPlausible(found), Self.countsUp(table.values(in: found)),
+            let row = table.sample.first
+        {
+            warnings.add(
+                .implausibleID, column: table.name(of: found), line: row.line, value: row[found])
+        }
         for other in possible where table.values(in: other) != table.values(in: found) {
             warnings.add(.otherIDColumn, column: table.name(of: other))
         }

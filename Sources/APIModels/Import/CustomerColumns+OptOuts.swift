@@ -29,7 +29,7 @@ extension CustomerColumns {
                 warnings.add(.possibleOptOut, column: table.name(of: column))
             }
         }
-        try judge(candidates, in: table)
+        try judge(candidates, in: table, chosen: chosen)
     }
 
     /// Takes a person's decisions about values, by column.
@@ -50,7 +50,9 @@ extension CustomerColumns {
     }
 
     /// Reads the whole file, because a sorted list has all its opt-outs at the end.
-    private mutating func judge(_ candidates: [OptOutColumn], in table: ImportTable)
+    private mutating func judge(
+        _ candidates: [OptOutColumn], in table: ImportTable, chosen: Set<Int>
+    )
         throws(Problem)
     {
         var (rest, trials, rows) = (table, candidates, 0)
@@ -75,12 +77,17 @@ extension CustomerColumns {
             let isHinted = unknown.contains {
                 OptOutWords.isHint(key) || OptOutWords.isHint(status: $0)
             }
-            if withOptOuts.contains(place) || yesMeansOut == true
-                || (yesMeansOut == false && !values.isEmpty)
-            {
+            let (hasOptOuts, name) = (withOptOuts.contains(place), table.name(of: trial.column))
+            let isOptOut =
+                hasOptOuts || yesMeansOut == true || (yesMeansOut == false && !values.isEmpty)
+            // A person who maps a column to a field has said what it means.
+            if isOptOut, !chosen.contains(trial.column), !OptOutWords.isOfUnclearChannel(key) {
+                if hasOptOuts, claims[trial.column] != nil {
+                    warnings.add(.fieldOptsOut, column: name)
+                }
                 adopt(candidates[place])
-            } else if isHinted || (hasDates && OptOutWords.isOfLeaving(key)) {
-                warnings.add(.possibleOptOut, column: table.name(of: trial.column))
+            } else if hasOptOuts || isHinted || (hasDates && OptOutWords.isOfLeaving(key)) {
+                warnings.add(.possibleOptOut, column: name)
             }
         }
     }

@@ -90,6 +90,9 @@ package struct CustomerFile: Sendable {
         let targets = columns.targets
         preview.columns = table.columns { columns.word(for: targets[$0]) }
         try checkRows()
+        for optOut in optOuts where optOut.mayOptOutByBlank {
+            warnings.add(.emptyOptIn, column: optOut.listed.header)
+        }
         for check in reader.splitNumbers { check.warn(in: table, &warnings) }
         if let activity = reader.activity {
             activity.days.warn(about: table.name(of: activity.column), &warnings)
@@ -168,6 +171,7 @@ package struct CustomerFile: Sendable {
         users.append(customer.user)
         lines.append(line)
         preview.valid += 1
+        for column in reader.formulaErrors(in: record) { warn(.formulaError, record, column) }
         if let column = reader.idColumn, !table.isCustomerExport, !customer.user.isOfConnectedChat,
             !CustomerColumns.plausibleIDs.contains(customer.user.rawValue)
         {

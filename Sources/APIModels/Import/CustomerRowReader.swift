@@ -92,6 +92,11 @@ struct CustomerRowReader: Sendable {
         }
     }
 
+    /// The imported columns in which a row has a spreadsheet's error.
+    func formulaErrors(in record: CSVReader.Record) -> [Int] {
+        targets.compactMap { CustomerCells.isFormulaError(record[$0.column]) ? $0.column : nil }
+    }
+
     /// Reads a row. Only a valid one adds to `words`.
     mutating func read(_ record: CSVReader.Record, of user: TelegramID) throws(Rejection) -> Row {
         var (row, words) = (Row(customer: ImportedCustomer(user: user)), words)

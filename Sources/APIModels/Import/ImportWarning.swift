@@ -28,6 +28,11 @@ enum Doubt: String, Encodable, Sendable {
     case repeatedRow = "repeated_row"
     case unknownLink = "unknown_link"
     case movedCampaign = "moved_campaign"
+    case emptyOptIn = "empty_opt_in"
+    case fieldOptsOut = "field_opts_out"
+    case formulaError = "formula_error"
+    case otherAmountColumn = "other_amount_column"
+    case otherLink = "other_link"
 
     /// Completes a sentence about the cell or column, and says what to do.
     fileprivate var explanation: String {
@@ -60,6 +65,15 @@ enum Doubt: String, Encodable, Sendable {
         case .movedCampaign:
             "had another link, which keeps the spend that was imported before. Delete that spend "
                 + "for the days of this file."
+        case .emptyOptIn:
+            "has empty cells, which unsubscribe nobody. Say whether they mean opted out."
+        case .fieldOptsOut:
+            "fills a field, and also unsubscribes customers. Check what its values mean."
+        case .formulaError:
+            "is a formula's error, and is imported as text. Correct the spreadsheet."
+        case .otherAmountColumn: "may be the spend, but another column was used. Check the mapping."
+        case .otherLink:
+            "names a link, but is remembered as the campaign of another. Check its link."
         }
     }
 }

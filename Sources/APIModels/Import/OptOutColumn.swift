@@ -60,6 +60,12 @@ struct OptOutColumn: Sendable {
         return meaning
     }
 
+    /// Whether an opt-in has only yes and empty cells, as a checkbox is often exported.
+    var mayOptOutByBlank: Bool {
+        yesMeansOut == false && places[""] != nil && answers[""] == nil && places.count > 1
+            && !listed.values.contains { $0.optedOut == true }
+    }
+
     /// A cell as it is listed: empty for a missing value, and `anyDate` for a date.
     static func value(of cell: String) -> String {
         if CustomerCells.isMissing(cell) { return "" }
@@ -67,6 +73,7 @@ struct OptOutColumn: Sendable {
         // The first test spares most dates the slower one, and includes Unix times.
         let isDate =
             cell.utf8.allSatisfy { $0.isDigit || "-./: TZ+".utf8.contains($0) }
+            || CustomerCells.year(in: cell).map { $0 / 100 == 20 } == true
             || WrittenDay(cell.excerpt) != nil
         return isDate ? anyDate : cell.excerpt
     }

@@ -27,31 +27,41 @@ enum OptOutWords {
     private static let hintParts = words(
         """
         subscri optin optout opted consent block banned stop mailing подпис отпис блок соглас \
-        рассылк 订阅 退订
+        newsletter marketing isactive активен рассылк 订阅 退订
         """)
     private static let leavingParts = words("unsub optout optedout block banned stop отпис блок 退订")
     private static let hintCells = words(
-        "blocked banned stopped kicked left inactive disabled заблокирован неактивен")
+        "kicked left inactive disabled неактивен")
     private static let otherChannels = words(
-        "email sms phone whatsapp instagram facebook messenger viber channel почт канал 邮件 短信")
+        "email sms phone whatsapp instagram facebook viber почт 邮件 短信")
 
     /// Whether a header is about something else than the bot's messages.
     static func isOfOtherChannel(_ key: String) -> Bool {
         otherChannels.contains { key.contains($0) }
     }
 
+    /// Whether a header may be about the bot's messages, or about something else.
+    static func isOfUnclearChannel(_ key: String) -> Bool {
+        ["messenger", "channel", "канал"].contains { key.contains($0) }
+    }
+
     static func isStatus(_ key: String) -> Bool { statusParts.contains { key.contains($0) } }
 
     /// Whether a header suggests an opt-out, without saying how to read the cells.
     static func isHint(_ key: String) -> Bool {
-        hintParts.contains { key.contains($0) } && !key.hasSuffix("id") && !key.hasSuffix("name")
+        if ["active", "aktiv", "activo", "ativo"].contains(key) { return true }
+        return hintParts.contains { key.contains($0) } && !key.hasSuffix("id")
+            && !key.hasSuffix("name")
     }
 
     /// Whether a header suggests that its dates are those of leaving, not of joining.
     static func isOfLeaving(_ key: String) -> Bool { leavingParts.contains { key.contains($0) } }
 
-    /// Whether a status may be an opt-out, as may any numeric code.
-    static func isHint(status key: String) -> Bool { hintCells.contains(key) || Int(key) != nil }
+    /// Whether a status may be an opt-out, as may a numeric code or a no.
+    static func isHint(status key: String) -> Bool {
+        hintCells.contains(key) || Int(key) != nil || isOfLeaving(key) || key.hasPrefix("#")
+            || (try? CustomerCells.boolean(key)) == false
+    }
 
     private static func words(_ text: String) -> Set<String> {
         Set(text.split(separator: " ").map(String.init))

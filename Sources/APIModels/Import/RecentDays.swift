@@ -4,6 +4,7 @@ struct RecentDays: Sendable {
     private typealias Readings = (usual: WrittenDay?, yearFirst: Int64?)
 
     private static let maxCached = 50_000
+    private static let backfillDays: Int64 = 3 * 365
 
     private let given: WrittenDay.Order?
     private let today: Int64
@@ -13,6 +14,7 @@ struct RecentDays: Sendable {
     /// The first cell whose readings differ, their number, and how far each gets from today.
     private var example: (line: Int, cell: String)?
     private var differing = 0
+    private var hasDots = false
     private var distance: (usual: Int64, yearFirst: Int64) = (0, 0)
     private var isFuture = (usual: false, yearFirst: false)
 
@@ -36,6 +38,7 @@ struct RecentDays: Sendable {
         guard let usual = written.earliest, usual != yearFirst else { return }
         example = example ?? (line, cell)
         differing += 1
+        hasDots = cell.contains(".")
         distance.usual = max(distance.usual, abs(usual - today))
         distance.yearFirst = max(distance.yearFirst, abs(yearFirst - today))
         if usual > today + 1 { isFuture.usual = true }
@@ -59,7 +62,9 @@ struct RecentDays: Sendable {
     /// A day of the past year is more likely than a nearer one in the future.
     private var isYearFirst: Bool {
         let isUsualRecent = !isFuture.usual && distance.usual <= SpendImport.daysAhead
-        return mayBeYearFirst && distance.yearFirst < distance.usual
+        // Few countries write the year first with dots.
+        let isBackfill = hasDots && !isFuture.usual && distance.usual <= Self.backfillDays
+        return mayBeYearFirst && !isBackfill && distance.yearFirst < distance.usual
             && !(isFuture.yearFirst && isUsualRecent)
     }
 

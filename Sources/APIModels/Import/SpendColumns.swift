@@ -110,6 +110,12 @@ struct SpendColumns {
             chosen[column] = target
         }
         let named = SpendColumns(header: table.header.cells, chosen: chosen)
+        for (column, name) in table.header.cells.prefix(ImportTable.maxColumns).enumerated()
+        where column != named.amount && chosen[column] == nil && !chosen.values.contains(.amount)
+            && amountNames.contains(split(name).key)
+        {
+            warnings.add(.otherAmountColumn, column: table.name(of: column))
+        }
         guard named.day == nil else { return named }
         let dated = table.header.cells.indices.prefix(ImportTable.maxColumns).filter {
             chosen[$0] == nil && table.mostValues(in: $0, are: isDay)

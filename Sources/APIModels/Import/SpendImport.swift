@@ -170,8 +170,8 @@ package struct SpendImport: Sendable {
                 "is not UTF-8 or UTF-16 text.", .format, field: "encoding", line: record.line,
                 value: text, hint: "Save the file as CSV UTF-8.")
         }
-        if options.link == nil, campaigns.note(name, line: record.line) {
-            warn(.movedCampaign, columns.link, record.line, name)
+        if options.link == nil, let doubt = campaigns.note(name, line: record.line) {
+            warn(doubt, columns.link, record.line, name)
         }
         guard let link = options.link ?? named.first else {
             guard options.skipsUnknownLinks, !name.unicodeScalars.contains("\u{fffd}") else {

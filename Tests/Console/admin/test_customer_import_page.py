@@ -1,9 +1,12 @@
 """The page that imports customers from a CSV file."""
 
 import csv
+import io
 import json
+from datetime import date
 
 import accessibility
+import openpyxl
 import pytest
 from office import Office
 from playwright.sync_api import Locator, Page, Route, expect
@@ -40,7 +43,7 @@ def expect_counts(page: Page, *counts: int) -> None:
 @pytest.mark.quick
 def test_a_manager_imports_a_list_into_an_empty_project(office: Office) -> None:
     page = office.desk_of_admin(
-        width=1440, height=1240, prepare=lambda page: page.add_init_script(ALLOW_NOTIFICATIONS))
+        width=1440, height=1440, prepare=lambda page: page.add_init_script(ALLOW_NOTIFICATIONS))
     page.goto(f"{office.url}/#/admin/customers?project={office.project}")
     page.get_by_role("link", name="Import your customer list").click()
     choose(page, SHOP)
@@ -77,6 +80,35 @@ def test_several_columns_can_unsubscribe(office: Office) -> None:
     with page.expect_request(lambda request: request.url.count("unsubscribed") == 2):
         page.get_by_label("Import Complained as").select_option("unsubscribed")
     expect_counts(page, 3, 0, 2, 0)
+
+
+def test_a_workbook_without_a_known_opt_out_column_is_asked_about(office: Office) -> None:
+    book, file = openpyxl.Workbook(), io.BytesIO()
+    book.worksheets[0].append(["Exported by the old bot"])
+    sheet = book.create_sheet("People")
+    sheet.append(["ID", "Telegram", "Stage", "Last seen"])
+    sheet.append([1, 7012009871, "<b>gone", date(2026, 3, 14)])
+    sheet.append([2, 584123456, "here"])
+    book.save(file)
+    page = import_page(office)
+    choose(page, file.getvalue()[:-30])
+    expect(page.locator("main .said")).to_contain_text("damaged")
+    choose(page, file.getvalue())
+    page.get_by_label("Sheet").select_option("People")
+    expect(page.get_by_role("row", name="Mar 14, 2026")).to_contain_text("7012009871")
+    button(page, "Import 2 customers").click()
+    question = page.get_by_label("Which column marks an opt-out?")
+    expect(question).to_be_focused()
+    question.select_option(label="Stage")
+    page.get_by_label("Meaning of <b>gone in Stage").select_option(label="Opted out")
+    page.get_by_label("Meaning of here in Stage").select_option(label="Not opted out")
+    expect_counts(page, 2, 0, 1, 0)
+    button(page, "Import 2 customers").click()
+    expect(page.get_by_role("dialog").get_by_role("listitem")).to_contain_text('"Telegram"')
+    button(page, "Import anyway").click()
+    expect(page.get_by_role("heading", name="Import finished")).to_be_focused()
+    listed = office.admin.get(f"/api/v1/projects/{office.project}/customers", order="id", fresh=1)
+    assert [each["unsubscribedBy"] for each in listed["items"]] == [None, "import"]
 
 
 def test_unclear_files_are_explained_in_chinese_on_a_phone(office: Office) -> None:

@@ -1,9 +1,16 @@
 """Ad spend and exchange rates in the console, and their figures in the link report."""
 
+from datetime import UTC, datetime, timedelta
+
 import accessibility
+import openpyxl
+import pytest
 from chart_steps import chart, chart_csv, tile
 from driver.api import request
 from playwright.sync_api import expect
+from test_customer_import_page import button, choose
+from test_every_page import ALLOW_NOTIFICATIONS
+from workbooks import libreoffice
 
 BROWSER = {"User-Agent": "Mozilla/5.0 (X11; Linux x86_64; rv:145.0) Gecko/20100101 Firefox/145.0"}
 
@@ -68,24 +75,73 @@ def test_a_manager_enters_spend_and_rates_and_sees_the_return(office):
 def test_an_import_asks_about_an_ambiguous_date_and_shows_a_preview(office):
     page = open_page(office)
     dialog = page.get_by_role("dialog")
-    page.get_by_role("button", name="Import CSV").click()
-    text = "sep=;\nDate;Campaign;Cost\n01/02/2026;AD-1;1.234,50 €\nTotal;;1.234,50 €\n"
-    dialog.get_by_label("CSV file").set_input_files(
-        {"name": "spend.csv", "mimeType": "text/csv", "buffer": text.encode("utf-16")})
-    dialog.get_by_role("button", name="Preview").click()
-    expect(dialog.get_by_role("alert")).to_contain_text('Line 3: "01/02/2026" can mean two dates')
-    expect(dialog.get_by_label("Date order")).to_be_focused()
-    dialog.get_by_label("Date order").select_option("dmy")
-    dialog.get_by_role("button", name="Preview").click()
-    expect(dialog.get_by_role("status")).to_contain_text("Entries: 1. New or changed: 1.")
+    page.get_by_role("button", name="Import spend").click()
+    text = "sep=;\nDate;Campaign;Cost\n01/02/2024;AD-1;1.234,50 €\nTotal;;1.234,50 €\n"
+    choose(page, text.encode("utf-16"))
+    expect(page.locator("main .said")).to_contain_text('Line 3: "01/02/2024" can mean two dates')
+    expect(page.get_by_label("Date order")).to_be_focused()
+    page.get_by_label("Date order").select_option("dmy")
+    expect(page.get_by_text("Entries: 1. New or changed: 1.")).to_be_visible()
+    button(page, "Import").click()
+    expect(dialog).to_contain_text("more than a year ago")
     assert accessibility.violations(page) == []
-    dialog.get_by_role("button", name="Import", exact=True).click()
+    button(page, "Import anyway").click()
     expect(dialog).to_have_count(0)
     expect(page.get_by_role("row").last).to_contain_text("1,234.50 EUR")
 
     page.get_by_role("button", name="Delete the spend of").click()
     dialog.get_by_role("button", name="Delete").click()
     expect(page.get_by_text("No ad spend yet")).to_be_visible()
+
+
+def test_a_manager_maps_columns_and_campaigns(office):
+    office.admin.post("/api/v1/links", {"name": "Winter bikes", "project": office.project})
+    page = office.desk_of_admin(
+        width=1440, height=1240, prepare=lambda page: page.add_init_script(ALLOW_NOTIFICATIONS))
+    page.goto(f"{office.url}/#/admin/links/spend/import?project={office.project}")
+    day = (datetime.now(UTC) - timedelta(30)).replace(day=14)
+    choose(page, (f"Date,Campaign,Paid (USD)\n{day:%y/%m/%d},Winter | Broad,120.00\n"
+                  f"{day:%y/%m/%d},Hiring,35.50\n").encode())
+    expect(page.locator("main .said")).to_contain_text("choose the columns for Day and Amount")
+    page.get_by_label("Import Paid (USD) as").select_option("amount")
+    page.get_by_label("Link of Winter | Broad").select_option(label="Winter bikes")
+    button(page, "Import").click()
+    expect(page.get_by_label("Date order")).to_be_focused()
+    page.get_by_label("Date order").select_option("ymd")
+    expect(page.get_by_role("list", name="Warnings")).to_have_text(
+        'Line 3: the campaign "Hiring" has no link, so its spend is left out.')
+    page.get_by_role("heading", name="Import spend").click()
+    accessibility.check_both_themes(page, "spend-import")
+    page.set_viewport_size({"width": 360, "height": 740})
+    assert page.evaluate("document.querySelector('.content').scrollWidth") <= 360
+    button(page, "Import").click()
+    button(page, "Import anyway").click()
+
+    button(page, "Edit the campaign Winter | Broad").click()
+    page.get_by_role("dialog").get_by_label("Link").select_option("")
+    button(page, "Save").click()
+    expect(page.get_by_role("heading", name="Remembered campaigns")).to_have_count(0)
+    expect(page.get_by_role("row").last).to_contain_text("Winter bikes120.00 USD")
+
+
+@pytest.mark.parametrize(("locale", "form"), [
+    ("de_DE", "csv"), ("ja_JP", "csv"), ("ru_RU", "csv"), ("de_DE", "xlsx")])
+def test_a_report_that_libreoffice_saved_keeps_its_day_and_amount(office, tmp_path, locale, form):
+    day = (datetime.now(UTC) - timedelta(30)).replace(day=14).date()
+    amount = 1.234 if form == "xlsx" else 1234.5
+    book = openpyxl.Workbook()
+    book.active.append(["Date", "Campaign", "Spent budget, TON"])
+    book.active.append([day, "ad-1", amount])
+    # This built-in format stands for the locale's short date.
+    book.active["A2"].number_format = "mm-dd-yy"
+    book.save(tmp_path / "report.xlsx")
+    page = open_page(office)
+    button(page, "Import spend").click()
+    file = libreoffice(tmp_path / "report.xlsx", form, locale=locale)
+    with page.expect_response("**/spend/import?*") as response:
+        choose(page, file)
+    [entry] = response.value.json()["sample"]
+    assert (entry["day"], float(entry["amount"])) == (str(day), amount)
 
 
 def test_rates_are_not_carried_over_to_another_reporting_currency(office):

@@ -117,6 +117,7 @@ extension RoutingState {
     /// Returns a session that is completed from the start; the caller stores it.
     mutating func newHolder(_ chat: Chat, after previous: Session?, in slot: Int) -> Session {
         var session = newBotSession(chat, after: previous, in: slot)
+        session.importedActiveAt = previous?.importedActiveAt
         session.state = .completed
         session.completedAt = now.time
         listCompleted(session.id, lastOwner: nil, isBotOnly: true, in: slot)

@@ -63,9 +63,9 @@ export function importPage(page, kind) {
             field(t('importing.file'), input, kind.fileHint), sheetField), status),
         columns, said, preview);
     const content = h('div', form);
-    /** @type {{name: string, body: Blob}[]} */
+    /** @type {import('./source.js').Table[]} */
     let tables = [];
-    /** @type {{name: string, body: Blob, editor: Editor<Preview>} | null} */
+    /** @type {{body: Blob, editor: Editor<Preview>} | null} */
     let chosen = null;
     /** @type {ReturnType<Kind<Preview>['run']> | null} */
     let running = null;
@@ -101,6 +101,8 @@ export function importPage(page, kind) {
         try {
             const editor = await kind.editor(project, check);
             if (mine !== turn) return;
+            const mark = editor.node.querySelector('[name=decimalMark]');
+            if (mark instanceof HTMLSelectElement) mark.value = table.decimalMark ?? '';
             chosen = { ...table, editor };
             check();
         } catch (problem) {
@@ -156,7 +158,7 @@ export function importPage(page, kind) {
         preview.setAttribute('aria-busy', 'true');
         preview.querySelector('button.primary')?.setAttribute('disabled', '');
         if (isChecking) return;
-        const [mine, { name: sheetName, body, editor }] = [turn, chosen];
+        const [mine, { body, editor }] = [turn, chosen];
         const query = Object.entries(editor.query()).filter(([, value]) => value);
         const url = `${editor.path}?${new URLSearchParams(query)}`;
         isChecking = true;
@@ -174,9 +176,7 @@ export function importPage(page, kind) {
         }
         if (problem) return refuse(problem);
         status.textContent = 'rows' in data ? t('importing.rows', { count: data.rows }) : '';
-        // A workbook has real cells, so no comma can have split a number.
-        const warnings = /** @type {API.ImportWarning[]} */ (data.warnings ?? [])
-            .filter(({ code }) => !sheetName || code !== 'split_number');
+        const { warnings = [] } = data;
         preview.replaceChildren(card(t('importing.step.preview'),
             warnings.length > 0 && warningList(warnings), editor.preview(data, () => {
                 const unanswered = columns.querySelector(':invalid');

@@ -1,0 +1,239 @@
+"""Customers and ad spend in the layouts of other programs: what is recognised, and what warns."""
+
+import json
+from datetime import UTC, datetime, timedelta
+from urllib.parse import urlencode
+
+import pandas
+import pytest
+from command import admin_json
+from desk import Desk
+from driver.api import request
+from node_control import lose_leader
+
+TODAY = datetime.now(UTC).date()
+DAY, EARLIER = TODAY - timedelta(3), TODAY - timedelta(4)
+IDS = ["584123456", "7012009871", "700418226"]
+
+
+class Shop:
+    def __init__(self, cluster):
+        self.desk = Desk(cluster, None, ["Ana"], links=["ad", "mail"])
+        self.admin, self.path = self.desk.admin, f"/api/v1/projects/{self.desk.id}"
+        self.links = {each["name"]: each["link"]
+                      for each in self.admin.get(f"{self.path}/links/report")["items"]}
+
+    def send(self, kind, text, **query):
+        """The response, or the last line of an import's progress."""
+        query = urlencode({name: json.dumps(value) if isinstance(value, dict) else value
+                           for name, value in query.items()})
+        answer = request(self.admin.url, "POST", f"{self.path}/{kind}/import?{query}",
+                         {"Cookie": self.admin.cookie, "Content-Type": "text/csv"}, text.encode())
+        return json.loads(answer.body.splitlines()[-1])
+
+    def campaigns(self):
+        items = self.admin.get(f"{self.path}/spend/campaigns", fresh=1)["items"]
+        return {each["name"]: each["link"] for each in items}
+
+
+@pytest.fixture(scope="module")
+def shared(module_cluster):
+    """For previews, which change nothing."""
+    return Shop(module_cluster(nodes=1))
+
+
+@pytest.fixture
+def shop(shared):
+    return Shop(shared.desk.cluster)
+
+
+def customers(header, cells):
+    rows = (f"{user};{cell}\n" for user, cell in zip(IDS, cells.split("|"), strict=False))
+    return f"Telegram ID;{header}\n" + "".join(rows)
+
+
+def codes(result):
+    return [each["code"] for each in result["warnings"]]
+
+
+def opted_out(preview):
+    return [int(row["unsubscribed"]) for row in preview["sample"]]
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(("header", "cells", "expected", "warnings"), [
+    ("Opted-in for Telegram", "true|false|", [0, 1, 0], []),
+    ("Opted-in for SMS", "true|false", [0, 0], []),
+    ("Status", "active|Unsubscribed|lead", [0, 1, 0], ["unknown_opt_out_value"]),
+    ("Статус подписки", "Подписан|Отписан|Не подписан", [0, 1, 1], []),
+    ("Status", "lead|won", [0, 0], []),
+    ("status", "1|2", [0, 0], ["possible_opt_out"]),
+    ("blocked_at", "|2026-03-01", [0, 0], ["possible_opt_out"]),
+    ("Stage", "new|opted out", [0, 0], ["possible_opt_out"]),
+    ("unsubscribed_at", "NaT|2026-03-01 10:00:00|0000-00-00", [0, 1, 0], []),
+    ("Дата отписки", "|5 марта 2026|1772359200", [0, 1, 1], []),
+    ("unsubscribed_at", "00:00:00|28 gru 2026|30.12.1899", [0, 1, 0], []),
+    ("Status", "ok|Bot was blocked by the user", [0, 0], ["possible_opt_out"]),
+    ("Channel status", "ok|unsubscribed", [0, 0], ["possible_opt_out"]),
+    ("is_active", "true|false", [0, 0], ["possible_opt_out"]),
+    ("Opted in", "x|", [0, 0], ["empty_opt_in"]),
+    ("Unsubscribed", "FAŁSZ|PRAWDA|VERO", [0, 1, 1], []),
+    ("Subscribed", "2026-03-01|3/14/26 9:00 AM|2026/12/28 下午3:15", [0, 0, 0], []),
+])
+def test_opt_outs_are_recognised(shared, header, cells, expected, warnings):
+    preview = shared.send("customers", customers(header, cells), preview=1)
+    assert (opted_out(preview), codes(preview)) == (expected, warnings)
+
+
+def test_a_status_fills_its_field_and_unsubscribes_at_the_end_of_a_long_list(shop):
+    rows = "".join(f"{584000000 + 7 * n},active\n" for n in range(1500))
+    text = f"chat_id,Status\n{rows}700418226,unsubscribed\n"
+    only_field = shop.send("customers", text, preview=1, mapping={"Status": "fields.status"})
+    assert (only_field["unsubscribed"], codes(only_field)) == (0, ["possible_opt_out"])
+    shop.send("customers", customers("fields.status", "new"))
+    preview = shop.send("customers", text, preview=1)
+    assert codes(preview) == ["field_opts_out"]
+    assert (preview["unsubscribed"], preview["sample"][0]["fields"]) == (1, {"status": "active"})
+
+
+def test_the_command_takes_opt_out_values_and_only_reports_warnings(shop, tmp_path):
+    file = tmp_path / "list.csv"
+    file.write_text(customers("Stage", "Paused|new|odd"))
+    result = admin_json(shop.desk.cluster, "customer", "import", shop.desk.id, file,
+                        "--opted-out", "Stage=paused", "--opted-in", "Stage=new")
+    assert [(each["line"], each["value"]) for each in result["warnings"]] == [(4, "odd")]
+    listed = shop.admin.get(f"{shop.path}/customers", order="id", fresh=1)["items"]
+    assert [each["unsubscribedBy"] for each in listed] == ["import", None, None]
+
+
+@pytest.mark.parametrize(("text", "first", "warnings"), [
+    ("ID,Name,Telegram\n1,None,584123456\n2,Bo,700418226", IDS[0], ["guessed_column"]),
+    ("id,name,platform_id\n65f1c0ffee,None,584123456", IDS[0], ["guessed_column"]),
+    ("ID,Name,Telegram\n584123456,None,@ana", IDS[0], []),
+    ("ID,Name,Telegram\n918273645,None,584123456", "918273645", ["other_id_column"]),
+    ("ID,Name,Phone\n1,None,584123456", "1", ["implausible_id"]),
+    ("ID,Name\n100001,None\n100002,#REF!", "100001", ["implausible_id", "formula_error"]),
+    ("ID,Name\n79161234567,None", "79161234567", ["implausible_id"]),
+])
+def test_ids_are_judged_by_their_values(shared, text, first, warnings):
+    preview = shared.send("customers", text, preview=1)
+    row = preview["sample"][0]
+    assert (row["telegramId"], row["name"], codes(preview)) == (first, "None", warnings)
+
+
+def test_last_activity_decides_the_filter_and_only_moves_forward(shop):
+    def inactive():
+        found = shop.admin.get(f"{shop.path}/customers", filter='{"inactiveForDays":90}', fresh=1)
+        return found["total"]
+
+    times = pandas.to_datetime([DAY, TODAY - timedelta(200), None], utc=True)
+    text = pandas.DataFrame({"chat_id": IDS, "last_seen": times}).to_csv()
+    assert codes(shop.send("customers", text, preview=1)) == []
+    assert (shop.send("customers", text)["created"], inactive()) == (3, 2)
+    text = customers("Last interaction", f"{EARLIER}|{DAY:%d.%m.%Y}|{TODAY + timedelta(9)}")
+    assert codes(shop.send("customers", text, preview=1)) == ["unreadable_activity"]
+    assert (shop.send("customers", text)["updated"], inactive()) == (1, 1)
+    exported = shop.admin.get(f"{shop.path}/customers/{IDS[0]}")
+    assert exported["sessions"][0]["importedActiveAt"].startswith(str(DAY))
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("text", [
+    "date\tSpent budget, TON\n28 Dec 2026\t12,5",
+    "День,Название кампании,Потраченная сумма (USD)\n2026-12-28,Зима,12.5",
+    'Клиент shop\n\nДата;Кампания;Показы;Расход (руб.)\n28.12.2026;Зима;900;"12,50"',
+    "Campaign name,By Day,Cost,Currency\nW,2026-12-28,12.50,USD\nTotal of 1 results,-,12.50,USD",
+    "Fecha;Gasto (EUR)\n28 de dic. de 2026;12,5", "Päivä;Cost (EUR)\n28.12.2026;12,5",
+])
+def test_the_reports_of_platforms_are_read(shared, text):
+    result = shared.send("spend", text, preview=1, link=shared.links["ad"])
+    assert [(row["day"], float(row["amount"])) for row in result["sample"]] == [
+        ("2026-12-28", 12.5)]
+
+
+def test_a_short_year_is_read_nearest_to_today(shared):
+    day = DAY if DAY.day != DAY.year % 100 else EARLIER
+    text = f"日付,link,費用 (JPY)\n{day:%y/%m/%d},ad,1200"
+    for query in ({}, {"dateOrder": "ymd"}):
+        result = shared.send("spend", text, preview=1, **query)
+        assert (result["firstDay"], codes(result)) == (
+            str(day), [] if query else ["assumed_date_order"])
+    text = f"day,link,cost (EUR)\n{day:%d.%m.%y},ad,12"
+    assert shared.send("spend", text, preview=1)["firstDay"] == str(day)
+
+
+@pytest.mark.parametrize(("last", "rows", "warnings"), [
+    ("note", ["{0},ad,12,50"], [("split_number", 2)]),
+    ("note", ["{1},ad,7.25,", "{0},ad,1,234.50,"], [("split_number", 3)]),
+    ("clicks", ["{1},ad,7,", "{0},ad,12,50"], [("split_number", 3)]),
+    ("clicks", ["{1},ad,7,31", "{0},ad,12,50"], []),
+    ("ad set", ["{0},ad,5,A", "{0},ad,7,B", "{0},ad,12,All"], [("possible_total", 4)]),
+    ("ad set", ["{0},ad,5,", "{0},ad,5,A"], [("possible_total", 2)]),
+    ("ad set", ["{1},ad,5,A", "{0},ad,7,A", "{0},ad,12,"], [("possible_total", 4)]),
+    ("ad set", ["{0},ad,5,A", "{0},ad,5,B", "{1},ad,10,A"], []),
+    ("note", ["{0},ad,5,", "{0},ad,5,"], [("repeated_row", 3)]),
+    ("amount", ["{0},ad,5.50,9.00"], [("other_amount_column", None)]),
+    ("note", ["2014-12-26,ad,5,"], [("distant_day", 2)]),
+])
+def test_doubtful_spend_is_questioned(shared, last, rows, warnings):
+    text = "\n".join([f"day,link,cost (USD),{last}", *rows]).format(DAY, EARLIER)
+    result = shared.send("spend", text, preview=1)
+    assert [(each["code"], each.get("line")) for each in result["warnings"]] == warnings
+
+
+def test_unknown_columns_are_listed_and_can_be_mapped(shared):
+    text = f"Raportti;joulukuu\nAlku;Loppu;Nimi;Kulut (EUR)\n{EARLIER};{DAY};ad;12,5\n"
+    refused = shared.send("spend", text)
+    assert (refused["field"], refused["columns"][3]["samples"]) == ("header", ["12,5"])
+    mapping = {"Alku": "day", "nimi": "link", "#4": "amount"}
+    result = shared.send("spend", text, preview=1, mapping=mapping)
+    assert result["totals"] == [{"currency": "EUR", "amount": "12.50"}]
+    assert codes(result) == ["several_days"]
+    for wrong in ({"Alku": "x"}, {"x": "day"}, {"#1": "day", "#2": "day"}):
+        assert shared.send("spend", text, mapping=wrong)["field"] == "mapping"
+
+
+def test_a_campaign_is_remembered_by_an_import_until_its_link_is_deleted(new_cluster):
+    cluster = new_cluster(nodes=3)
+    shop, text = Shop(cluster), f"day,campaign,cost (USD)\n{DAY},Зима | RU,5\n"
+    ad, mail = shop.links["ad"], shop.links["mail"]
+    chosen = {"campaignLinks": {"зима | ru": ad}}
+    assert shop.send("spend", text, preview=1, **chosen)["entries"] == 1
+    assert shop.send("spend", text + "never,ad,5", **chosen)["field"] == "day"
+    assert shop.campaigns() == {}
+    assert shop.send("spend", text, **chosen)["changed"] == 1
+
+    shop.admin = shop.admin.at(lose_leader(cluster).url)
+    assert shop.campaigns() == {"Зима | RU": ad}
+    entry = shop.admin.get("/api/v1/audit", project=shop.desk.id)["items"][0]
+    assert "spendCampaign Зима | RU" in [each["field"] for each in entry["changes"]]
+    assert shop.send("spend", text.upper())["changed"] == 0
+    assert codes(shop.send("spend", text, campaignLinks={"#2": mail})) == ["moved_campaign"]
+    assert shop.campaigns() == {"Зима | RU": mail}
+    shop.admin.post("/api/v1/links", {"name": "Зима | RU", "project": shop.desk.id})
+    assert codes(shop.send("spend", text, preview=1)) == ["other_link"]
+    shop.admin.post(f"/api/v1/links/{mail}/archive", {"confirm": True})
+    shop.admin.send("DELETE", f"/api/v1/links/{mail}?confirm=1")
+    assert shop.campaigns() == {}
+
+
+def test_campaigns_are_exported_restricted_and_bounded(shop, shared, tmp_path):
+    path, ad, file = f"{shop.path}/spend/campaigns", shop.links["ad"], tmp_path / "export.json"
+
+    def change(names, link):
+        items = [{"name": str(name), "link": link} for name in names]
+        return shop.admin.attempt("POST", path, {"items": items})
+
+    change(["Winter"], ad)
+    file.write_text(json.dumps(admin_json(shop.desk.cluster, "export")))
+    change(["WINTER"], "")
+    admin_json(shop.desk.cluster, "import", file, "--dry-run")
+    assert shop.campaigns() == {}
+    admin_json(shop.desk.cluster, "import", file)
+    assert shop.campaigns() == {"Winter": ad}
+
+    assert change(["Other"], shared.links["ad"]).json()["field"] == "items[0].link"
+    ana = shop.desk.browser("Ana")
+    assert [ana.attempt(method, path).status for method in ("GET", "POST")] == [403, 403]
+    assert [change(range(start, start + 200), ad).status for start in range(0, 1000, 200)] == [
+        204, 204, 204, 204, 422]
