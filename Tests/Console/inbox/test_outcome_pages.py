@@ -141,3 +141,32 @@ def test_an_outcome_is_recorded_once_through_lost_responses_and_a_failover(new_o
         ("sale", "2.000000", "USDT", False), ("sale", "1.000000", "USDT", False)]
     expect(rows.first).to_contain_text("2.00 USDT")
     check_both_themes(page, "outcome-panel-phone")
+
+
+def test_an_agent_states_and_corrects_when_a_sale_happened(office):
+    office.admin.put(f"/api/v1/projects/{office.project}/outcome-types", {"types": TYPES})
+    office.add_agent("Ana")
+    page = office.desk_of("Ana", width=390, height=780, timezone_id="Asia/Shanghai")
+    user = office.customer_writes(MARTA, "I paid last year.")
+    open_session(page, MARTA)
+    page.locator(".head > button").last.click()
+    dialog, rows = page.get_by_role("dialog"), page.locator(".outcomes li")
+    time = dialog.get_by_label("When it happened")
+
+    button(page.locator(".outcomes"), "Record outcome").click()
+    time.fill("2999-12-31T23:30")
+    button(dialog, "Record").click()
+    expect(dialog.get_by_role("alert")).to_contain_text("until now")
+    expect(time).to_be_focused()
+    time.fill("2020-12-31T23:30")
+    button(dialog, "Record").click()
+    expect(rows.locator("time")).to_have_attribute("datetime", "2020-12-31T15:30:00.000Z")
+    expect(page.locator(".log")).to_contain_text("Sale (happened")
+
+    rows.get_by_role("button", name="Correct").click()
+    expect(time).to_have_value("2020-12-31T23:30")
+    time.fill("")
+    button(dialog, "Save").click()
+    path = f"/api/v1/projects/{office.project}/customers/{user}/outcomes"
+    [sale] = office.admin.get(path)["outcomes"]
+    expect(rows.locator("time")).to_have_attribute("datetime", sale["at"])

@@ -54,3 +54,34 @@ def test_an_agent_refunds_in_parts_and_is_told_of_repetitions(inbox):
     submit(Amount="90")
     expect(rows.first).to_contain_text("90.00 EUR")
     assert len(inbox.admin.get(path)["outcomes"]) == 4
+
+
+def test_a_refund_suggests_the_remainder_and_warns_beyond_it(inbox):
+    ana = inbox.ana
+    outcomes.enable(inbox.admin, inbox.project)
+    user = inbox.customer_writes(MARTA, "The other is broken too.")
+    for kind, amount in (("sale", "100.10"), ("refund", "30.20")):
+        outcomes.record(inbox.admin, inbox.project, user, kind, amount=amount, currency="EUR",
+                        transactionId="A-1")
+    open_session(ana, MARTA)
+    dialog, rows = ana.get_by_role("dialog"), ana.locator(".outcomes li")
+    amount, warning = dialog.get_by_label("Amount"), dialog.locator(".outcome-warning")
+
+    rows.get_by_role("button", name="Record refund").click()
+    expect(amount).to_have_value("69.90")
+    amount.fill("69,91")
+    expect(warning).to_contain_text("more than the 69.90 EUR left")
+    check_both_themes(ana, "refund-warning")
+    amount.fill("69.9")
+    expect(warning).to_be_hidden()
+    dialog.get_by_label("Refund ID").fill("R-2")
+    ana.keyboard.press("Enter")
+    expect(rows).to_have_count(3)
+
+    rows.get_by_role("button", name="Record refund").click()
+    expect(warning).to_contain_text("refunded in full")
+    expect(amount).to_have_value("")
+    ana.keyboard.press("Escape")
+    rows.first.get_by_role("button", name="Correct").click()
+    amount.fill("70")
+    expect(warning).to_contain_text("more than the 69.90 EUR left")

@@ -2,6 +2,7 @@
 
 import csv
 import re
+from urllib.parse import quote
 
 import pytest
 from clicks import BROWSER
@@ -85,6 +86,28 @@ def test_click_ids_are_kept_whole_once_the_project_wants_them(shop):
     assert kept["clickIds"] == {"ttclid": long, "gclid": "Ab-_", "custom": "a/b+c"}
     assert (kept["gpc"], private["gpc"], private["clickIds"]) == (False, True, {})
     assert long in shop.admin.attempt("GET", f"{shop.path}/customers/{user}").body.decode()
+
+
+def test_placeholders_are_ignored_and_names_match_in_any_case(shop):
+    shop.admin.put(shop.path, {"clickIdParameter": "subId"})
+    placeholders = ["{subid}", "{{ad.id}}", "${SUB_ID1}", "[click-id]", "__CLICKID__"]
+    real = ["a[1]", "[a]b[c]", "[12]", "{x}y", "__a", '{"a":1}', "__Zx81kQ07pLm3__",
+            "{3F2504E0-4F89-11D3-9A0C-0305E82C3301}"]
+    cases = {
+        **{f"subId={form}": {} for each in placeholders
+           for form in (each, quote(each), quote(quote(each)))},
+        **{f"subId={quote(each)}": {"custom": each} for each in real},
+        "gclid={gclid}&GCLID=a&Gclid=b": {"gclid": "a"},
+        "subId={subid}&subId=a&subId=b": {"custom": "a"},
+        "subid=other&subId=exact&SUBID=last": {"custom": "exact"}}
+    for query in cases:
+        shop.click(query)
+    clicks = shop.clicks(len(cases))
+    assert [each["clickIds"] for each in clicks] == list(cases.values())
+    for _ in range(2):
+        shop.customer(f"/start {shop.code}____CLICKID__")
+    starts = [each for each in shop.clicks(len(cases) + 2) if each not in clicks]
+    assert [each["clickIds"] for each in starts] == [{}, {}]
 
 
 def test_a_code_as_the_start_value_counts_and_routes_like_a_click(new_desk, three_nodes):
