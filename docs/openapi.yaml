@@ -13767,7 +13767,7 @@ components:
           type: [string, 'null']
           description: >-
             The account that recorded it. Reports credit the agent who had the session at `happenedAt` or last before
-            it. Without one, they credit an agent who recorded it in the session without stating a time.
+            it. Without one, they credit an agent who recorded it in the session, if that had opened by then.
         agent: {oneOf: [{$ref: '#/components/schemas/Named'}, {type: 'null'}], description: The same account.}
         voided: {type: boolean}
     Outcomes:
