@@ -27,9 +27,9 @@ def import_page(office: Office, **options: object) -> Page:
     return page
 
 
-def choose(page: Page, content: bytes) -> None:
+def choose(page: Page, content: bytes, name: str = "customers.csv") -> None:
     page.locator("main [type=file]").set_input_files(
-        {"name": "customers.csv", "mimeType": "text/csv", "buffer": content})
+        {"name": name, "mimeType": "text/csv", "buffer": content})
 
 
 def button(page: Page, name: str) -> Locator:
@@ -95,7 +95,7 @@ def test_a_workbook_without_a_known_opt_out_column_is_asked_about(office: Office
     expect(page.locator("main .said")).to_contain_text("damaged")
     choose(page, file.getvalue())
     page.get_by_label("Sheet").select_option("People")
-    expect(page.get_by_role("row", name="Mar 14, 2026")).to_contain_text("7012009871")
+    expect(page.get_by_role("row", name="14 Mar 2026")).to_contain_text("7012009871")
     button(page, "Import 2 customers").click()
     question = page.get_by_label("Which column marks an opt-out?")
     expect(question).to_be_focused()

@@ -97,11 +97,11 @@ def test_an_import_asks_about_an_ambiguous_date_and_shows_a_preview(office):
 def test_a_manager_maps_columns_and_campaigns(office):
     office.admin.post("/api/v1/links", {"name": "Winter bikes", "project": office.project})
     page = office.desk_of_admin(
-        width=1440, height=1240, prepare=lambda page: page.add_init_script(ALLOW_NOTIFICATIONS))
+        width=1440, height=1100, prepare=lambda page: page.add_init_script(ALLOW_NOTIFICATIONS))
     page.goto(f"{office.url}/#/admin/links/spend/import?project={office.project}")
     day = (datetime.now(UTC) - timedelta(30)).replace(day=14)
     choose(page, (f"Date,Campaign,Paid (USD)\n{day:%y/%m/%d},Winter | Broad,120.00\n"
-                  f"{day:%y/%m/%d},Hiring,35.50\n").encode())
+                  f"{day:%y/%m/%d},Hiring,35.50\n").encode(), "report.csv")
     expect(page.locator("main .said")).to_contain_text("choose the columns for Day and Amount")
     page.get_by_label("Import Paid (USD) as").select_option("amount")
     page.get_by_label("Link of Winter | Broad").select_option(label="Winter bikes")

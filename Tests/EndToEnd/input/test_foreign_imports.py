@@ -213,7 +213,7 @@ def test_a_campaign_is_remembered_by_an_import_until_its_link_is_deleted(new_clu
     shop.admin.post("/api/v1/links", {"name": "Зима | RU", "project": shop.desk.id})
     assert codes(shop.send("spend", text, preview=1)) == ["other_link"]
     shop.admin.post(f"/api/v1/links/{mail}/archive", {"confirm": True})
-    shop.admin.send("DELETE", f"/api/v1/links/{mail}?confirm=1")
+    shop.admin.send("DELETE", f"/api/v1/links/{mail}?confirm=true")
     assert shop.campaigns() == {}
 
 

@@ -14,9 +14,10 @@ import { campaignChooser, linkOptions } from './campaigns.js';
 import { currencyField } from './rates.js';
 import { dayName, linksOf } from './spend.js';
 
-await Promise.all([loadTexts('importing'), loadTexts('spend')]);
+await Promise.all([loadTexts('importing'), loadTexts('link'), loadTexts('spend')]);
 
-/** @typedef {import('../import/page.js').Kind<Required<API.SpendResult>>} Kind */
+/** @import { Kind } from '../import/page.js' */
+/** @typedef {Kind<Required<API.SpendResult>>} Spend */
 
 const MAX_FILE_BYTES = 8 << 20;
 const SAMPLE_ROWS = 5;
@@ -49,7 +50,7 @@ const targets = () => Object.entries({
     currency: t('spend.currency'),
 }).map(([value, name]) => h('option', { value }, name));
 
-/** @type {Kind['editor']} */
+/** @type {Spend['editor']} */
 async function editor(project, changed) {
     const links = await linksOf(project);
     const campaigns = campaignChooser(links, changed);
@@ -80,7 +81,7 @@ async function editor(project, changed) {
     };
 }
 
-/** @type {Kind['run']} */
+/** @type {Spend['run']} */
 function run({ url, body }, listAddress) {
     const node = h('section.card');
     async function start() {
