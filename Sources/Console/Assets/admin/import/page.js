@@ -10,8 +10,6 @@ import { card, managedProjects, pageHead, projectFilter } from '../page.js';
 import { tablesIn } from './source.js';
 import { confirmWarnings, warningList } from './warnings.js';
 
-/** @import { Table } from './source.js' */
-
 await Promise.all([loadTexts('importing'), loadStyles('/assets/admin/import/import.css')]);
 
 /** How long sending and checking a file may take, in milliseconds. */
@@ -65,7 +63,7 @@ export function importPage(page, kind) {
             field(t('importing.file'), input, kind.fileHint), sheetField), status),
         columns, said, preview);
     const content = h('div', form);
-    /** @type {Table[]} */
+    /** @type {Awaited<ReturnType<typeof tablesIn>>} */
     let tables = [];
     /** @type {{body: Blob, editor: Editor<Preview>} | null} */
     let chosen = null;

@@ -16,8 +16,7 @@ import { dayName, linksOf } from './spend.js';
 
 await Promise.all([loadTexts('importing'), loadTexts('link'), loadTexts('spend')]);
 
-/** @import { Kind } from '../import/page.js' */
-/** @typedef {Kind<Required<API.SpendResult>>} Spend */
+/** @typedef {Parameters<typeof importPage<Required<API.SpendResult>>>[1]} Spend */
 
 const MAX_FILE_BYTES = 8 << 20;
 const SAMPLE_ROWS = 5;

@@ -10,8 +10,6 @@ import { optOutEditor } from './optouts.js';
 import { previewOf } from './preview.js';
 import { importProgress } from './progress.js';
 
-/** @import { Kind } from '../../import/page.js' */
-
 await Promise.all([loadTexts('importing'), loadTexts('schema')]);
 
 const MAX_FILE_BYTES = 64 << 20;
@@ -28,7 +26,7 @@ const group = (label, options) => options.length > 0 && h('optgroup', { label },
 /** @param {API.ImportColumn} column */
 const newKeyOf = ({ target }) => NEW_FIELD.exec(target)?.[1];
 
-/** @type {Kind<API.CustomerImportPreview>['editor']} */
+/** @type {Parameters<typeof importPage<API.CustomerImportPreview>>[1]['editor']} */
 async function editor(project, changed) {
     /** @type {{key: string, label: string, type: string}[]} */
     const existing = (await get(`/projects/${project}/customer-schema`)).data.fields;
