@@ -167,7 +167,7 @@ extension Session {
         session.deletedMessages = DeletedMessages()
         session.recentBotMessages = RecentBotMessages()
         (session.changedAt, session.suggestion, session.awaitsColleague) = (nil, nil, false)
-        session.packedAgents = []
+        (session.packedAgents, session.importedActiveAt) = ([], nil)
         session.forgetHandover()
         return session
     }
