@@ -3,7 +3,7 @@ import Wire
 
 /// Reads the times at which customers were last active.
 struct ActivityColumn: Sendable {
-    private static let dayMilliseconds: Int64 = 86_400_000
+    static let dayMilliseconds: Int64 = 86_400_000
 
     let column: Int
     private(set) var days: RecentDays
@@ -25,16 +25,12 @@ struct ActivityColumn: Sendable {
         let length = Self.dayMilliseconds
         guard let time = Self.exact(cell) ?? days.day(cell).map({ $0 * length + length / 2 })
         else { return nil }
-        return time >= length && time / length <= today + 1 ? time : nil
+        return time >= length && time / length <= today ? time : nil
     }
 
-    /// An ISO time, which is in UTC unless it has an offset, or Unix seconds or milliseconds.
-    private static func exact(_ cell: String) -> Int64? {
-        // pandas adds ".0" to the whole numbers of a column with gaps.
-        let digits = cell.hasSuffix(".0") ? cell.dropLast(2) : cell[...]
-        if let number = Int64(digits) {
-            return digits.utf8.count == 10 ? number * 1000 : digits.utf8.count == 13 ? number : nil
-        }
-        return RFC3339.milliseconds(cell) ?? RFC3339.milliseconds(cell + "Z")
+    /// A time as a number, or an ISO time, which is in UTC unless it has an offset.
+    static func exact(_ cell: String) -> Int64? {
+        DatedText.time(ofNumber: cell) ?? RFC3339.milliseconds(cell)
+            ?? RFC3339.milliseconds(cell + "Z")
     }
 }

@@ -38,18 +38,7 @@ enum CustomerCells {
     /// Whether a cell that should have a date or a yes or no has a program's word for no value.
     static func isMissing(_ cell: String) -> Bool {
         if cell.utf8.count <= 4 { return missing.contains(cell.lowercased()) }
-        // Programs write the first or last day of their calendar, or a time of zero.
-        if cell.utf8.allSatisfy("0-./: ".utf8.contains) { return true }
-        return year(in: cell).map { $0 <= 1970 || $0 == 9999 } ?? false
-    }
-
-    /// The four digits that are the year if the cell is a date, in whatever language.
-    static func year(in cell: String) -> Int? {
-        let numbers = cell.utf8.prefix { $0 != UInt8(ascii: ":") }.split { !$0.isDigit }
-        guard numbers.count > 1, let year = numbers.first(where: { $0.count == 4 }) else {
-            return nil
-        }
-        return Int(String(decoding: year, as: UTF8.self))
+        return cell.utf8.allSatisfy("0-./: ".utf8.contains) || DatedText.isPlaceholder(cell)
     }
 
     /// Whether a spreadsheet has saved an error such as `#REF!` in place of a formula's result.

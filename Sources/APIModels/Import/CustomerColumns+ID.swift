@@ -17,11 +17,7 @@ extension CustomerColumns {
         guard !claims.contains(.part(.telegramId)) else { return }
         let skipped: [String] = hasOwnUserNumbers(table) ? Self.userIDNames : []
         let named = freeColumns(Self.idNames.filter { !skipped.contains($0) })
-        let isPlausible = { (column: Int) in
-            table.mostValues(in: column) {
-                Self.id($0).map(Self.plausibleIDs.contains) ?? CustomerCells.isScientific($0)
-            }
-        }
+        let isPlausible = { (column: Int) in Self.hasPlausibleIDs(column, in: table) }
         let possible = freeColumns(Self.possibleIDNames).filter(isPlausible)
         var found = named.first
         if let first = found, Self.certainIDNames.contains(keys[first]) {
@@ -42,8 +38,28 @@ extension CustomerColumns {
             warnings.add(
                 .implausibleID, column: table.name(of: found), line: row.line, value: row[found])
         }
-        for other in possible where table.values(in: other) != table.values(in: found) {
+    }
+
+    /// Unless its header names Telegram, the ID column is questioned if another looks like it.
+    mutating func questionID(in table: ImportTable, chosen: Set<Int>) {
+        guard let found = claims.firstIndex(of: .part(.telegramId)), !chosen.contains(found),
+            !Self.certainIDNames.contains(keys[found])
+        else { return }
+        for other in keys.indices where !chosen.contains(other) {
+            if case .part? = claims[other] { continue }
+            // A known header has explained these numbers, or ranks below the one that was found.
+            guard keys[other] != "id" || keys[found] == "id",
+                OptOutWords.kind(ofHeader: keys[other]) == .unknown,
+                Self.hasPlausibleIDs(other, in: table),
+                table.values(in: other) != table.values(in: found)
+            else { continue }
             warnings.add(.otherIDColumn, column: table.name(of: other))
+        }
+    }
+
+    private static func hasPlausibleIDs(_ column: Int, in table: ImportTable) -> Bool {
+        table.mostValues(in: column) {
+            id($0).map(plausibleIDs.contains) ?? CustomerCells.isScientific($0)
         }
     }
 

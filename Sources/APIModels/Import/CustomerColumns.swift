@@ -76,7 +76,7 @@ struct CustomerColumns: Sendable {
     let keys: [String]
     /// Nil for a column that nothing has claimed.
     var claims: [Target?]
-    var optOuts: [OptOutColumn] = []
+    var optOuts: OptOutReader
     var warnings = ImportWarnings()
 
     init(_ table: ImportTable, fields: [CustomerField], _ options: CustomerFile.Options)
@@ -85,6 +85,7 @@ struct CustomerColumns: Sendable {
         let header = table.header.cells
         (self.header, self.fields, existingFields) = (header, fields, fields.count)
         keys = header.map { CSVReader.key(ofColumn: $0) }
+        optOuts = OptOutReader(dateOrder: options.dateOrder)
         claims = header.map { _ in nil }
         for (name, word) in options.mapping.sorted(by: { $0.key < $1.key }) {
             let column = try table.column(named: name)
@@ -102,6 +103,7 @@ struct CustomerColumns: Sendable {
         } else if claims.contains(.part(.lastActiveAt)) {
             throw .needsLevel
         }
+        questionID(in: table, chosen: chosen)
         try findOptOuts(in: table, chosen: chosen)
         try decide(options.optOutValues, in: table)
     }

@@ -75,7 +75,9 @@ package struct CustomerFile: Sendable {
     private let table: ImportTable
     private let fields: [CustomerField]
     private var reader: CustomerRowReader
-    private var optOuts: [OptOutColumn]
+    private var optOuts: OptOutReader
+    /// A spreadsheet's row of totals has this in place of an ID.
+    private var sumOfIDs: Int64 = 0
     private var warnings: ImportWarnings
 
     /// Checks every row. The first valid row of an ID counts, and later ones are rejected. It
@@ -90,14 +92,12 @@ package struct CustomerFile: Sendable {
         let targets = columns.targets
         preview.columns = table.columns { columns.word(for: targets[$0]) }
         try checkRows()
-        for optOut in optOuts where optOut.mayOptOutByBlank {
-            warnings.add(.emptyOptIn, column: optOut.listed.header)
-        }
+        for column in optOuts.columns { column.warn(&warnings) }
         for check in reader.splitNumbers { check.warn(in: table, &warnings) }
         if let activity = reader.activity {
             activity.days.warn(about: table.name(of: activity.column), &warnings)
         }
-        (preview.optOuts, preview.warnings) = (optOuts.map(\.listed), warnings.list)
+        (preview.optOuts, preview.warnings) = (optOuts.columns.map(\.listed), warnings.list)
         extendSchema()
     }
 
@@ -125,7 +125,9 @@ package struct CustomerFile: Sendable {
             preview.rows += 1
             do throws(CustomerRowReader.Rejection) {
                 let user = try reader.user(of: record)
-                let unclear = readOptOuts(record, of: user)
+                checkForTotal(record, of: user)
+                let (isOut, unclear) = optOuts.read(record, &warnings)
+                if isOut { optedOut.insert(user) }
                 if let first = firstLines[user] {
                     reject(record, .init(fault: .duplicateID, column: reader.idColumn), first)
                 } else if let unclear {
@@ -144,19 +146,13 @@ package struct CustomerFile: Sendable {
         }
     }
 
-    /// Returns the column whose value rejects the row, if there is one.
-    private mutating func readOptOuts(_ record: CSVReader.Record, of user: TelegramID) -> Int? {
-        var unclear: Int?
-        for place in optOuts.indices {
-            let column = optOuts[place].column
-            if let isOut = optOuts[place].read(CSV.unguarded(record[column])) {
-                if isOut { optedOut.insert(user) }
-            } else {
-                warn(.unknownOptOutValue, record, column)
-                if optOuts[place].isStrict { unclear = unclear ?? column }
-            }
+    private mutating func checkForTotal(_ record: CSVReader.Record, of user: TelegramID) {
+        if user.rawValue == sumOfIDs, users.count > 1, let column = reader.idColumn,
+            sumOfIDs >= CustomerColumns.plausibleIDs.lowerBound
+        {
+            warn(.possibleTotal, record, column)
         }
-        return unclear
+        sumOfIDs &+= user.rawValue
     }
 
     private mutating func warn(_ doubt: Doubt, _ record: CSVReader.Record, _ column: Int) {

@@ -19,6 +19,10 @@ enum Doubt: String, Encodable, Sendable {
     case otherIDColumn = "other_id_column"
     case possibleOptOut = "possible_opt_out"
     case unknownOptOutValue = "unknown_opt_out_value"
+    case moreOptOutValues = "more_opt_out_values"
+    case absentOptOutValue = "absent_opt_out_value"
+    case contradictedOptOut = "contradicted_opt_out"
+    case laterOptIn = "later_opt_in"
     case unreadableActivity = "unreadable_activity"
     case assumedDateOrder = "assumed_date_order"
     case distantDay = "distant_day"
@@ -43,9 +47,18 @@ enum Doubt: String, Encodable, Sendable {
         case .otherIDColumn: "may have the real Telegram IDs. If so, map it to telegramId."
         case .possibleOptOut:
             "may say who opted out, but unsubscribes nobody. If it does, map it to unsubscribed or "
-                + "subscribed."
+                + "subscribed. If it is not needed, map it to ignore."
         case .unknownOptOutValue:
             "is not understood, so it unsubscribes nobody. Say whether it means opted out."
+        case .moreOptOutValues:
+            "has further values that are not understood. Say whether they mean opted out."
+        case .absentOptOutValue: "was given a meaning, but no row has it. Check its spelling."
+        case .contradictedOptOut:
+            "unsubscribes the customer, although another column says subscribed or active. Check "
+                + "which is right."
+        case .laterOptIn:
+            "does not unsubscribe the customer, because another column has a later opt-in date. "
+                + "Check which is right."
         case .unreadableActivity:
             "is not one clear date in the past, so it is left out. Correct it, or give the date "
                 + "order."
@@ -93,7 +106,15 @@ struct ImportWarnings: Sendable {
             list[known].count += count
             return
         }
-        let start = line.map { "Line \($0): \"\(value?.excerpt ?? "")\" in the" } ?? "The"
+        append(code, column: column, line: line, value: value, count: count)
+    }
+
+    /// Adds a warning about one value, which is not merged with those about other values.
+    mutating func append(
+        _ code: Doubt, column: String, line: Int? = nil, value: String?, count: Int = 1
+    ) {
+        let place = line.map { "Line \($0): " } ?? ""
+        let start = place + (value.map { "\"\($0.excerpt)\" in the" } ?? "The")
         list.append(
             API.ImportWarning(
                 code: code, column: column, line: line, value: value?.excerpt, count: count,

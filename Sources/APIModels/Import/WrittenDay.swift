@@ -28,6 +28,9 @@ package struct WrittenDay: Sendable {
     private static let fillers = [
         "st", "nd", "rd", "th", "年", "月", "日", "년", "월", "일", "г", "р", "de",
     ]
+    /// The words that a date can have, with their abbreviations.
+    static let monthWords = abbreviations(of: months.flatMap { $0 })
+    static let otherWords = abbreviations(of: weekdays).union(fillers)
 
     /// Days since 1970, for each order in which the text is a date.
     private var readings: [Order: Int64] = [:]
@@ -78,6 +81,10 @@ package struct WrittenDay: Sendable {
     package func day(inColumnOf column: Set<Order>) -> Int64? {
         let possible = Set(readings.filter { column.contains($0.key) }.values)
         return possible.count == 1 ? possible.first : nil
+    }
+
+    private static func abbreviations(of names: [String]) -> Set<String> {
+        Set(names.flatMap { name in (3...name.count).map { String(name.prefix($0)) } })
     }
 
     private static func withoutTime(_ text: String) -> Substring {
