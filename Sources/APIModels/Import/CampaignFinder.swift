@@ -39,6 +39,11 @@ struct CampaignFinder: Sendable {
         return Array(all.prefix(CampaignLink.maxChanges))
     }
 
+    /// The links that have a remembered or chosen campaign.
+    var mappedLinks: Set<LinkID> {
+        Set(remembered.values.compactMap(\.link)).union(chosen.values.compactMap { $0 })
+    }
+
     /// The links that a cell can mean.
     func links(named name: String, line: Int) -> Set<LinkID> {
         let key = LinkFinder.key(name)

@@ -29,6 +29,10 @@ enum Doubt: String, Encodable, Sendable {
     case severalDays = "several_days"
     case splitNumber = "split_number"
     case possibleTotal = "possible_total"
+    case totalLabel = "total_label"
+    case skippedTotal = "skipped_total"
+    case unusualRow = "unusual_row"
+    case replacedAmount = "replaced_amount"
     case repeatedRow = "repeated_row"
     case unknownLink = "unknown_link"
     case movedCampaign = "moved_campaign"
@@ -67,12 +71,21 @@ enum Doubt: String, Encodable, Sendable {
                 + "the date order."
         case .distantDay: "is in the future or more than a year ago. Check the date and its order."
         case .severalDays:
-            "may be the end of a period, whose amount counts for its first day. Export the report "
-                + "by day."
+            "is not the day for which the row's amount counts. If the row covers a period, export "
+                + "the report by day."
         case .splitNumber:
             "may be one number, but was read as two cells. If so, put quotation marks around it."
         case .possibleTotal:
             "equals the sum of other rows, and is counted too. If it is a total, remove the row."
+        case .totalLabel: "may mark a total, but its row is counted. If it does, remove the row."
+        case .skippedTotal:
+            "looks like a total, so its row is left out. If it is a campaign, map it to a link."
+        case .unusualRow:
+            "is in a row whose cells may have moved to other columns. Check that it is the amount, "
+                + "and put quotation marks around values that contain the separator."
+        case .replacedAmount:
+            "already has another amount for this link, which is replaced. If several campaigns "
+                + "share the link, import them in one file."
         case .repeatedRow: "is in a row that repeats an earlier one. Both are counted."
         case .unknownLink: "has no link, so its row is left out. Map the campaign to a link."
         case .movedCampaign:

@@ -25,6 +25,15 @@ struct RecentDays: Sendable {
     /// Whether a cell is a date in any order.
     mutating func isDate(_ cell: String) -> Bool { readings(cell).usual != nil }
 
+    /// Whether a cell is a date that cannot mean the same day as `day`, however each is written.
+    mutating func isDate(_ cell: String, otherThan day: String) -> Bool {
+        // A count or an ID of eight digits is no date, unless the file writes its days so.
+        guard !cell.isEmpty, cell != day, Double(cell) == nil || Int(day) != nil,
+            let other = readings(cell).usual, let own = readings(day).usual
+        else { return false }
+        return !own.orders.contains { own.day(inColumnOf: [$0]) == other.day(inColumnOf: [$0]) }
+    }
+
     /// Takes note of a cell. Every cell must be noted before the first is read.
     mutating func note(_ cell: String, line: Int) {
         let (written, yearFirst) = readings(cell)

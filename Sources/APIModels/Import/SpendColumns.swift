@@ -52,12 +52,13 @@ struct SpendColumns {
         "названиеобъявления", "广告组名称", "广告名称",
     ]
 
+    /// A column has no dates if this many of its different values are none.
+    private static let testedValues = 20
+
     let day: Int?
     let amount: Int?
     /// The last day that a row covers, in Meta's reports.
     let end: Int?
-    /// Where that day would be in a report whose names are unknown.
-    let possibleEnd: Int?
     /// In Meta's reports, a column that is empty in the row with the sum of all others.
     let summary: Int?
     let currency: Int?
@@ -133,6 +134,17 @@ struct SpendColumns {
         return places.first { $0.0 == column }?.1 ?? .ignore
     }
 
+    /// The unused columns that may have dates, such as the end of a period.
+    func otherDates(in table: ImportTable) -> [Int] {
+        table.header.cells.indices.prefix(ImportTable.maxColumns).filter { column in
+            guard code == nil, target(of: column) == .ignore else { return false }
+            var seen = Set<String>()
+            let values = table.values(in: column).filter { seen.insert($0).inserted }
+            return values.count < Self.testedValues
+                || values.prefix(Self.testedValues).contains(where: Self.isDay)
+        }
+    }
+
     private static func isDay(_ cell: String) -> Bool { WrittenDay(cell.excerpt) != nil }
 
     private static func isAmount(_ cell: String) -> Bool {
@@ -157,10 +169,7 @@ struct SpendColumns {
         (self.day, self.amount, amountUnit) = (day, amount, amount.map { parts[$0].unit } ?? "")
         // With a column for the day, the reporting period may be that of the whole report.
         let dayKey = day.map { parts[$0].key } ?? ""
-        let end = Self.startNames.contains(dayKey) ? find(Self.endNames) : nil
-        let isDaily = (Self.dayNames + Self.rarerDayNames).contains(dayKey)
-        self.end = end
-        possibleEnd = end != nil || isDaily ? nil : day.map { $0 + 1 }
+        end = Self.startNames.contains(dayKey) ? find(Self.endNames) : nil
         currency = find(Self.currencyNames, as: .currency)
         let link = find(Self.linkNames, as: .link)
         let ad = parts.firstIndex { Self.adNames.contains($0.key) }

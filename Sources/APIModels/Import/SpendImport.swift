@@ -20,8 +20,15 @@ package struct SpendImport: Sendable {
         package var campaigns: [String: LinkID?] = [:]
         /// The project's campaigns.
         package var remembered: [CampaignLink] = []
+        /// The project's spend before the import.
+        package var stored = AdSpend()
 
         package init() {}
+    }
+
+    private struct Cell: Hashable {
+        let column: Int
+        let text: String
     }
 
     /// A row whose date and number may still depend on the other rows.
@@ -32,6 +39,8 @@ package struct SpendImport: Sendable {
         let day: String
         let amount: (text: String, value: WrittenAmount)
         let filledCells: Int
+        /// The cells that may label it as a total.
+        let labels: [Cell]
     }
 
     /// How far ahead a day may be. A later one is a typing error or a misread date.
@@ -43,11 +52,7 @@ package struct SpendImport: Sendable {
     /// The limit of a file's rows.
     static let maxRows = 50_000
     /// What platforms write where they have no value.
-    private static let blanks: Set<String> = ["", "-", "--", "–", "—"]
-    private static let totalWords: Set<String> = [
-        "total", "totals", "subtotal", "grand", "sum", "gesamt", "summe", "итого", "всего", "总计",
-        "合计",
-    ]
+    static let blanks: Set<String> = ["", "-", "--", "–", "—"]
 
     /// In the order of the file.
     package private(set) var entries: [SpendEntry] = []
@@ -94,6 +99,8 @@ package struct SpendImport: Sendable {
         var split = columns.amount.flatMap {
             columns.target(of: $0 + 1) == .ignore ? SplitNumbers($0, of: table) : nil
         }
+        var shapes = columns.amount.map { RowShapes(amount: $0) }
+        let otherDates = columns.otherDates(in: table)
         while let record = try rest.next() {
             guard rows.count + skippedLines.count < Self.maxRows else {
                 throw Self.tooMany("\(Self.maxRows) rows")
@@ -106,16 +113,18 @@ package struct SpendImport: Sendable {
             rows.append(row)
             days.note(row.day, line: row.line)
             split?.note(record, places: Int(row.currency.exponent))
+            shapes?.note(record)
             if !hashes.insert(record.cells.hashValue).inserted,
                 row.amount.text.contains(where: { $0.isNumber && $0 != "0" })
             {
                 warn(.repeatedRow, columns.amount, row.line, row.amount.text)
             }
-            if let end = columns.possibleEnd, record[end] != row.day, days.isDate(record[end]) {
+            for end in otherDates where days.isDate(record[end], otherThan: row.day) {
                 warn(.severalDays, end, row.line, record[end])
             }
         }
         split?.warn(in: table, &warnings)
+        shapes?.warn(in: table, &warnings)
         if let day = columns.day { days.warn(about: table.name(of: day), &warnings) }
         return rows
     }
@@ -127,6 +136,9 @@ package struct SpendImport: Sendable {
     private func check(_ columns: SpendColumns) throws(Problem) {
         let header = table.header
         guard columns.day != nil, columns.amount != nil else {
+            if let name = header.cells.first(where: { $0.unicodeScalars.contains("\u{fffd}") }) {
+                throw Self.notUnicode(name, line: header.line)
+            }
             throw .invalidFile(
                 "The file has no known column for the \(columns.day == nil ? "day" : "amount").",
                 .required, field: "header",
@@ -155,8 +167,17 @@ package struct SpendImport: Sendable {
         // Meta puts the sum of all campaigns first, without a name.
         let isSummary = isFirst && columns.summary != nil && record[columns.summary].isEmpty
         let isTotal =
-            (!isDate || named.isEmpty) && Self.isTotal(record, columns, hasLink: !named.isEmpty)
-        guard !Self.isBlank(amount: amountText), !isSummary, !isTotal else { return nil }
+            (!isDate || named.isEmpty)
+            && TotalLabels.isTotal(record, columns, hasLink: !named.isEmpty)
+        guard !Self.isBlank(amount: amountText), !isSummary else { return nil }
+        if isTotal {
+            // A campaign can be named "Total: Fitness". Its rows count once it has a link.
+            if isDate, !Self.blanks.contains(name), !TotalLabels.isLabel(name) {
+                warn(.skippedTotal, columns.link, record.line, name)
+                if options.link == nil { _ = campaigns.note(name, line: record.line) }
+            }
+            return nil
+        }
         func problem(
             _ text: String, _ detail: String, _ rule: Problem.Rule, _ field: String, _ hint: String
         )
@@ -166,9 +187,7 @@ package struct SpendImport: Sendable {
                 return .invalidFile(
                     detail, rule, field: field, line: record.line, value: text, hint: hint)
             }
-            return .invalidFile(
-                "is not UTF-8 or UTF-16 text.", .format, field: "encoding", line: record.line,
-                value: text, hint: "Save the file as CSV UTF-8.")
+            return Self.notUnicode(text, line: record.line)
         }
         if options.link == nil, let doubt = campaigns.note(name, line: record.line) {
             warn(doubt, columns.link, record.line, name)
@@ -215,10 +234,16 @@ package struct SpendImport: Sendable {
                     units.joined(separator: ", "), "is not one known currency.", .choice,
                     "currency", "Use one code such as USD, XTR or USDT.")
         }
+        // Roundhouse's export has no totals, and the name of a link is no label.
+        let labelled = record.cells.indices.prefix(ImportTable.maxColumns).filter {
+            columns.code == nil && $0 != columns.currency && ($0 != columns.link || named.isEmpty)
+                && TotalLabels.mayBeLabel(record[$0])
+        }
         return Row(
             line: record.line, link: link, currency: currency, day: dayText,
             amount: (amountText, amount),
-            filledCells: record.cells.count { !Self.blanks.contains($0) })
+            filledCells: record.cells.count { !Self.blanks.contains($0) },
+            labels: labelled.map { Cell(column: $0, text: record[$0]) })
     }
 
     /// The currencies that agree with all of a row's codes and symbols.
@@ -240,36 +265,13 @@ package struct SpendImport: Sendable {
         return unit != amount && !Currency.all(writtenAs: unit.filter { !$0.isWhitespace }).isEmpty
     }
 
-    /// In a row with a campaign and a date or link, only a label such as `Total` or
-    /// `Total: Account` marks a total, because a campaign or ad may be named "Total Fitness". The
-    /// bare word may also be a kind of budget.
-    private static func isTotal(_ record: CSVReader.Record, _ columns: SpendColumns, hasLink: Bool)
-        -> Bool
-    {
-        func mentionsTotal(_ cell: String) -> Bool {
-            let words = cell.lowercased().split { !$0.isLetter }
-            return [words.first, words.last].contains { totalWords.contains(String($0 ?? "")) }
-        }
-        let (day, name) = (record[columns.day], record[columns.link])
-        if mentionsTotal(day) { return true }
-        let lacksName = columns.link != nil && blanks.contains(name)
-        if lacksName || (!hasLink && !day.contains(where: \.isNumber)) {
-            return record.cells.contains(where: mentionsTotal)
-        }
-        return record.cells.contains { cell in
-            let word = cell.prefix(while: \.isLetter)
-            guard totalWords.contains(word.lowercased()) else { return false }
-            return cell.dropFirst(word.count).unpadded.first.map { ":：".contains($0) }
-                ?? [name, record[0]].contains(cell)
-        }
-    }
-
     private mutating func addUp(_ rows: [Row], _ columns: SpendColumns) throws(Problem) {
         let marks = rows.reduce(Set(WrittenAmount.Mark.allCases)) {
             $0.intersection($1.amount.value.marks)
         }
         var places: [SpendEntry: Int] = [:]
         var parts: [UnlabelledTotals.Row] = []
+        var firstRows: [Row] = []
         for row in rows {
             let day = try day(of: row)
             // It is already tomorrow in some time zones.
@@ -284,6 +286,7 @@ package struct SpendImport: Sendable {
                 }
                 places[key] = place
                 entries.append(key)
+                firstRows.append(row)
             }
             let sum = try Self.add(row, marks, to: entries[place].amount)
             let units = (sum?.units ?? 0) - (entries[place].amount?.units ?? 0)
@@ -293,8 +296,26 @@ package struct SpendImport: Sendable {
                 ))
             entries[place] = SpendEntry(link: row.link, day: day, amount: sum)
         }
-        for place in UnlabelledTotals.find(in: parts) {
-            warn(.possibleTotal, columns.amount, rows[place].line, rows[place].amount.text)
+        warnOfTotals(in: rows, sums: Set(UnlabelledTotals.find(in: parts)), columns)
+        // Several campaigns can share a link, so the stored amount may be another campaign's.
+        let mapped = campaigns.mappedLinks
+        for (entry, row) in zip(entries, firstRows) where mapped.contains(entry.link) {
+            if let old = options.stored.amount(of: entry.link, on: entry.day), old != entry.amount {
+                warn(.replacedAmount, columns.day, row.line, row.day)
+            }
+        }
+    }
+
+    /// `sums` has the places of the rows whose amount equals the sum of others.
+    private mutating func warnOfTotals(in rows: [Row], sums: Set<Int>, _ columns: SpendColumns) {
+        // A word that every row has, such as a kind of budget, marks none of them.
+        let common = rows.reduce(Set(rows.first?.labels ?? [])) { $0.intersection($1.labels) }
+        for (place, row) in rows.enumerated() {
+            if sums.contains(place) {
+                warn(.possibleTotal, columns.amount, row.line, row.amount.text)
+            } else if let label = row.labels.first(where: { !common.contains($0) }) {
+                warn(.totalLabel, label.column, row.line, label.text)
+            }
         }
     }
 
@@ -350,6 +371,12 @@ package struct SpendImport: Sendable {
             throw tooLarge()
         }
         return sum
+    }
+
+    private static func notUnicode(_ text: String, line: Int) -> Problem {
+        .invalidFile(
+            "is not UTF-8 or UTF-16 text.", .format, field: "encoding", line: line, value: text,
+            hint: "Save the file as CSV UTF-8.")
     }
 
     private static func tooMany(_ limit: String) -> Problem {

@@ -148,6 +148,7 @@ struct SpendHandlers: Handlers {
             try call.choice("unknownLinks", of: ["refuse", "skip"], { $0 }) == "skip"
         options.mapping = try call.object("mapping", of: "strings", \.string)
         options.remembered = state.campaignLinks(of: project)
+        options.stored = state.adSpend(of: project)
         let chosen = try call.object("campaignLinks", of: "strings", \.string)
         guard chosen.isEmpty || node.level >= .sixth else { throw .needsLevel }
         guard chosen.count <= CampaignLink.maxChanges else {
