@@ -33,6 +33,7 @@ enum Doubt: String, Encodable, Sendable {
     case skippedTotal = "skipped_total"
     case unusualRow = "unusual_row"
     case replacedAmount = "replaced_amount"
+    case roundedAmount = "rounded_amount"
     case repeatedRow = "repeated_row"
     case unknownLink = "unknown_link"
     case movedCampaign = "moved_campaign"
@@ -86,6 +87,7 @@ enum Doubt: String, Encodable, Sendable {
         case .replacedAmount:
             "already has another amount for this link, which is replaced. If several campaigns "
                 + "share the link, import them in one file."
+        case .roundedAmount: "has more decimal places than its currency, and is rounded."
         case .repeatedRow: "is in a row that repeats an earlier one. Both are counted."
         case .unknownLink: "has no link, so its row is left out. Map the campaign to a link."
         case .movedCampaign:

@@ -14,6 +14,8 @@ package struct SpendImport: Sendable {
         package var decimalMark: WrittenAmount.Mark?
         /// Whether rows that name no link of the project are left out instead of refused.
         package var skipsUnknownLinks = false
+        /// Whether amounts with too many decimal places are rounded instead of refused.
+        package var roundsAmounts = false
         /// Targets such as `amount`, by header or by a column number such as `#3`.
         package var mapping: [String: String] = [:]
         /// By a campaign's name, or by its first line such as `#12`. Nil gives it no link.
@@ -288,7 +290,7 @@ package struct SpendImport: Sendable {
                 entries.append(key)
                 firstRows.append(row)
             }
-            let sum = try Self.add(row, marks, to: entries[place].amount)
+            let sum = try add(row, marks, columns, to: entries[place].amount)
             let units = (sum?.units ?? 0) - (entries[place].amount?.units ?? 0)
             parts.append(
                 .init(
@@ -333,7 +335,9 @@ package struct SpendImport: Sendable {
         return day
     }
 
-    private static func add(_ row: Row, _ marks: Set<WrittenAmount.Mark>, to earlier: Money?)
+    private mutating func add(
+        _ row: Row, _ marks: Set<WrittenAmount.Mark>, _ columns: SpendColumns, to earlier: Money?
+    )
         throws(Problem) -> Money?
     {
         func problem(_ detail: String, _ rule: Problem.Rule, _ field: String, _ hint: String)
@@ -351,15 +355,20 @@ package struct SpendImport: Sendable {
                 "decimalMark", "Give decimalMark=point or decimalMark=comma.")
         }
         let tooLarge = { problem("is too large.", .range, "amount", "Correct the amount.") }
-        let amount: Money
+        var amount: Money
         do {
             amount = try Money(decimal: Text(decimal), row.currency)
         } catch {
             guard error == .precision else { throw tooLarge() }
-            throw problem(
-                "has more decimal places than \(row.currency.code), which has "
-                    + "\(row.currency.exponent).",
-                .range, "amount", "Round the amount.")
+            guard options.roundsAmounts else {
+                throw problem(
+                    "has more decimal places than \(row.currency.code), which has "
+                        + "\(row.currency.exponent).",
+                    .range, "amount", "Round the amount, or give roundAmounts=1.")
+            }
+            guard let rounded = Self.rounded(decimal, row.currency) else { throw tooLarge() }
+            warn(.roundedAmount, columns.amount, row.line, row.amount.text)
+            amount = rounded
         }
         guard let earlier, amount.units > 0 else { return earlier ?? amount }
         guard earlier.currency == amount.currency else {
@@ -371,6 +380,15 @@ package struct SpendImport: Sendable {
             throw tooLarge()
         }
         return sum
+    }
+
+    /// Rounds half up, as a spreadsheet does. Nil if the amount is too large.
+    private static func rounded(_ decimal: String, _ currency: Currency) -> Money? {
+        let length = decimal.prefix { $0 != "." }.count + Int(currency.exponent)
+        let digits = decimal.filter { $0 != "." }
+        guard let units = Int64(digits.prefix(length)), units < .max else { return nil }
+        let next = digits.dropFirst(length).first ?? "0"
+        return Money(units: next < "5" ? units : units + 1, currency)
     }
 
     private static func notUnicode(_ text: String, line: Int) -> Problem {

@@ -146,6 +146,7 @@ struct SpendHandlers: Handlers {
             "decimalMark", of: WrittenAmount.Mark.allCases, \.rawValue)
         options.skipsUnknownLinks =
             try call.choice("unknownLinks", of: ["refuse", "skip"], { $0 }) == "skip"
+        options.roundsAmounts = try call.number("roundAmounts", default: 0, in: 0...1) == 1
         options.mapping = try call.object("mapping", of: "strings", \.string)
         options.remembered = state.campaignLinks(of: project)
         options.stored = state.adSpend(of: project)
