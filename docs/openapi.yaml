@@ -3672,6 +3672,10 @@ paths:
           in: query
           description: What to do with a row that names no link of the project.
           schema: {type: string, enum: [refuse, skip], default: refuse}
+        - name: roundAmounts
+          in: query
+          description: '`1` rounds each amount half up to the decimal places of its currency, instead of refusing it.'
+          schema: {type: integer, minimum: 0, maximum: 1, default: 0}
         - name: preview
           in: query
           description: '`1` reads the file and changes nothing.'

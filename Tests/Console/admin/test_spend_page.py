@@ -10,7 +10,7 @@ from driver.api import request
 from playwright.sync_api import expect
 from test_customer_import_page import button, choose
 from test_every_page import ALLOW_NOTIFICATIONS
-from workbooks import libreoffice
+from workbooks import libreoffice, saved, workbook
 
 BROWSER = {"User-Agent": "Mozilla/5.0 (X11; Linux x86_64; rv:145.0) Gecko/20100101 Firefox/145.0"}
 
@@ -142,6 +142,38 @@ def test_a_report_that_libreoffice_saved_keeps_its_day_and_amount(office, tmp_pa
         choose(page, file)
     [entry] = response.value.json()["sample"]
     assert (entry["day"], float(entry["amount"])) == (str(day), amount)
+
+
+def test_a_workbook_keeps_its_currencies_and_warns_of_rounding_and_hidden_rows(office):
+    cells = [(12.4987, "#,##0.00 [$€-407]", "12.50 EUR"), (30.25, '"$"#,##0', "30.25 USD"),
+             (100 / 3, "[$-407]0.00 _€", "33.33 USD"), (1.234, '0.00 "TON"', "1.234000000 TON")]
+    book = workbook([["Date", "Campaign", "Cost"]])
+    for row, (amount, shown, _) in enumerate(cells, 2):
+        book.active.append([datetime.now(UTC).date() - timedelta(row), "ad-1", amount])
+        book.active.cell(row, 3).number_format = shown
+    book.active.append(["Total", None, 77])
+    book.active.row_dimensions[3].hidden = True
+    page = open_page(office)
+    button(page, "Import spend").click()
+    choose(page, saved(book))
+    with page.expect_response("**/spend/import?*currency=USD*") as response:
+        page.get_by_label("Currency, if not in the file").fill("USD")
+    assert [f"{each['amount']} {each['currency']}" for each in response.value.json()["sample"]] == [
+        expected for _, _, expected in cells]
+    expect(page.get_by_text("1 row is skipped")).to_contain_text("line 6")
+    button(page, "Import").click()
+    expect(page.get_by_role("dialog").get_by_role("listitem")).to_contain_text(
+        ["Row 3 is hidden", "is rounded"])
+
+
+def test_chinese_headers_of_the_return_table_stay_low_on_a_phone(office):
+    office.add_agent("Ana", ("reply", "manage"))
+    link = office.admin.post("/api/v1/links", {"name": "Ad", "project": office.project})
+    day = str(datetime.now(UTC).date() - timedelta(1))
+    office.admin.post(f"/api/v1/projects/{office.project}/spend", {"items": [
+        {"link": link["id"], "day": day, "amount": "120.50", "currency": "USD"}]})
+    page = office.desk_of("Ana", at="#/admin/links/compare", locale="zh-CN", width=375, height=740)
+    assert page.locator(".returns thead").bounding_box()["height"] < 60
 
 
 def test_rates_are_not_carried_over_to_another_reporting_currency(office):

@@ -160,7 +160,7 @@ def test_an_agent_states_and_corrects_when_a_sale_happened(office):
     expect(time).to_be_focused()
     time.fill("2020-12-31T23:30")
     button(dialog, "Record").click()
-    expect(rows.locator("time")).to_have_attribute("datetime", "2020-12-31T15:30:00.000Z")
+    expect(rows.locator("time")).to_have_attribute("datetime", "2020-12-31T15:30:59.999Z")
     expect(page.locator(".log")).to_contain_text("Sale (happened")
 
     rows.get_by_role("button", name="Correct").click()

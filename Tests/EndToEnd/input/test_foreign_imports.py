@@ -23,12 +23,13 @@ class Shop:
         self.links = {each["name"]: each["link"]
                       for each in self.admin.get(f"{self.path}/links/report")["items"]}
 
-    def send(self, kind, text, **query):
+    def send(self, kind, text, encoding="utf-8", **query):
         """The response, or the last line of an import's progress."""
         query = urlencode({name: json.dumps(value) if isinstance(value, dict) else value
                            for name, value in query.items()})
         answer = request(self.admin.url, "POST", f"{self.path}/{kind}/import?{query}",
-                         {"Cookie": self.admin.cookie, "Content-Type": "text/csv"}, text.encode())
+                         {"Cookie": self.admin.cookie, "Content-Type": "text/csv"},
+                         text.encode(encoding))
         return json.loads(answer.body.splitlines()[-1])
 
     def campaigns(self):
@@ -173,12 +174,63 @@ def test_a_short_year_is_read_nearest_to_today(shared):
     ("ad set", ["{0},ad,5,A", "{0},ad,5,B", "{1},ad,10,A"], []),
     ("note", ["{0},ad,5,", "{0},ad,5,"], [("repeated_row", 3)]),
     ("amount", ["{0},ad,5.50,9.00"], [("other_amount_column", None)]),
+    ("ad set", ["{0},ad,5,A", "{0},ad,5,Total"], [("total_label", 3)]),
+    ("budget type", ["{0},ad,5,Total", "{1},ad,5,Total"], []),
+    ("note", ["{0},ad,5,", "All,,5,"], []),
+    ("end date", ["{1},ad,5.50,{0}"], [("several_days", 2)]),
+    ("end date", ["{0},ad,5.50,{0:%d.%m.%Y}"], []),
+    ("views", ["{0},ad,5.50,20260314"], []),
     ("note", ["2014-12-26,ad,5,"], [("distant_day", 2)]),
 ])
 def test_doubtful_spend_is_questioned(shared, last, rows, warnings):
     text = "\n".join([f"day,link,cost (USD),{last}", *rows]).format(DAY, EARLIER)
     result = shared.send("spend", text, preview=1)
     assert [(each["code"], each.get("line")) for each in result["warnings"]] == warnings
+
+
+@pytest.mark.parametrize(("first", "second", "lines"), [
+    ("1,200,12.50", "900,10", [2]), ("1,200,12.50,", "900,10,", [2]),
+    ("1,200,12.50", "900,10,", [2]), ("1,5,12.50", "900,10,new", [2]),
+    ('"1,200",12.50,', "900,10,new", []), ("900,200,0.22", "1900,10.50,0.01", []),
+])
+def test_cells_that_moved_into_the_amount_are_questioned(shared, first, second, lines):
+    text = f"day,link,views,cost (USD),note\n{DAY},ad,{first}\n{EARLIER},ad,{second}"
+    warnings = shared.send("spend", text, preview=1)["warnings"]
+    assert [(each["code"], each["line"]) for each in warnings] == [
+        ("unusual_row", line) for line in lines]
+
+
+def test_a_campaign_named_like_a_total_can_be_mapped(shared):
+    text = f"day,campaign,cost (USD)\n{DAY},Total: Fitness,20"
+    result = shared.send("spend", text, preview=1)
+    assert (codes(result), result["campaigns"][0]["line"]) == (["skipped_total"], 2)
+    result = shared.send("spend", text, preview=1, campaignLinks={"#2": shared.links["ad"]})
+    assert (codes(result), result["entries"]) == ([], 1)
+
+
+def test_replacing_the_amount_of_a_mapped_link_is_questioned(shop):
+    def send(row, **query):
+        return codes(shop.send("spend", f"day,campaign,cost (USD)\n{DAY},{row}", **query))
+
+    chosen = {"#2": shop.links["ad"]}
+    assert [send("A,100", campaignLinks=chosen), send("A,100")] == [[], []]
+    assert send("B,40", campaignLinks=chosen) == send("A,100") == ["replaced_amount"]
+    assert [send("mail,1"), send("mail,2")] == [[], []]
+
+
+@pytest.mark.parametrize(("amount", "rounded"), [
+    ("9.9950 USD", "10.00"), ("33.3333 USD", "33.33"), ("12.5 JPY", "13"), ("0.004 USD", None)])
+def test_amounts_are_rounded_only_on_request(shared, amount, rounded):
+    text = f"day,link,cost\n{DAY},ad,{amount}"
+    assert shared.send("spend", text, preview=1)["field"] == "amount"
+    result = shared.send("spend", text, preview=1, roundAmounts=1)
+    assert (result["sample"][0]["amount"], codes(result)) == (rounded, ["rounded_amount"])
+
+
+@pytest.mark.parametrize(("header", "encoding"), [
+    ("Дата;Кампания;Расход", "cp1251"), ("日期;广告系列;花费", "gbk")])
+def test_a_header_in_a_legacy_encoding_is_named_as_the_cause(shared, header, encoding):
+    assert shared.send("spend", f"{header}\n{DAY};ad;5", encoding)["field"] == "encoding"
 
 
 def test_unknown_columns_are_listed_and_can_be_mapped(shared):

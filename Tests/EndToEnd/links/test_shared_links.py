@@ -123,6 +123,7 @@ def test_an_exact_code_wins_and_an_ambiguous_one_is_not_guessed(desk):
 
 @pytest.mark.parametrize(("query", "ids"), [
     ("to=sales&utm_source=ads?gclid=G", {"gclid": "G"}),
+    ("to=sales&utm_source=ads?GCLID=abc", {"gclid": "abc"}),
     ("utm_source=ads&to=sales?subId=S", {"custom": "S"}),
     ("utm_source=ads?to=sales%26fbclid=F?lang=de", {"fbclid": "F"}),
     ("utm_source=ads&to=sales&subId=a?top=1%26gclid%3DG", {"custom": "a?top=1&gclid=G"}),

@@ -21,7 +21,7 @@ const PREVIEW_TIMEOUT = 600_000;
  * @typedef {object} Editor
  * @property {string} path The API route.
  * @property {HTMLElement} node
- * @property {() => Record<string, string>} query
+ * @property {(isSheet?: boolean) => Record<string, string>} query
  * @property {(preview: Preview) => void} show Also gets a problem that lists the file's columns.
  * @property {(preview: Preview, start: () => void) => HTMLElement} preview
  */
@@ -34,6 +34,7 @@ const PREVIEW_TIMEOUT = 600_000;
  * @property {string} intro
  * @property {string} fileHint
  * @property {number} maxBytes
+ * @property {boolean} [keepsCurrencies] Whether a workbook's currency formats are read.
  * @property {string} listName The name of the page that lists what was imported.
  * @property {string} listAddress
  * @property {(fault: string, line?: number) => string} [errorKey] Its own text for a fault such as
@@ -65,7 +66,7 @@ export function importPage(page, kind) {
     const content = h('div', form);
     /** @type {Awaited<ReturnType<typeof tablesIn>>} */
     let tables = [];
-    /** @type {{body: Blob, editor: Editor<Preview>} | null} */
+    /** @type {(typeof tables[number] & {editor: Editor<Preview>}) | null} */
     let chosen = null;
     /** @type {ReturnType<Kind<Preview>['run']> | null} */
     let running = null;
@@ -85,7 +86,8 @@ export function importPage(page, kind) {
         offer([]);
         if (!file) return;
         status.textContent = t('importing.checking');
-        const found = await tablesIn(file, kind.maxBytes).catch((error) => String(error.message));
+        const found = await tablesIn(file, kind.maxBytes, kind.keepsCurrencies)
+            .catch((error) => String(error.message));
         if (file !== input.files[0] || !content.isConnected) return;
         if (typeof found === 'string') fail(found);
         else offer(found);
@@ -158,8 +160,8 @@ export function importPage(page, kind) {
         preview.setAttribute('aria-busy', 'true');
         preview.querySelector('button.primary')?.setAttribute('disabled', '');
         if (isChecking) return;
-        const [mine, { body, editor }] = [turn, chosen];
-        const query = Object.entries(editor.query()).filter(([, value]) => value);
+        const [mine, { body, editor, isSheet, warnings: ofSheet }] = [turn, chosen];
+        const query = Object.entries(editor.query(isSheet)).filter(([, value]) => value);
         const url = `${editor.path}?${new URLSearchParams(query)}`;
         isChecking = true;
         const { data, problem } = await call('POST', `${url}&preview=1`, body,
@@ -176,7 +178,7 @@ export function importPage(page, kind) {
         }
         if (problem) return refuse(problem);
         status.textContent = 'rows' in data ? t('importing.rows', { count: data.rows }) : '';
-        const { warnings = [] } = data;
+        const warnings = [...ofSheet ?? [], ...data.warnings ?? []];
         preview.replaceChildren(card(t('importing.step.preview'),
             warnings.length > 0 && warningList(warnings), editor.preview(data, () => {
                 const unanswered = columns.querySelector(':invalid');

@@ -39,7 +39,7 @@ function preview(result, start) {
             sample.slice(0, SAMPLE_ROWS).map(({ day, link, amount, currency }) =>
                 [dayName(day), labelled(link), amount ? moneyText(amount, currency) : '0']),
             [t('spend.import.empty'), t('spend.import.emptyHint')]),
-        skippedRows > 0 && h('p.hint', t('spend.import.skipped', { lines })),
+        skippedRows > 0 && h('p.hint', t('spend.import.skipped', { lines, count: skippedRows })),
         entries > 0 && h('div.import-start', h('p.hint', t('spend.import.rules')),
             h('button.primary', { type: 'button', onclick: start }, t('spend.import.verb'))));
 }
@@ -68,9 +68,11 @@ async function editor(project, changed) {
             h('div.import-controls', field(t('spend.import.link'), link), currency.node,
                 chooser.dateOrder, chooser.decimalMark),
             campaigns.node),
-        query: () => ({
+        query: (isSheet) => ({
             ...chooser.query(), link: link.value, currency: currency.code(),
             campaignLinks: campaigns.query(), unknownLinks: 'skip',
+            // A spreadsheet stores more decimal places than it shows.
+            roundAmounts: isSheet ? '1' : '',
         }),
         show(result) {
             chooser.show(result);
@@ -100,7 +102,7 @@ function run({ url, body }, listAddress) {
 /** @param {HTMLElement} page */
 export const openImport = (page) => importPage(page, {
     title: t('spend.import.title'), intro: t('spend.import.intro'),
-    fileHint: t('spend.import.fileHint'), maxBytes: MAX_FILE_BYTES,
+    fileHint: t('spend.import.fileHint'), maxBytes: MAX_FILE_BYTES, keepsCurrencies: true,
     listName: t('link.tab.spend'), listAddress: '#/admin/links/spend',
     // Without a line, the fault is in the typed currency.
     errorKey: (fault, line) => (fault.startsWith('currency') && !line

@@ -18,6 +18,13 @@ import { alertsAbout } from '../../state/alerts.js';
 
 await Promise.all([loadTexts('sales'), loadStyles('/assets/inbox/outcomes/outcomes.css')]);
 
+/**
+ * An outcome follows the clicks of its minute. The server moves the end of the current minute back
+ * to the present.
+ * @param {string} minute
+ */
+const endOfMinute = (minute) => new Date(new Date(minute).getTime() + 59_999).toISOString();
+
 /** Counts this page's changes, so that the panel reloads after one in an earlier session. */
 export const changes = { count: 0 };
 /** The outcomes that this page has seen, by ID. They show that a request was a repetition. */
@@ -156,7 +163,7 @@ function outcomeForm(session, types, stored, { isNew = false, listed } = {}) {
         isSuggesting = false;
         if (!happenedAt.validity.valid) return reject(said, 'happenedAt');
         if (happenedAt.value !== storedTime) {
-            values.happenedAt = happenedAt.value ? new Date(happenedAt.value).toISOString() : null;
+            values.happenedAt = happenedAt.value ? endOfMinute(happenedAt.value) : null;
         }
         if (!amount.value.trim()) return values;
         const code = plain(currency.value).toUpperCase();

@@ -1,6 +1,8 @@
 // Turns a cell's number into text that does not depend on a locale. Only its format tells whether
 // the number is a date.
 
+import { currencyOf } from './currency.js';
+
 /** Spreadsheets keep this many digits. Further ones are noise of binary fractions. */
 const EXACT_DIGITS = 15;
 const DAY_SECONDS = 86400;
@@ -12,7 +14,8 @@ const DECORATION = /"[^"]*"|[\\_*].|\[(?!(?:h+|m+|s+)\])[^\]]*\]/g;
 
 /**
  * `digits` is the length to which a format such as `00000` pads a whole number.
- * @typedef {{kind: 'number' | 'date' | 'time' | 'duration', digits?: number}} Format
+ * @typedef {{kind: 'number' | 'date' | 'time' | 'duration', digits?: number,
+ *     currency?: string}} Format
  */
 
 /**
@@ -40,9 +43,10 @@ export function formatOf(id, code) {
     }
     const [symbols] = code.slice(0, MAX_FORMAT_CHARACTERS).toLowerCase()
         .replace(DECORATION, '').replace(/(s\]?)[.,]0+/, '$1').split(';');
-    if (/^0+$/.test(symbols)) return { kind: 'number', digits: symbols.length };
+    const currency = currencyOf(code.slice(0, MAX_FORMAT_CHARACTERS));
+    if (/^0+$/.test(symbols)) return { kind: 'number', digits: symbols.length, currency };
     // Programs also write units without quotes, as in `0.00 USD`.
-    if (/[0#?]|general|standard/.test(symbols)) return { kind: 'number' };
+    if (/[0#?]|general|standard/.test(symbols)) return { kind: 'number', currency };
     if (symbols.includes('[')) return { kind: 'duration' };
     if (/[yd]|aaa/.test(symbols)) return { kind: 'date' };
     if (/[hs]/.test(symbols)) return { kind: 'time' };

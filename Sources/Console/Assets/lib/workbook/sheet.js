@@ -21,6 +21,7 @@ const AMOUNT = new RegExp(
  * @property {string[]} strings
  * @property {import('./numbers.js').Format[]} formats By the index of a cell's style.
  * @property {boolean} isFrom1904
+ * @property {boolean} keepsCurrencies Whether a number is followed by the currency of its format.
  * @property {boolean} needsCalculation Whether the file asks to be calculated when it is opened.
  * @property {import('./limits.js').Budget} characters What is left for the CSV.
  */
@@ -70,7 +71,11 @@ function cellText({ type, style, value, hasFormula }, book) {
     if (!stored) return '';
     if (type === 'b') return isTrue(stored) ? 'TRUE' : 'FALSE';
     if (type === 'd') return shortDate(stored);
-    if (type !== 's') return numberText(stored, book.formats[style] ?? GENERAL, book.isFrom1904);
+    if (type !== 's') {
+        const format = book.formats[style] ?? GENERAL;
+        const text = numberText(stored, format, book.isFrom1904);
+        return book.keepsCurrencies && format.currency ? `${text} ${format.currency}` : text;
+    }
     const shared = book.strings[Number(stored)];
     if (shared === undefined) throw new Unreadable('damaged');
     return shared;
@@ -101,12 +106,16 @@ const quoted = (text = '') =>
 
 /**
  * A sheet with one record for each row, from row 1. It is empty if no cell has content.
+ * `hiddenRows` has the numbers of the rows with content that are hidden or filtered out.
  * @param {AsyncIterable<string>} xml
  * @param {Book} book
  */
 export async function readSheet(xml, book) {
     /** @type {string[][]} Empty rows and cells are holes. */
     const rows = [];
+    /** @type {Set<number>} */
+    const hiddenRows = new Set();
+    let isHidden = false;
     /** @type {Cell} */
     let cell = { type: 'n', style: 0 };
     let [row, column, width, filledRows] = [-1, -1, 0, 0];
@@ -121,15 +130,17 @@ export async function readSheet(xml, book) {
         width = Math.max(width, column + 1);
         book.characters.spend(text.length + filledRows * width - separators);
         rows[row][column] = text;
+        if (isHidden) hiddenRows.add(row + 1);
     }
 
     await readXML(xml, {
-        open(name, { r, s, t, ref }, parent) {
+        open(name, { r, s, t, ref, hidden }, parent) {
             if (name === 'c' && parent === 'row') {
                 [row, column] = r ? position(r) : [row, column + 1];
                 cell = { type: t ?? 'n', style: Number(s ?? 0) };
             } else if (name === 'row' && parent === 'sheetData') {
                 [row, column] = [r ? Number(r) - 1 : row + 1, -1];
+                isHidden = isTrue(hidden);
             } else if (name === 'mergeCell' && ref) {
                 merge(rows, ref, book);
             }
@@ -146,7 +157,8 @@ export async function readSheet(xml, book) {
         },
     });
     book.characters.spend(rows.length - filledRows);
-    return Array.from(rows, (cells) => (cells
+    const csv = Array.from(rows, (cells) => (cells
         ? `${Array.from(cells, quoted).join(',')}${','.repeat(width - cells.length)}\n`
         : '\n')).join('');
+    return hiddenRows.size > 0 ? { csv, hiddenRows: [...hiddenRows] } : { csv };
 }

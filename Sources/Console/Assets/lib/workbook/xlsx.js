@@ -108,8 +108,11 @@ async function readContents(xml) {
     return { visible, settings };
 }
 
-/** @param {Zip} zip */
-async function readSheets(zip) {
+/**
+ * @param {Zip} zip
+ * @param {boolean} keepsCurrencies
+ */
+async function readSheets(zip, keepsCurrencies) {
     const main = (await relatedParts(zip, '/')).find(({ type }) => type === 'officeDocument');
     if (!main || main.path.endsWith('.bin')) throw new Unreadable('otherFormat');
     const { visible, settings } = await readContents(zip.text(main.path));
@@ -117,7 +120,7 @@ async function readSheets(zip) {
     const strings = parts.find(({ type }) => type === 'sharedStrings');
     const styles = parts.find(({ type }) => type === 'styles');
     const book = {
-        ...settings,
+        ...settings, keepsCurrencies,
         strings: strings && zip.has(strings.path) ? await readStrings(zip.text(strings.path)) : [],
         formats: styles ? await readFormats(zip.text(styles.path)) : [],
         characters: new Budget(MAX_CSV_CHARACTERS),
@@ -126,8 +129,9 @@ async function readSheets(zip) {
     for (const { id, name = '' } of visible) {
         const part = parts.find((each) => each.id === id);
         if (!part) throw new Unreadable('damaged');
-        const csv = part.type === 'worksheet' ? await readSheet(zip.text(part.path), book) : '';
-        if (csv) sheets.push({ name: unescaped(name), csv });
+        if (part.type !== 'worksheet') continue;
+        const sheet = await readSheet(zip.text(part.path), book);
+        if (sheet.csv) sheets.push({ name: unescaped(name), ...sheet });
     }
     if (sheets.length === 0) throw new Unreadable('empty');
     return sheets;
@@ -137,11 +141,12 @@ async function readSheets(zip) {
  * The visible sheets that have content, at least one, as comma-separated text. Otherwise throws an
  * error whose message is for the user.
  * @param {Blob} file
- * @returns {Promise<{name: string, csv: string}[]>}
+ * @param {boolean} [keepsCurrencies] Whether a number is followed by the currency of its format.
+ * @returns {Promise<{name: string, csv: string, hiddenRows?: number[]}[]>}
  */
-export async function readWorkbook(file) {
+export async function readWorkbook(file, keepsCurrencies = false) {
     try {
-        return await readSheets(await openArchive(file));
+        return await readSheets(await openArchive(file), keepsCurrencies);
     } catch (cause) {
         // The browser reports a wrong checksum, encoding or offset with errors of its own.
         const reason = cause instanceof Unreadable ? cause.reason : 'damaged';
