@@ -181,6 +181,9 @@ private final class LinkWorld {
         case 2: session.touches = session.touches.prefix(Touch.limit - 1) + [randomTouch()]
         case 3...5: session.assignedAt = session.openedAt
         case 6...8: write(as: pick([.automatic, AgentID(2), AgentID(2)]), in: &session)
+        case 9:
+            (session.assignedAt, session.state) = (session.openedAt, .completed)
+            write(as: AgentID(2), in: &session)
         default: session.state = pick([.completed, .completed, .unassigned])
         }
         put(id, session)
