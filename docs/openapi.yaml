@@ -13503,7 +13503,7 @@ components:
         count: {type: integer, description: 'The rows concerned, or 1 for a whole column.'}
         detail: {type: string, description: 'What is doubtful, and what to do.'}
     OptOutValues:
-      description: A column that says who opted out, with its first 50 different values.
+      description: A column that says who opted out, with its first 200 different values and those of `optOutValues`.
       type: object
       required: [number, header, values]
       properties:
@@ -13515,7 +13515,7 @@ components:
             type: object
             required: [value, count]
             properties:
-              value: {type: string, description: 'Empty for a missing value, and `(date)` for every date.'}
+              value: {type: string, description: 'Empty for a missing value. `(date)` replaces each date in it.'}
               count: {type: integer}
               optedOut: {type: boolean, description: Absent if the value is not understood.}
     CustomerImportPreview:

@@ -82,6 +82,19 @@ def test_several_columns_can_unsubscribe(office: Office) -> None:
     expect_counts(page, 3, 0, 2, 0)
 
 
+def test_an_opt_out_column_that_marks_nobody_does_not_answer_the_question(office: Office) -> None:
+    page = import_page(office)
+    choose(page, b"User ID,unsubscribed_at,Status\n584123456,,active\n700418226,,left 2026-03-01\n")
+    expect(page.locator(".import-warnings")).to_contain_text('"Status"')
+    button(page, "Import 2 customers").click()
+    question = page.get_by_label("Which column marks an opt-out?")
+    expect(question).to_be_focused()
+    question.select_option(label="Status")
+    page.get_by_label("Meaning of left Any date in Status").select_option(label="Opted out")
+    expect_counts(page, 2, 0, 1, 0)
+    expect(page.locator(".import-warnings")).to_have_count(0)
+
+
 def test_a_workbook_without_a_known_opt_out_column_is_asked_about(office: Office) -> None:
     book, file = openpyxl.Workbook(), io.BytesIO()
     book.worksheets[0].append(["Exported by the old bot"])
@@ -143,6 +156,8 @@ def test_an_import_continues_after_a_broken_response_and_after_stop(office: Offi
 
     page.route("**/customers/import?*skip=*", interrupt)
     choose(page, SHOP)
+    page.get_by_label("Which column marks an opt-out?").select_option(label="No other column")
+    expect(page.locator(".import-warnings")).to_have_count(0)
     with page.expect_request("**/customers/import?*skip=1"):
         button(page, "Import 3 customers").click()
     expect(page.get_by_text("1 of 3 customers")).to_be_visible()

@@ -64,10 +64,10 @@ def opted_out(preview):
 @pytest.mark.quick
 @pytest.mark.parametrize(("header", "cells", "expected", "warnings"), [
     ("Opted-in for Telegram", "true|false|", [0, 1, 0], []),
-    ("Opted-in for SMS", "true|false", [0, 0], []),
+    ("Opted-in for SMS", "true|false", [0, 0], ["possible_opt_out"]),
     ("Status", "active|Unsubscribed|lead", [0, 1, 0], ["unknown_opt_out_value"]),
     ("Статус подписки", "Подписан|Отписан|Не подписан", [0, 1, 1], []),
-    ("Status", "lead|won", [0, 0], []),
+    ("Status", "lead|won", [0, 0], ["possible_opt_out"]),
     ("status", "1|2", [0, 0], ["possible_opt_out"]),
     ("blocked_at", "|2026-03-01", [0, 0], ["possible_opt_out"]),
     ("Stage", "new|opted out", [0, 0], ["possible_opt_out"]),
@@ -80,10 +80,55 @@ def opted_out(preview):
     ("Opted in", "x|", [0, 0], ["empty_opt_in"]),
     ("Unsubscribed", "FAŁSZ|PRAWDA|VERO", [0, 1, 1], []),
     ("Subscribed", "2026-03-01|3/14/26 9:00 AM|2026/12/28 下午3:15", [0, 0, 0], []),
+    ("Subscribed", "Mar 1, 2026 at 3:04 PM|1 марта 2026 г.|2026年3月1日", [0, 0, 0], []),
+    ("Subscribed", "yes 2026-01-01|no (2026-03-01)|0.0000", [0, 1, 1], []),
+    ("Status", "Subscribed 1 Jan 2026|Unsubscribed 2026-03-01|opted out 3/1/26", [0, 1, 1], []),
+    ("狀態", "已訂閱|已退訂", [0, 1], []),
+    ("Unsubscribed", "0.0000|1.0000", [0, 1], []),
+    ("unsubscribed_at", "46082.1875|1772359200.1234|1/3/26 1030", [1, 1, 1], []),
+    ("unsubscribed_at", "Jan 1, 1970|0001-01-01T00:00:00Z|1/0/1900", [0, 0, 0], []),
+    ("Do not contact", "|Active", [0], ["unknown_opt_out_value"]),
+    ("Premium status", "Subscribed|Not subscribed", [0, 0], ["possible_opt_out"]),
+    ("订单状态", "已付款|退订", [0, 0], ["possible_opt_out"]),
+    ("Durum", "Aktif|Abonelikten çıktı", [0, 0], ["possible_opt_out"]),
+    ("DND", "false|true", [0, 0], ["possible_opt_out"]),
+    ("opted_in_at", "2026-03-01|", [0, 0], ["possible_opt_out"]),
+    ("Tags", "vip|vip, unsubscribed", [0, 0], ["possible_opt_out"]),
+    ("unsubscribed_at;Status", ";active|;cancelled", [0, 0], ["possible_opt_out"]),
+    ("Status;Created;Mail", "active;2026-01-01;a@example.com|active;2026-01-02;", [0, 0], []),
+    ("Status;unsubscribed_at", "active;|active;2026-03-01", [0, 1], ["contradicted_opt_out"]),
+    ("unsubscribed_at;subscribed_at", "2025-01-01;2026-01-01|2026-03-01;2026-01-01", [0, 1],
+     ["later_opt_in"]),
 ])
 def test_opt_outs_are_recognised(shared, header, cells, expected, warnings):
     preview = shared.send("customers", customers(header, cells), preview=1)
     assert (opted_out(preview), codes(preview)) == (expected, warnings)
+
+
+def test_an_answer_ends_the_warning_and_a_mistyped_one_is_reported(shared):
+    text = customers("Stage", "in 2026-01-01|out 2026-03-01|out 2026-03-02")
+    assert codes(shared.send("customers", text, preview=1, mapping={"Stage": "ignore"})) == []
+    answers = {"in (date)": False, "out (date)": True, "otu": True}
+    preview = shared.send("customers", text, preview=1, optOutValues={"Stage": answers})
+    assert (opted_out(preview), codes(preview)) == ([0, 1, 1], ["absent_opt_out_value"])
+    assert preview["warnings"][0]["value"] == "otu"
+
+
+def test_every_unknown_value_is_named_or_counted(shared):
+    text = "chat_id,Stage\n" + "".join(f"{584000000 + 7 * n},s{n}\n" for n in range(250))
+    preview = shared.send("customers", text, preview=1, optOutValues={"Stage": {"s249": True}})
+    assert [(each.get("value"), each["count"]) for each in preview["warnings"]] == [
+        *((f"s{n}", 1) for n in range(20)), (None, 229)]
+    assert (len(preview["optOuts"][0]["values"]), preview["unsubscribed"]) == (202, 1)
+
+
+def test_last_activity_can_be_a_number_but_not_tomorrow(shared):
+    tomorrow = (datetime.now(UTC) + timedelta(days=1, minutes=1)).date()
+    text = customers("Last seen", f"45717.5|1740830400.25|{tomorrow}")
+    preview = shared.send("customers", text, preview=1)
+    assert [row.get("lastActiveAt") for row in preview["sample"]] == [
+        "2025-03-01T12:00:00.000Z", "2025-03-01T12:00:00.250Z", None]
+    assert codes(preview) == ["unreadable_activity"]
 
 
 def test_a_status_fills_its_field_and_unsubscribes_at_the_end_of_a_long_list(shop):
@@ -108,11 +153,16 @@ def test_the_command_takes_opt_out_values_and_only_reports_warnings(shop, tmp_pa
 
 
 @pytest.mark.parametrize(("text", "first", "warnings"), [
-    ("ID,Name,Telegram\n1,None,584123456\n2,Bo,700418226", IDS[0], ["guessed_column"]),
+    ("ID,Name,Telegram\n1,None,584123456\n2,Bo,700418226", IDS[0],
+     ["guessed_column", "possible_opt_out"]),
     ("id,name,platform_id\n65f1c0ffee,None,584123456", IDS[0], ["guessed_column"]),
     ("ID,Name,Telegram\n584123456,None,@ana", IDS[0], []),
     ("ID,Name,Telegram\n918273645,None,584123456", "918273645", ["other_id_column"]),
-    ("ID,Name,Phone\n1,None,584123456", "1", ["implausible_id"]),
+    ("ID,Name,Phone\n1,None,584123456", "1", ["other_id_column", "implausible_id"]),
+    ("ID,Name,external_id\n4512335,None,584123456", "4512335", ["other_id_column"]),
+    ("ID,Name,ID пользователя Telegram\n4512335,None,584123456", "4512335", ["other_id_column"]),
+    ("ID,Name,Telegram ID\n4512335,None,584123456", IDS[0], []),
+    ("Name,ID\nNone,584123456\nBo,700418226\nTotal,1284541682", IDS[0], ["possible_total"]),
     ("ID,Name\n100001,None\n100002,#REF!", "100001", ["implausible_id", "formula_error"]),
     ("ID,Name\n79161234567,None", "79161234567", ["implausible_id"]),
 ])
@@ -129,7 +179,8 @@ def test_last_activity_decides_the_filter_and_only_moves_forward(shop):
 
     times = pandas.to_datetime([DAY, TODAY - timedelta(200), None], utc=True)
     text = pandas.DataFrame({"chat_id": IDS, "last_seen": times}).to_csv()
-    assert codes(shop.send("customers", text, preview=1)) == []
+    # In so short a file, the index could be a status code.
+    assert codes(shop.send("customers", text, preview=1, mapping={"#1": "ignore"})) == []
     assert (shop.send("customers", text)["created"], inactive()) == (3, 2)
     text = customers("Last interaction", f"{EARLIER}|{DAY:%d.%m.%Y}|{TODAY + timedelta(9)}")
     assert codes(shop.send("customers", text, preview=1)) == ["unreadable_activity"]

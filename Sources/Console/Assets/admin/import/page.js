@@ -23,6 +23,7 @@ const PREVIEW_TIMEOUT = 600_000;
  * @property {HTMLElement} node
  * @property {(isSheet?: boolean) => Record<string, string>} query
  * @property {(preview: Preview) => void} show Also gets a problem that lists the file's columns.
+ * @property {(warning: API.ImportWarning) => boolean} [isAnswered] Such a warning is not shown.
  * @property {(preview: Preview, start: () => void) => HTMLElement} preview
  */
 
@@ -178,7 +179,8 @@ export function importPage(page, kind) {
         }
         if (problem) return refuse(problem);
         status.textContent = 'rows' in data ? t('importing.rows', { count: data.rows }) : '';
-        const warnings = [...ofSheet ?? [], ...data.warnings ?? []];
+        const warnings = [...ofSheet ?? [], ...data.warnings ?? []]
+            .filter((warning) => !editor.isAnswered?.(warning));
         preview.replaceChildren(card(t('importing.step.preview'),
             warnings.length > 0 && warningList(warnings), editor.preview(data, () => {
                 const unanswered = columns.querySelector(':invalid');

@@ -11,7 +11,10 @@ await loadTexts('importing');
 
 /** @param {string} value */
 const valueName = (value) =>
-    (value === '(date)' ? t('importing.optOut.date') : value || t('importing.optOut.empty'));
+    value.replaceAll('(date)', t('importing.optOut.date')) || t('importing.optOut.empty');
+
+/** @param {API.ImportWarning} warning */
+const isAboutUnusedColumn = ({ code }) => code === 'possible_opt_out';
 
 /** @param {() => void} changed */
 export function optOutEditor(changed) {
@@ -57,14 +60,16 @@ export function optOutEditor(changed) {
     }
 
     /** @param {API.CustomerImportPreview} preview */
-    function show({ columns, optOuts = [] }) {
+    function show({ columns, unsubscribed, optOuts = [], warnings = [] }) {
         if (!choice.options.length) {
             const options = [['', t('importing.choose')], ['0', t('importing.optOut.none')],
                 ...columns.map((each) => [String(each.number), columnName(each)])];
             choice.append(...options.map(([value, name]) => h('option', { value }, name)));
         }
-        choice.required = !optOuts.length;
-        question.hidden = optOuts.length > 0 && !named;
+        choice.required = !unsubscribed;
+        question.hidden = !choice.required && !choice.value && !warnings.some(isAboutUnusedColumn);
+        choice.options[1].text =
+            t(unsubscribed ? 'importing.optOut.noOther' : 'importing.optOut.none');
         const listed = JSON.stringify(optOuts, ['number', 'values', 'value', 'count']);
         if (listed !== drawn) node.replaceChildren(...optOuts.flatMap(valueTable));
         drawn = listed;
@@ -80,5 +85,8 @@ export function optOutEditor(changed) {
     const query = () => JSON.stringify(Object.fromEntries(
         [...answers].map(([column, values]) => [`#${column}`, Object.fromEntries(values)])));
 
-    return { question, node, show, forget, query };
+    /** @param {API.ImportWarning} warning */
+    const isAnswered = (warning) => choice.value === '0' && isAboutUnusedColumn(warning);
+
+    return { question, node, show, isAnswered, forget, query };
 }

@@ -63,6 +63,7 @@ async function editor(project, changed) {
             h('div.import-controls', optOuts.question, chooser.dateOrder, chooser.decimalMark),
             optOuts.node),
         query: () => ({ ...chooser.query(), optOutValues: optOuts.query() }),
+        isAnswered: optOuts.isAnswered,
         show(preview) {
             chooser.show(preview);
             optOuts.show(preview);
