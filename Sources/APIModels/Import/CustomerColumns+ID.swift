@@ -57,6 +57,12 @@ extension CustomerColumns {
         }
     }
 
+    /// Whether a column named like an ID, or not at all, has a different number in each row.
+    func hasRowNumbers(_ column: Int, in table: ImportTable) -> Bool {
+        guard keys[column].isEmpty || Self.idNames.contains(keys[column]) else { return false }
+        return Set(table.sample.compactMap { Int64($0[column]) }).count == table.sample.count
+    }
+
     private static func hasPlausibleIDs(_ column: Int, in table: ImportTable) -> Bool {
         table.mostValues(in: column) {
             id($0).map(plausibleIDs.contains) ?? CustomerCells.isScientific($0)

@@ -21,6 +21,7 @@ extension CustomerColumns {
             }
             if case .part(let part)? = claims[column], part != .tags { continue }
             guard claim != .ignore, !table.isCustomerExport else { continue }
+            if hasRowNumbers(column, in: table) { continue }
             candidates.append(OptOutColumn(column, of: table, OptOutWords.kind(ofHeader: key)))
         }
         for (candidate, seen) in zip(candidates, try survey(candidates, in: table)) {

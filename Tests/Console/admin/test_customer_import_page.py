@@ -117,8 +117,7 @@ def test_a_workbook_without_a_known_opt_out_column_is_asked_about(office: Office
     page.get_by_label("Meaning of here in Stage").select_option(label="Not opted out")
     expect_counts(page, 2, 0, 1, 0)
     button(page, "Import 2 customers").click()
-    expect(page.get_by_role("dialog").get_by_role("listitem")).to_contain_text(
-        ['"Telegram"', '"ID"'])
+    expect(page.get_by_role("dialog").get_by_role("listitem")).to_contain_text('"Telegram"')
     button(page, "Import anyway").click()
     expect(page.get_by_role("heading", name="Import finished")).to_be_focused()
     listed = office.admin.get(f"/api/v1/projects/{office.project}/customers", order="id", fresh=1)

@@ -153,8 +153,7 @@ def test_the_command_takes_opt_out_values_and_only_reports_warnings(shop, tmp_pa
 
 
 @pytest.mark.parametrize(("text", "first", "warnings"), [
-    ("ID,Name,Telegram\n1,None,584123456\n2,Bo,700418226", IDS[0],
-     ["guessed_column", "possible_opt_out"]),
+    ("ID,Name,Telegram\n1,None,584123456\n2,Bo,700418226", IDS[0], ["guessed_column"]),
     ("id,name,platform_id\n65f1c0ffee,None,584123456", IDS[0], ["guessed_column"]),
     ("ID,Name,Telegram\n584123456,None,@ana", IDS[0], []),
     ("ID,Name,Telegram\n918273645,None,584123456", "918273645", ["other_id_column"]),
@@ -179,8 +178,7 @@ def test_last_activity_decides_the_filter_and_only_moves_forward(shop):
 
     times = pandas.to_datetime([DAY, TODAY - timedelta(200), None], utc=True)
     text = pandas.DataFrame({"chat_id": IDS, "last_seen": times}).to_csv()
-    # In so short a file, the index could be a status code.
-    assert codes(shop.send("customers", text, preview=1, mapping={"#1": "ignore"})) == []
+    assert codes(shop.send("customers", text, preview=1)) == []
     assert (shop.send("customers", text)["created"], inactive()) == (3, 2)
     text = customers("Last interaction", f"{EARLIER}|{DAY:%d.%m.%Y}|{TODAY + timedelta(9)}")
     assert codes(shop.send("customers", text, preview=1)) == ["unreadable_activity"]
