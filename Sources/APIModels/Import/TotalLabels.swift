@@ -4,7 +4,7 @@ import Base
 enum TotalLabels {
     private static let totalWords: Set<String> = [
         "total", "totals", "subtotal", "grand", "sum", "gesamt", "summe", "итого", "всего", "总计",
-        "合计",
+        "合计", "итог", "ergebnis", "汇总", "小计",
     ]
     /// Pivot tables label their totals so, but an audience can have the same name.
     private static let allWords: Set<String> = ["all", "(all)", "alle", "все", "全部"]

@@ -28,6 +28,21 @@ enum UnlabelledTotals {
         }
     }
 
+    /// The last row of each group, if all rows form groups that end with their own sums, as in a
+    /// pivot table. Equal sums are more likely to be equal budgets.
+    private static func subtotals(among places: [Int], of rows: [Row]) -> [Int]? {
+        var (parts, found) = (Sum(), [Int]())
+        for place in places {
+            if parts.matches(rows[place], parts: 1) {
+                parts = Sum()
+                found.append(place)
+            } else {
+                parts.add(rows[place])
+            }
+        }
+        return parts.count == 0 && Set(found.map { rows[$0].units }).count > 1 ? found : nil
+    }
+
     /// The places of those rows.
     static func find(in rows: [Row]) -> [Int] {
         var (all, ofLink, ofEntry) = (Sum(), [LinkID: Sum](), [Int: Sum]())
@@ -36,7 +51,14 @@ enum UnlabelledTotals {
             ofLink[row.link, default: Sum()].add(row)
             ofEntry[row.entry, default: Sum()].add(row)
         }
+        let spending = rows.indices.filter { rows[$0].units > 0 }
+        var pivoted: Set<Int> = []
+        for places in Dictionary(grouping: spending, by: { rows[$0].entry }).values {
+            let below = subtotals(among: places, of: rows)
+            pivoted.formUnion(below ?? subtotals(among: places.reversed(), of: rows) ?? [])
+        }
         return rows.indices.filter { place in
+            if pivoted.contains(place) { return true }
             let row = rows[place]
             guard row.units > 0, let entry = ofEntry[row.entry], let link = ofLink[row.link] else {
                 return false
