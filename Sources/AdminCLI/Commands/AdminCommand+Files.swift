@@ -33,9 +33,11 @@ extension AdminCommand {
             throw AdminFailure(
                 "this node is too old to check an import; use an upgraded node", code: EX_PROTOCOL)
         }
-        let losses = try ImportLosses(document, to: current, client)
-        if !arguments.flags.contains("allow-data-loss") { try losses.refuse() }
+        let isAllowed = arguments.flags.contains("allow-data-loss")
+        let losses = try ImportLosses(document, to: current, client, areAllowed: isAllowed)
+        if !isAllowed { try losses.refuse() }
         if isDryRun { return tell(trial.report + losses.lines, true) }
+        for warning in losses.warnings { Terminal.complain(warning) }
         let work = try ConfigurationImport(document, to: current, client, isDryRun: false)
         // What was done before a failure is told, too: it stays done.
         var deleted: [String] = []

@@ -29,6 +29,7 @@ extension AdminCommand {
         case ("set", 2...):
             let fields = try AdminFields.document(words.dropFirst(2)) + secrets()
             let id = try projectID(words[1])
+            warnOfShorterRetention(.object(fields), project: id)
             output.show(try client.send(.put, "\(path)/\(id)", .object(fields)))
         case ("members", 2):
             let project = try client.get("\(path)/\(projectID(words[1]))")

@@ -8,13 +8,19 @@ struct ImportLosses {
 
     /// One line for each loss, with its place in the file.
     private(set) var lines: [String] = []
+    /// One line for each retention period that becomes shorter.
+    private(set) var warnings: [String] = []
+    private let areAllowed: Bool
     private let document: ImportDocument
     private let current: ConfigurationExport
     private let client: AdminClient
 
     /// Asks the node for the numbers. The document must have passed a dry run.
-    init(_ document: ImportDocument, to current: ConfigurationExport, _ client: AdminClient) throws
-    {
+    init(
+        _ document: ImportDocument, to current: ConfigurationExport, _ client: AdminClient,
+        areAllowed: Bool
+    ) throws {
+        self.areAllowed = areAllowed
         self.document = document
         self.current = current
         self.client = client
@@ -39,7 +45,7 @@ struct ImportLosses {
         lines.append(document.failure(at: item.path, text).description)
     }
 
-    private static func counted(_ count: Int64, _ noun: String) -> String {
+    static func counted(_ count: Int64, _ noun: String) -> String {
         "\(count) \(noun)\(count == 1 ? "" : "s")"
     }
 
@@ -52,6 +58,9 @@ struct ImportLosses {
             return try client.send(.post, path, body)
         } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
             add(item, "may delete data of \(bot); this node is too old to count it")
+            return .null
+        } catch is AdminFailure where areAllowed {
+            add(item, "may delete data of \(bot); the node could not count it")
             return .null
         }
     }
@@ -106,25 +115,18 @@ struct ImportLosses {
 
     // MARK: Retention
 
-    /// Whether a retention period keeps less than the present one. 0 and null keep everything.
-    private static func isShorter(_ new: JSONValue?, than old: JSONValue?) -> Bool {
-        guard let new = new?.double, new > 0 else { return false }
-        guard let old = old?.double, old > 0 else { return true }
-        return new < old
-    }
-
     private mutating func findExpired(of project: Item) throws {
         let bot = project.text("botUsername")
         guard let old = current.project(bot: bot) else { return }
-        let periods = [("sessionRetentionSeconds", "session"), ("clickRetentionDays", "click")]
-        for (setting, noun) in periods {
-            guard let period = project[setting], Self.isShorter(period.value, than: old[setting])
-            else { continue }
-            let found = try counts(.object([project.value.member(setting)]), in: bot, for: period)
-            guard let count = found[noun + "s"]?.int, count > 0 else { continue }
+        for period in ShorterRetention.all(in: project.value, from: old) {
+            let item = project[period.setting] ?? project
+            let count = period.count(in: try counts(period.body, in: bot, for: item))
+            warnings.append(period.warning(for: bot, count: count))
+            guard let count, count > 0 else { continue }
             add(
-                period,
-                "the shorter retention period deletes \(Self.counted(count, noun)) of \(bot)")
+                item,
+                "the shorter retention period deletes \(Self.counted(count, period.noun)) of "
+                    + "\(bot) older than \(period.inWords)")
         }
     }
 

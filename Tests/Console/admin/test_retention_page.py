@@ -27,16 +27,21 @@ def test_a_shorter_period_needs_confirmation_and_open_consoles_drop_the_session(
 
     save("30", "days")
     expect(dialog).to_contain_text("completed more than 30 days ago will be deleted")
+    expect(dialog).to_contain_text("That is 0 sessions now.")
     assert violations(page) == []
     dialog.get_by_role("button", name="Cancel").click()
     page.get_by_role("button", name="Discard").click()
     assert saved() is None
+    page.route("**/data-loss", lambda route: route.abort(), times=1)
     save("30", "days")
+    expect(dialog).to_contain_text("cannot be counted right now")
     dialog.get_by_role("button", name="Save and delete").click()
     assert saved() == 30 * 86_400
     save("90", "days")
     assert saved() == 90 * 86_400
+    office.cluster.advance(2)
     save("1", "seconds")
+    expect(dialog).to_contain_text("That is 1 session now.")
     dialog.get_by_role("button", name="Save and delete").click()
     assert saved() == 1
 

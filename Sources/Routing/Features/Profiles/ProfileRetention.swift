@@ -3,7 +3,7 @@
 // profile moves to a holder session, so that a CRM's updates cannot keep a conversation forever.
 extension RoutingState {
     /// The longest that a changed profile postpones the deletion of a conversation.
-    private static let maxPostponementMilliseconds: Int64 = 86_400_000
+    package static let maxPostponementMilliseconds: Int64 = 86_400_000
 
     /// Those of `expiryCandidates` that have expired, except for a profile that must be detached.
     /// The evicted ones must be borrowed.

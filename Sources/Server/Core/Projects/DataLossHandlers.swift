@@ -25,16 +25,23 @@ struct DataLossHandlers: Handlers {
         let sessionSpan = Self.newlyExpired(
             old.sessionsKeptSince(at: now), new.sessionsKeptSince(at: now))
         try call.hold(quotas.scans)
+        let finish = { (customers: [Int64], clicks: Int64) in
+            let respond = { (sessions: Int64) in
+                call.respond(
+                    API.DataLoss(removals, customers: customers, sessions: sessions, clicks: clicks)
+                )
+            }
+            guard !sessionSpan.isEmpty else { return respond(0) }
+            let scan = Scan(old: ExpiryForecast(old, at: now), new: ExpiryForecast(new, at: now))
+            countExpiring(of: id, from: scan, call, completion: respond)
+        }
+        // Sessions can be counted while reports.db is being rebuilt.
+        if removals.isEmpty, clickSpan.isEmpty { return finish([], 0) }
         call.readReport { store throws(StorageError) in
             let customers = try store.customers(losing: removals, in: id)
             return (customers, try store.clicks(of: id, in: clickSpan))
         } completion: { (found: (customers: [Int64], clicks: Int64), _) in
-            countExpiring(of: id, in: sessionSpan, call) { sessions in
-                call.respond(
-                    API.DataLoss(
-                        removals, customers: found.customers, sessions: sessions,
-                        clicks: found.clicks))
-            }
+            finish(found.customers, found.clicks)
         }
     }
 
@@ -44,46 +51,38 @@ struct DataLossHandlers: Handlers {
         return start..<max(start, new?.milliseconds ?? Int64.min)
     }
 
+    /// The progress of counting the sessions that only the old period keeps.
+    private struct Scan: Sendable {
+        var old: ExpiryForecast
+        var new: ExpiryForecast
+        var after: Int64 = 0
+        var count: Int64 = 0
+    }
+
     /// Counts sessions in state.db, because the evicted ones are only there.
     private func countExpiring(
-        of project: ProjectID, in span: Range<Int64>, after: Int64 = 0, counted: Int64 = 0,
-        _ call: APICall, completion: @escaping (Int64) -> Void
+        of project: ProjectID, from start: Scan, _ call: APICall,
+        completion: @escaping (Int64) -> Void
     ) {
-        guard !span.isEmpty else { return completion(0) }
-        let (limit, now) = (Self.expiringPerStep, logTime.milliseconds)
-        call.read(skipsLost: true) {
-            (reader) throws(StorageError) -> (count: Int64, next: Int64?) in
-            let rows = try reader.scan(.session, after: (after, 0), limit: limit)
-            var count: Int64 = 0
+        let limit = Self.expiringPerStep
+        call.read(skipsLost: true) { (reader) throws(StorageError) -> (scan: Scan, isDone: Bool) in
+            var scan = start
+            let rows = try reader.scan(.session, after: (scan.after, 0), limit: limit)
             for row in rows {
+                scan.after = row.major
                 // Retention also skips a row that is lost, or is from a newer release.
                 guard let session = try? Session(id: SessionID(row.major), value: row.value) else {
                     continue
                 }
-                // IDs ascend with time, except that a clock reset can leave sessions in the future.
-                let opened = session.openedAt.milliseconds
-                if opened >= span.upperBound, opened <= now { return (count, nil) }
-                guard session.project == project, let start = session.retentionStart else {
-                    continue
-                }
-                if span.contains(start.milliseconds) { count += 1 }
+                if scan.new.keepsAll(from: session) { return (scan, true) }
+                guard session.project == project else { continue }
+                let goesAnyway = scan.old.deletes(session)
+                if scan.new.deletes(session), !goesAnyway { scan.count += 1 }
             }
-            return (count, rows.count < limit ? nil : rows.last?.major)
+            return (scan, rows.count < limit)
         } completion: { step in
-            guard let next = step.next else { return completion(counted + step.count) }
-            countExpiring(
-                of: project, in: span, after: next, counted: counted + step.count, call,
-                completion: completion)
+            if step.isDone { return completion(step.scan.count) }
+            countExpiring(of: project, from: step.scan, call, completion: completion)
         }
-    }
-}
-
-extension Session {
-    /// When the retention period begins; nil while the session is open. A later change of the
-    /// profile does not keep a conversation, because the profile then moves to a holder.
-    fileprivate var retentionStart: LogTime? {
-        guard let completedAt else { return nil }
-        let changedAt = isEmptyHolder ? profile.changedAt : nil
-        return max(conversationRetainedFrom(completedAt), changedAt ?? completedAt)
     }
 }

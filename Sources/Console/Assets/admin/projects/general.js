@@ -30,6 +30,7 @@ async function confirmDeletion(project, changes) {
         sessions && counts && t('projects.retention.sessionCount', { count: counts.sessions }),
         clicks && t('projects.retention.clicks', { period: inWords(clickRetentionDays * DAY) }),
         clicks && counts && t('projects.retention.clickCount', { count: counts.clicks }),
+        !counts && t('projects.retention.uncounted'),
         t('projects.retention.final'),
     ].filter(Boolean);
     return ask(t('projects.retention.title'), warnings.join(' '), t('projects.retention.confirm'));
