@@ -14441,6 +14441,26 @@ components:
               term: {type: integer}
               leader: {type: integer}
               at: {$ref: '#/components/schemas/Time'}
+        backup: {$ref: '#/components/schemas/BackupHealth'}
+    BackupHealth:
+      type: object
+      description: The scheduled backups of the whole cluster. Absent in a rehearsal.
+      required: [state]
+      properties:
+        state:
+          type: string
+          enum: [recent, pending, unknown, overdue, unscheduled]
+          description: |
+            The first of these that applies to any member.
+
+            - `recent`: It has a backup, and the next one is at most two hours late.
+            - `pending`: It started in the last two hours, and its first backup has neither succeeded nor failed.
+            - `unknown`: It is unreachable, or runs a release before 0.5.0.
+            - `overdue`: It has a schedule, but no recent backup.
+            - `unscheduled`: It has no schedule.
+        newestAt:
+          $ref: '#/components/schemas/Time'
+          description: When the newest successful backup of a reachable member began. Absent if there is none.
     Cluster:
       type: object
       required: [cluster, node, version, role, term, commit, applied, durable, last, base, digest, stateWritten,
@@ -14550,6 +14570,7 @@ components:
             reports: {type: integer}
             journal: {type: integer}
         queuedLogLines: {type: integer, description: The number of log lines that the node has not written yet.}
+        backup: {$ref: '#/components/schemas/BackupHealth'}
 
     ExportedSession:
       type: object

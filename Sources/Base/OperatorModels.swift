@@ -115,6 +115,8 @@ package struct StatusView: Codable {
     /// The following are nil from releases before 0.4.0.
     package var indexed: Indexed?
     package var queuedLogLines: Int?
+    /// The whole cluster's backups. Nil in a rehearsal, and from releases before 0.5.0.
+    package var backup: BackupHealth.View?
 
     package init(
         cluster: String, node: UInt64, version: String, role: String, leader: UInt64? = nil,

@@ -1,3 +1,4 @@
+import Base
 import Replica
 import Wire
 
@@ -64,6 +65,7 @@ package struct SharedStatus {
     package var fault: NodeFault?
     /// See `HealthWatch.certificateExpiry`.
     package var certificateExpiry: Int64?
+    package var backup = BackupHealth(.unknown)
 
     /// Whether the node has no lasting trouble, so that a peer may leave its work to it.
     package var canTakeOver: Bool { fault == nil && !isDraining && room != .full }
@@ -100,6 +102,9 @@ extension SharedStatus {
         writer.u8(fault?.rawValue ?? 0)
         writer.bool(certificateExpiry != nil)
         if let certificateExpiry { writer.zigzag(certificateExpiry) }
+        writer.u8(backup.state.rawValue)
+        writer.bool(backup.newest != nil)
+        if let newest = backup.newest { writer.zigzag(newest) }
         return writer.bytes
     }
 
@@ -130,6 +135,10 @@ extension SharedStatus {
                 reason = String(decoding: try reader.blob(), as: UTF8.self)
                 fault = NodeFault(rawValue: try reader.u8())
                 certificateExpiry = try reader.bool() ? try reader.zigzag() : nil
+            }
+            if !reader.isAtEnd {
+                let state = BackupHealth.State(rawValue: try reader.u8()) ?? .unknown
+                backup = BackupHealth(state, newest: try reader.bool() ? try reader.zigzag() : nil)
             }
         } catch {
             return nil

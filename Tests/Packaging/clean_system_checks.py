@@ -55,11 +55,16 @@ def test_the_package_from_installation_to_purge(system):
     route_a_customer(system.run, system.telegram, [INSTALL, *STEPS])
     assert system.run(f"sudo systemd-analyze verify --man=no {NODES[0]}.service 2>&1") == ""
     check_confinement(system)
+    wait_until("the backup that init scheduled", every=1, condition=lambda: (
+        "backup complete" in system.run(f"sudo journalctl -u {NODES[0]}")))
     check_time_zones(system)
     check_reload_and_crash(system)
 
     before = [system.show(node, "MainPID") for node in NODES]
+    configurations = "sudo find /etc/roundhouse -type f -exec sha256sum {} + | sort"
+    configured = system.run(configurations)
     system.run(INSTALL + " --reinstall")
+    assert system.run(configurations) == configured
     assert not {system.show(node, "MainPID") for node in NODES} & {*before, "0"}
     times = [
         int(system.show(node, f"Active{event}TimestampMonotonic"))

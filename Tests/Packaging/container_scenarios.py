@@ -45,6 +45,11 @@ def wait_for_url(container: Container, port: str) -> str:
     return f"http://{address}"
 
 
+def wait_for_backups(folder: Path) -> None:
+    wait_until("each node's volume has a backup", lambda: len(
+        {file.parent for file in folder.glob("data*/backups/*.db")}) == 3)
+
+
 def client(engine: Engine, container: Container):
     """A shell in which `roundhouse` runs inside the container, as the administrator."""
     password = container.environment["ROUNDHOUSE_BOOTSTRAP_PASSWORD_FILE"]
@@ -92,6 +97,7 @@ def compose(engine: Engine, folder: Path, telegram: StandIn) -> None:
         assert node.environment["ROUNDHOUSE_PUBLIC_URL"] == f"http://{published}"
         Api(wait_for_url(node, port)).sign_in("admin", password.strip())
     route_a_customer(client(engine, nodes[1]), telegram, [CREATE, LOOK])
+    wait_for_backups(folder)
 
 
 def create_secrets(folder: Path) -> None:
@@ -159,6 +165,7 @@ def kubernetes(engine: Engine, folder: Path, telegram: StandIn) -> None:
     for node in nodes:
         wait_ready(node)
     route_a_customer(client(engine, nodes[0]), telegram, [CREATE, LOOK])
+    wait_for_backups(folder)
 
     # A deleted pod leaves the Service, but must not be restarted while it drains.
     deleted = nodes[-1]

@@ -28,6 +28,9 @@ x-environment: &environment
   ROUNDHOUSE_BOOTSTRAP_LOGIN: admin
   ROUNDHOUSE_BOOTSTRAP_PASSWORD_FILE: /etc/roundhouse/admin.password
   ROUNDHOUSE_DRAIN_SECONDS: "10"
+  ROUNDHOUSE_BACKUP_DIRECTORY: /var/lib/roundhouse/backups
+  ROUNDHOUSE_BACKUP_KEEP: "4"
+  ROUNDHOUSE_BACKUP_ARCHIVE: "true"
 
 services:
   # Run once. Each node mounts only its own folder of the result.

@@ -108,6 +108,9 @@ spec:
             - name: ROUNDHOUSE_BOOTSTRAP_PASSWORD_FILE
               value: /etc/roundhouse/node$(ROUNDHOUSE_NODE)/admin.password
             - { name: ROUNDHOUSE_DRAIN_SECONDS, value: "10" }
+            - { name: ROUNDHOUSE_BACKUP_DIRECTORY, value: /var/lib/roundhouse/backups }
+            - { name: ROUNDHOUSE_BACKUP_KEEP, value: "4" }
+            - { name: ROUNDHOUSE_BACKUP_ARCHIVE, value: "true" }
           ports:
             - { name: public, containerPort: 8080 }
             - { name: peer, containerPort: 7081 }

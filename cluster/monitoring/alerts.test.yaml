@@ -803,6 +803,47 @@ tests:
         eval_time: 63m
         exp_samples: []
 
+  - name: A backup that is over a day old raises an alert only once the next one is overdue
+    interval: 1m
+    input_series:
+      - series: roundhouse_backup_last_success_timestamp_seconds{instance="n1"}
+        values: -90000x140
+      - series: roundhouse_backup_recent{instance="n1"}
+        values: 1x70 0x69
+    promql_expr_test:
+      - expr: max_over_time(ALERTS{alertstate="firing"}[1d])
+        eval_time: 125m
+        exp_samples: []
+      - expr: count(ALERTS{alertname="RoundhouseBackupTooOld", alertstate="firing"})
+        eval_time: 135m
+        exp_samples: [{value: 1}]
+
+  - name: RoundhouseBackupsNotScheduled fires
+    interval: 1m
+    input_series:
+      - series: roundhouse_ready{cluster="a", instance="n1"}
+        values: 1x65
+      - series: roundhouse_ready{cluster="b", instance="n1"}
+        values: 1x65
+      - series: roundhouse_backup_last_success_timestamp_seconds{cluster="b", instance="n1"}
+        values: 0x65
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="RoundhouseBackupsNotScheduled", alertstate="firing"})
+        eval_time: 63m
+        exp_samples: [{labels: '{cluster="a"}', value: 1}]
+
+  - name: RoundhouseBackupsNotScheduled does not fire
+    interval: 1m
+    input_series:
+      - series: roundhouse_ready{instance="n1"}
+        values: 1x180
+      - series: roundhouse_backup_last_success_timestamp_seconds{instance="n2"}
+        values: _x50 0x10 stale
+    promql_expr_test:
+      - expr: max_over_time(ALERTS{alertname="RoundhouseBackupsNotScheduled", alertstate="firing"}[1d])
+        eval_time: 3h
+        exp_samples: []
+
   - name: RoundhouseBackupsStopped fires
     interval: 1m
     input_series:

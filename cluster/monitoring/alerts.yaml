@@ -352,11 +352,23 @@ groups:
         expr: |
           time() - max by (cluster) (roundhouse_backup_last_success_timestamp_seconds)
           > 25 * 3600
+          unless max by (cluster) (roundhouse_backup_recent) == 1
         for: 1h
         labels: {severity: warning}
         annotations:
           summary: No scheduled backup has succeeded for over a day.
           runbook_url: docs/operating/runbook.md#roundhousebackuptooold
+
+      - alert: RoundhouseBackupsNotScheduled
+        expr: |
+          count by (cluster) (roundhouse_ready) unless count by (cluster) (
+            last_over_time(roundhouse_backup_last_success_timestamp_seconds[336h])
+          )
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: No node has scheduled backups.
+          runbook_url: docs/operating/runbook.md#roundhousebackupsnotscheduled
 
       - alert: RoundhouseBackupsStopped
         expr: |

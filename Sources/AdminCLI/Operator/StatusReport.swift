@@ -38,6 +38,10 @@ public enum StatusReport {
             }
         } else {
             printTable(rows, views)
+            // Not below the table, where scripts expect nothing from a cluster without a fault.
+            if let warning = BackupHealth.warning(for: views.compactMap { $0?.backup }) {
+                Terminal.complain("warning: \(warning)")
+            }
         }
         let leaders = Set(views.map { $0?.leader })
         return views.contains { $0?.ready != true } || leaders.count != 1 || leaders.contains(nil)

@@ -23,6 +23,11 @@ struct BackupSchedule {
     /// interval. If the clock was set back behind the last backup, the schedule starts over.
     func isDue(at now: Int64, after last: Int64?) -> Bool {
         guard let last, last <= now + interval else { return true }
-        return now >= ((last + interval / 2 - shift) / interval + 1) * interval + shift
+        return now >= next(after: last)
+    }
+
+    /// When the backup that follows another one is due.
+    func next(after last: Int64) -> Int64 {
+        ((last + interval / 2 - shift) / interval + 1) * interval + shift
     }
 }

@@ -23,6 +23,7 @@ final class ScheduledBackups {
     /// The same for the newest backup that has succeeded.
     private var lastSuccess: Int64?
     private var failures = 0
+    private let startedAt = WallClock.now() / 1000
     /// The entry that state.db must hold before the due backup begins.
     private var awaited: LogIndex?
 
@@ -61,11 +62,21 @@ final class ScheduledBackups {
         worker.shutDown()
     }
 
+    /// Whether this node's backups keep to their schedule.
+    var health: BackupHealth {
+        BackupHealth(
+            newest: lastSuccess, due: lastSuccess.map(schedule.next(after:)) ?? startedAt,
+            hasFailed: failures > 0, now: WallClock.now() / 1000)
+    }
+
     /// The lines for `/metrics`.
     func write(to out: inout MetricsWriter) {
         out.gauge(
             "roundhouse_backup_last_success_timestamp_seconds", lastSuccess ?? 0,
             help: "Unix time of the newest scheduled backup; 0 if there is none.")
+        out.gauge(
+            "roundhouse_backup_recent", health.state == .recent ? 1 : 0,
+            help: "1 if a scheduled backup has succeeded and the next one is not overdue.")
         out.counter(
             "roundhouse_backup_failures_total", failures, help: "Scheduled backups that failed.")
     }

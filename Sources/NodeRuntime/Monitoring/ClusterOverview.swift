@@ -1,4 +1,5 @@
 import APIModels
+import Base
 
 /// The body of `GET /api/v1/cluster/overview`.
 package struct ClusterOverview: Encodable {
@@ -31,4 +32,5 @@ package struct ClusterOverview: Encodable {
     var level: UInt32
     var nodes: [Member]
     var elections: [Election]
+    var backup: BackupHealth.View?
 }

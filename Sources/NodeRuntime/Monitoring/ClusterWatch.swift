@@ -47,7 +47,14 @@ final class ClusterWatch: Job {
                 ClusterOverview.Election(
                     term: $0.term, leader: $0.leader,
                     at: LogTime(milliseconds: $0.milliseconds).text)
-            })
+            }, backup: backup)
+    }
+
+    /// The whole cluster's backups; nil in a rehearsal, which makes none.
+    var backup: BackupHealth.View? {
+        guard !node.isRehearsal else { return nil }
+        let members = node.members.map { status(of: $0)?.backup ?? BackupHealth(.unknown) }
+        return BackupHealth(members: members).view
     }
 
     var ownStatus: SharedStatus {
@@ -59,6 +66,7 @@ final class ClusterWatch: Job {
         status.certificateExpiry = node.health.certificateExpiry
         status.keys = ([node.secrets.active] + node.secrets.listed).map(\.fingerprint)
         status.isDraining = node.isDraining
+        status.backup = node.host.backups?.health ?? BackupHealth(.unscheduled)
         node.bots.describe(in: &status)
         return status
     }

@@ -86,6 +86,7 @@ extension Node {
             search: stores.indexer.indexedThrough, reports: stores.reportIndexer.indexedThrough,
             journal: stores.keeper.copiedIndex)
         view.queuedLogLines = log.queuedLines
+        view.backup = clusterWatch.backup
         if !view.membership.isEmpty {
             view.nextNode = status.configuration.highestUsed.rawValue + 1
         }

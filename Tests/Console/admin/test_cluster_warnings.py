@@ -193,3 +193,25 @@ def test_a_file_that_the_node_cannot_send_stays_attached(office, locale, text):
     expect(page.locator(".composer")).to_contain_text(text)
     page.locator(".composer rich-text").press("Enter")
     expect(page.locator(".message.ours")).to_contain_text("bill.txt")
+
+
+def test_the_cluster_page_warns_until_a_node_has_a_backup(office, tmp_path):
+    page = office.desk_of_admin(at="#/admin/cluster")
+    warning = page.locator(".clusterbackups")
+    expect(warning).to_contain_text("No node has a recent backup, because none is scheduled")
+    check(page, "backup-warning")
+    phone = office.desk_of_admin(at="#/admin/cluster", **CHINESE_PHONE)
+    expect(phone.locator(".clusterbackups")).to_contain_text("尚未设置定时备份")
+    check(phone, "backup-warning-phone")
+
+    def restart(command):
+        node, backup = office.cluster[1], {"directory": str(tmp_path), "command": [command]}
+        node.stop()
+        node.path.write_text(json.dumps({**node.configuration, "backup": backup}))
+        office.cluster.start()
+
+    restart("false")
+    expect(warning).to_contain_text("Scheduled backups are failing or late", timeout=30_000)
+    restart("true")
+    expect(warning).to_be_hidden(timeout=30_000)
+    expect(page.locator(".clusterhealth")).to_be_visible()

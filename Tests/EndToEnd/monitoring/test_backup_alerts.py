@@ -30,3 +30,11 @@ def test_a_failing_command_and_a_lost_schedule_raise_alerts(new_cluster, tmp_pat
         node.path.write_text(json.dumps({**node.configuration, "backup": None}))
         node.start()
         wait_until("an alert", lambda: "RoundhouseBackupsStopped" in fired(), 60, every=0.25)
+
+
+def test_a_cluster_that_never_had_backups_raises_an_alert(new_cluster, tmp_path, monkeypatch):
+    use_real_clock(monkeypatch)
+    with contextlib.closing(Prometheus(tmp_path, new_cluster(nodes=1))) as prometheus:
+        prometheus.wait_ready()
+        wait_until("an alert", lambda: "RoundhouseBackupsNotScheduled" in {
+            labels["alertname"] for labels in prometheus.fired()}, 60, every=0.25)

@@ -73,6 +73,24 @@ def test_nodes_on_one_host_get_their_own_ports_and_data(tmp_path):
     second = settings(tmp_path / "c", 2)
     assert listeners(second) == ["127.0.0.1:8444", "127.0.0.1:7082", "127.0.0.1:9081"]
     assert second["dataDirectory"] == str(tmp_path / "d/node2")
+    assert second["backup"]["directory"] == str(tmp_path / "d/backups")
+    assert f"backups go to {tmp_path}/d/backups" in done.stdout
+
+
+def test_an_added_node_keeps_backups_beside_its_data_unless_the_operator_chose(tmp_path):
+    init = ("init", "--directory", tmp_path)
+    roundhouse(*init, "a")
+    backup = {"directory": "backups", "keep": 4, "archive": True}
+    assert settings(tmp_path, 1)["backup"] == backup
+    roundhouse(*init, "--add", 2, "b", "--data-directory", "/srv/b")
+    assert settings(tmp_path, 2)["backup"] == backup | {"directory": "/srv/b/backups"}
+    for number, chosen in [(2, {"backup": {"directory": "/mnt/backups"}}), (3, {})]:
+        model = settings(tmp_path, number)
+        del model["backup"]
+        (tmp_path / f"node{number}/node.json").write_text(json.dumps(model | chosen))
+        done = roundhouse(*init, "--add", number + 1, "c", "--data-directory", "/srv/c")
+        assert settings(tmp_path, number + 1).get("backup") == chosen.get("backup")
+        assert ("makes no backups" in done.stdout) == (not chosen)
 
 
 @pytest.mark.parametrize("words, reason", [
@@ -125,6 +143,7 @@ def test_under_etc_the_service_can_read_everything_but_the_ca_key(tmp_path):
     assert "systemctl enable --now roundhouse@node1" in output
     directory = tmp_path / "roundhouse"
     assert settings(directory, 1)["dataDirectory"] == "/var/lib/roundhouse/node1"
+    assert settings(directory, 1)["backup"]["directory"] == "/var/lib/roundhouse/backups"
     for name, group, mode in [
             (".", 4321, 0o750), ("node1", 4321, 0o750), ("node1/node.json", 4321, 0o640),
             ("node1/node.key", 4321, 0o440), ("node1/cluster.key", 4321, 0o440),
@@ -159,6 +178,15 @@ def site(tmp_path_factory):
 
 def api(node, *words, **variables):
     return json.loads(roundhouse(*words, "--json", "--config", node.path, **variables).stdout)
+
+
+def test_every_node_makes_a_private_backup_at_once(site):
+    for node in site.nodes:
+        node.wait_logged("backup complete")
+        file = min((node.path.parent / "backups").glob("*.db"))
+        assert stat.S_IMODE(file.stat().st_mode) == 0o600
+        roundhouse("backup", "verify", file, "--config", node.path)
+        assert roundhouse("status", "--config", node.path).stderr == ""
 
 
 def test_one_command_creates_a_project_that_routes_to_the_administrator(site, tmp_path):

@@ -23,7 +23,7 @@ FAILURES = "roundhouse_backup_failures_total"
 
 def metrics(node):
     with urllib.request.urlopen(f"http://{node.operations}/metrics", timeout=5) as response:
-        found = re.findall(r"\n(roundhouse_backup_\w+) (\d+)", response.read().decode())
+        found = re.findall(rf"\n({SUCCESS}|{FAILURES}) (\d+)", response.read().decode())
     return {name: int(value) for name, value in found}
 
 

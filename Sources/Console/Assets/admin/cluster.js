@@ -24,12 +24,13 @@ const nodeName = (node) => t('cluster.node', { node: String(node) });
 export function openCluster(page) {
     const summary = h('p.clusterhealth', { role: 'status' });
     const certificates = h('div.clustercertificates', { role: 'status' });
+    const backups = h('div.clusterbackups', { role: 'status' });
     const figures = tiles([]);
     const leader = h('ul.clusterleader');
     const vacant = h('p.clusternode.clustervacant', t('cluster.noLeader'));
     const followers = h('ul.clusterfollowers');
     const elections = h('div');
-    const content = h('div.clusterview', summary, certificates, figures,
+    const content = h('div.clusterview', summary, certificates, backups, figures,
         h('section.card', h('h2', t('cluster.nodes')),
             h('div.clusterdiagram', h('div.clusterroot', leader, vacant), followers)),
         h('div.clusterelections', h('h2', t('cluster.elections')),
@@ -41,6 +42,7 @@ export function openCluster(page) {
         set(summary, { 'data-tone': tone });
         updateChildren(summary, icon(tone === 'good' ? 'check' : 'warn'), text);
         showExpiry(certificates, earliestExpiry(cluster));
+        showBackup(backups, cluster.backup);
         updateChildren(figures, ...tiles(keyFigures(cluster)).children);
         for (const [list, leads] of [[leader, true], [followers, false]]) {
             const nodes = cluster.nodes.filter(({ role }) => (role === 'leader') === leads);
@@ -69,6 +71,15 @@ function showExpiry(node, expiry) {
     set(node, { 'data-tone': hasExpired(expiry) ? 'bad' : 'warn' });
     updateChildren(node, icon('warn'),
         h('div', h('p', expiryWarning(expiry)), h('p', t('cluster.certificateHint'))));
+}
+
+/** `backup` is absent in a rehearsal, and from a node of an earlier release. */
+function showBackup(node, backup) {
+    node.hidden = !['overdue', 'unknown', 'unscheduled'].includes(backup?.state);
+    if (node.hidden) return;
+    set(node, { 'data-tone': 'warn' });
+    updateChildren(node, icon('warn'), h('div', h('p', t(`cluster.backup.${backup.state}`)),
+        backup.newestAt && h('p', t('cluster.backupNewest', { time: full(backup.newestAt) }))));
 }
 
 /** How many more voters can fail before the quorum is lost; negative if it is lost. */

@@ -9,6 +9,8 @@ import Wire
 /// cluster or for one that joins later.
 struct ClusterSetup {
     private static let drainSeconds: Int64 = 10
+    /// Fewer than the setting's default, because these backups share the data's disk.
+    private static let keptBackups: Int64 = 4
 
     let directory: SetupDirectory
     /// The values of `--cluster`, `--data-directory` and `--telegram-api`.
@@ -38,10 +40,17 @@ struct ClusterSetup {
         let members = plans.map { plan -> JSONValue in
             ["node": .int(Int64(plan.id)), "peer": .text(Text(plan.peerAddress))]
         }
+        let data =
+            dataDirectory ?? (SetupFiles.isUnderEtc(directory.path) ? "/var/lib/roundhouse" : nil)
+        let backup: JSONValue = [
+            "directory": Self.backupDirectory(beside: data), "keep": .int(Self.keptBackups),
+            "archive": true,
+        ]
         let settings = withTelegram([
             .init("members", .array(members)),
             .init("bootstrap", ["login": "admin", "passwordFile": "admin.password"]),
             .init("drainSeconds", .int(Self.drainSeconds)),
+            .init("backup", backup),
         ])
         let password = Base64URL.string(SecureRandom.bytes(18)) + "\n"
         let shared: [SetupFiles.File] = [
@@ -49,8 +58,6 @@ struct ClusterSetup {
             .init(name: "cluster.key", text: ClusterKey.make(), isSecret: true),
             .init(name: "admin.password", text: password, isSecret: true),
         ]
-        let data =
-            dataDirectory ?? (SetupFiles.isUnderEtc(directory.path) ? "/var/lib/roundhouse" : nil)
 
         try SetupFiles(forNodesIn: directory.path).ensureDirectory(directory.path)
         try SetupFiles().createFolder(directory.path + "/ca", authority.files)
@@ -65,7 +72,8 @@ struct ClusterSetup {
             for folder in written { try? FileManager.default.removeItem(atPath: folder) }
             throw error
         }
-        SetupReport(directory: directory, plans: plans, data: data).printCluster(authority.cluster)
+        SetupReport(directory: directory, plans: plans, data: data, backup: backup).printCluster(
+            authority.cluster)
     }
 
     /// Sets up a node that joins the cluster, with the key and settings of the newest node folder.
@@ -95,7 +103,7 @@ struct ClusterSetup {
         let peers = Set(others.map(\.peerAddress) + listed.compactMap(\.string))
             .subtracting([plan.peerAddress]).sorted()
         let inherited = (model.members ?? []).filter {
-            !["members", "join", "bootstrap"].contains($0.name.string)
+            !["members", "join", "bootstrap", "backup"].contains($0.name.string)
         }
         let join = JSONValue.Member("join", .array(peers.map { .text(Text($0)) }))
         let shared = [
@@ -105,12 +113,24 @@ struct ClusterSetup {
                 isSecret: true),
         ]
         let modelData = model["dataDirectory"]?.string ?? ""
-        let data =
-            dataDirectory
-            ?? (modelData.hasPrefix("/") ? SetupFiles.parent(of: modelData) : nil)
-        try write(
-            plan, authority, data: data, settings: withTelegram([join] + inherited), shared: shared)
-        SetupReport(directory: directory, plans: [plan], data: data).printAddition()
+        let modelParent = modelData.hasPrefix("/") ? SetupFiles.parent(of: modelData) : nil
+        let data = dataDirectory ?? modelParent
+        var backup = model["backup"]
+        // A directory that `init` chose follows the data, and one that an operator chose stays.
+        if backup?["directory"] == Self.backupDirectory(beside: modelParent) {
+            let rest = (backup?.members ?? []).filter { $0.name != "directory" }
+            backup = .object([.init("directory", Self.backupDirectory(beside: data))] + rest)
+        }
+        var copied = [join] + inherited
+        if let backup { copied.append(.init("backup", backup)) }
+        try write(plan, authority, data: data, settings: withTelegram(copied), shared: shared)
+        SetupReport(directory: directory, plans: [plan], data: data, backup: backup).printAddition()
+    }
+
+    /// Beside the data directory, so that a node can write to it wherever it can create its data,
+    /// and so that the backups survive when an operator empties the data directory.
+    private static func backupDirectory(beside data: String?) -> JSONValue {
+        .text(Text(data.map { "\($0)/backups" } ?? "backups"))
     }
 
     private func write(

@@ -1,5 +1,6 @@
 import Base
 import Foundation
+import Wire
 
 /// Prints what `init` wrote and what to do next.
 struct SetupReport {
@@ -7,6 +8,8 @@ struct SetupReport {
     let plans: [NodePlan]
     /// Where the nodes keep their data; nil: in their own folders.
     let data: String?
+    /// The `backup` section of their configurations.
+    let backup: JSONValue?
 
     private var first: NodePlan { plans[0] }
     private var isOneHost: Bool { plans.allSatisfy { $0.host.peerHost == first.host.peerHost } }
@@ -21,6 +24,7 @@ struct SetupReport {
         print("Created the cluster \(cluster):")
         printFolders()
         print("  \(directory.path)/ca     the CA; back it up, and never copy ca.key to a node")
+        printBackups()
         printStart()
         print(
             """
@@ -35,6 +39,7 @@ struct SetupReport {
     func printAddition() {
         print("Created:")
         printFolders()
+        printBackups()
         printStart()
         print(
             """
@@ -46,6 +51,14 @@ struct SetupReport {
 
     private func printFolders() {
         for plan in plans { print("  \(directory.folder(ofNode: plan.id))  \(plan.url)") }
+    }
+
+    private func printBackups() {
+        guard let path = backup?["directory"]?.string else {
+            return print("\nThis node makes no backups. To schedule them, set backup.directory.")
+        }
+        let place = path.hasPrefix("/") ? path : "\(path)/ in the node's folder"
+        print("\nScheduled backups go to \(place). Keep a copy off-site.")
     }
 
     private func printStart() {
@@ -73,9 +86,9 @@ struct SetupReport {
                 print("  roundhouse serve --config \(Self.quoted(folder + "/node.json"))")
             }
             print(
-                "To use the package's systemd service instead, set dataDirectory in node.json to a "
-                    + "folder\nin /var/lib/roundhouse, as `init --data-directory "
-                    + "/var/lib/roundhouse` does.")
+                "To use the package's systemd service instead, set dataDirectory and "
+                    + "backup.directory in\nnode.json to folders in /var/lib/roundhouse, as `init "
+                    + "--data-directory /var/lib/roundhouse` does.")
         }
     }
 
