@@ -154,6 +154,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
     /// Writes what is queued and ends every thread; after the loop has ended.
     func close() {
         worker.shutDown()
+        backups?.archive.close()
         if let node {
             node.workers.shutDown()
             node.stores.close()

@@ -34,6 +34,13 @@ public struct Configuration: Hashable, Sendable {
     /// The highest id that ever was a member's: ids ascend and are never given twice.
     public internal(set) var highestUsed: NodeID
 
+    /// The same members, with every ID up to this one used.
+    public func reserving(through id: NodeID) -> Configuration {
+        var copy = self
+        copy.highestUsed = max(highestUsed, id)
+        return copy
+    }
+
     /// A configuration of these members; sorted here. `highestUsed` is at least the highest of
     /// theirs.
     public init(

@@ -61,14 +61,17 @@ public struct ReplicatedState: Sendable, Equatable {
         return outcome
     }
 
-    /// Applies a committed command outside a node, for the simulator's checks. `time` is the log
-    /// time so far. A repeated request changes nothing, so its outcome here is `.duplicate`.
+    /// Applies a committed command outside a node. `time` is the log time so far.
+    /// A repeated request changes nothing, so its outcome here is `.duplicate`.
     package mutating func replay(
         _ entry: Entry, time: inout LogTime, into applied: inout Applied
     ) throws(WireError) -> (command: Command, outcome: Outcome) {
         var reader = ByteReader(entry.payload)
         let payload = try EntryPayload(from: &reader)
         let command = try Command.decode(&reader)
+        guard command.isKnown(at: .newest) else {
+            throw WireError(.badValue("unknown feature level"), offset: 0)
+        }
         let isReset = command == .resetTime && command.isTaken(at: routing.level)
         time = isReset ? payload.time : max(time, payload.time)
         let outcome = apply(command, payload, at: entry.index, time: time, into: &applied)

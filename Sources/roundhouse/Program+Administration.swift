@@ -1,6 +1,7 @@
 import AdminCLI
 import Base
 import Foundation
+import NodeRuntime
 
 /// The commands of administrators, and those that work on a node's files.
 extension Program {
@@ -25,7 +26,28 @@ extension Program {
     }
 
     static func restore(_ arguments: Arguments) throws -> Int32 {
+        if let until = arguments.options["until"], !arguments.words.isEmpty {
+            guard let target = RestoreTarget(until) else {
+                throw Arguments.Problem(
+                    description: "--until needs latest, entry:INDEX or a time with its zone, such "
+                        + "as 2026-11-21T10:00Z or 2026-11-21T18:00:30+08:00, not \(until)")
+            }
+            let restore = ArchiveRestore(
+                paths: arguments.words, target: target, configuration: try configuration(arguments),
+                flags: arguments.flags)
+            return try Backup.reporting(restore.run)
+        }
         guard arguments.words.count == 1 else { throw arguments.misuse }
+        guard access(arguments.words[0] + "/.", F_OK) != 0 else {
+            throw Roundhouse.StartFailure(
+                description: "\(arguments.words[0]) is a directory; name a backup in it, or add "
+                    + "--until latest or --until TIME",
+                code: 74)
+        }
+        let needingArchive = ["accept-gaps", "undo-erasures", "undo-unsubscribes"]
+        if let flag = needingArchive.first(where: arguments.flags.contains) {
+            throw Arguments.Problem(description: "--\(flag) needs --until")
+        }
         return try Backup.restore(
             arguments.words[0], try configuration(arguments),
             isForced: arguments.flags.contains("force-new-cluster"),

@@ -139,7 +139,7 @@ import Testing
             do {
                 _ = try Run.run(seed: seed, faults: Faults.upgrade(seed: seed).brief)
                 let report = try Run.run(seed: seed, faults: .upgrade(seed: seed))
-                if report.raisedInStorm { raised += 1 }
+                if report.raisedInStorm, report.raisedInArchive { raised += 1 }
             } catch {
                 Issue.record("seed \(seed) of upgrades: \(error)")
             }

@@ -72,6 +72,8 @@ struct Oracle {
     var push: PushWatch?
     /// Nil unless messages may be translated.
     var translation: TranslationWatch?
+    /// Every committed entry.
+    private(set) var archive: [Entry] = []
     /// The queue was judged up to here, and so often.
     private var judged = LogIndex.zero
     private var judgements = 0
@@ -235,6 +237,7 @@ struct Oracle {
                     + "\(raft.configuration.voters) holds durably")
         }
         committed.append((entry.term, digest, raft.term))
+        archive.append(entry)
         if let next = Configuration(encoded: entry.payload), entry.kind == .configuration {
             try follows(next, configuration ?? raft.committedConfiguration, at: entry.index)
             configuration = next

@@ -52,6 +52,8 @@ public struct Run {
         public var stopped = 0
         /// Whether all nodes raised the alarm, because no majority agreed, and took nothing more.
         public var isAlarmed = false
+        /// Whether the feature level rose between the backup and the end of its archive.
+        public var raisedInArchive = false
         /// Log entries at the end.
         public var entries: UInt64 = 0
         /// The state's digest at the end.
@@ -80,10 +82,16 @@ public struct Run {
     private let cluster: SimulatedCluster
     private let workload: Workload
     private var raisedInStorm = false
+    private var raisedInArchive = false
+    /// A node's rows at some moment of the first storm.
+    private var backup: SimulatedDisk.Copy?
+    /// That moment, in tenths of the storm.
+    private let backupTenths: Int64
 
     private init(_ scenario: Scenario, note: ((String) -> Void)?) throws {
         cluster = try SimulatedCluster(scenario)
         workload = Workload(cluster)
+        backupTenths = Int64(scenario.seed % 10)
         cluster.onNote = note
         try cluster.start()
     }
@@ -103,6 +111,7 @@ public struct Run {
             for faults in scenario.rounds { try run.round(faults) }
             if run.cluster.oracle.corrupted.isEmpty {
                 try FinalCheck(run.cluster, run.workload).check()
+                try run.checkArchive()
             }
             if let watch = run.cluster.oracle.requests { run.cluster.note { "\(watch.counts)" } }
             if let watch = run.cluster.oracle.menu { run.cluster.note { watch.counts.summary } }
@@ -118,6 +127,12 @@ public struct Run {
         }
     }
 
+    private mutating func checkArchive() throws {
+        guard let backup else { return }
+        raisedInArchive = try ArchiveCheck(backup, log: cluster.oracle.archive)
+            .check(against: cluster.members[cluster.ids[0]]!.process!.replica)
+    }
+
     private var report: Report {
         var report = Report()
         report.milliseconds = cluster.now / 1000
@@ -129,6 +144,7 @@ public struct Run {
         report.disksReplaced = cluster.members.values.reduce(0) { $0 + $1.disksReplaced }
         report.changes = cluster.oracle.changes
         report.raisedInStorm = raisedInStorm
+        report.raisedInArchive = raisedInArchive
         report.acknowledged = workload.acknowledged
         report.decisions = cluster.oracle.turns.decisions
         report.program = cluster.oracle.program?.counts ?? ProgramCounts()
@@ -162,8 +178,12 @@ public struct Run {
         let slice: Int64 = 500_000
         let middle = cluster.now + faults.stormMilliseconds * 500
         let end = cluster.now + faults.stormMilliseconds * 1000
+        let backupTime = cluster.now + faults.stormMilliseconds * 100 * backupTenths
         while cluster.now < end {
             try advance(until: min(end, cluster.now + slice))
+            if backup == nil, cluster.now >= backupTime {
+                backup = cluster.members[cluster.ids[0]]?.disk.copy()
+            }
             if cluster.now >= middle, cluster.oracle.corrupted.isEmpty {
                 cluster.corrupt(faults.corruptNodes, agents: workload.agents)
             }

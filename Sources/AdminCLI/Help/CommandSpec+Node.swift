@@ -124,10 +124,15 @@ extension CommandSpec {
             example: "backup verify backup.db --config node.json"),
         .init(
             "restore BACKUP", "Create a data directory from a backup",
+            details: "With --until, give one or more backup directories instead of BACKUP.",
             [
                 config, forceNewCluster,
                 Option("--adopt-key", "Use a new cluster key because the backup's key is lost"),
                 Option("--rehearsal", "Restore a test copy that contacts no outside service"),
+                Option("--until TIME", "Apply the log archive up to a time, entry:INDEX or latest"),
+                Option("--accept-gaps", "Restore although the archive has gaps"),
+                Option("--undo-erasures", "Do not repeat the erasures after that time"),
+                Option("--undo-unsubscribes", "Do not repeat the unsubscribes after that time"),
             ], example: "restore backup.db --config node.json --force-new-cluster"),
         .init(
             "recover", "Make a stopped node the only member after quorum is lost for good",

@@ -10,6 +10,17 @@ public struct BackupSettings: Sendable {
     public var command: [String]?
     /// How long the command may run.
     public var commandTimeoutSeconds = 3_600
+    /// Whether the node also archives its log.
+    public var archive = false
+    /// The longest time between two segments of the archive.
+    public var archiveIntervalSeconds = 20
+    /// The age at which a segment is deleted even if its backup is still kept.
+    public var archiveMaxAgeMinutes: Int { maxAge ?? (keep + 1) * intervalMinutes }
+    /// The program and arguments to run after each segment; nil: none.
+    public var archiveCommand: [String]?
+    /// How long that command may run.
+    public var archiveCommandTimeoutSeconds = 600
+    var maxAge: Int?
 
     /// Reads the section; nil if backups are not scheduled.
     static func read(
@@ -19,23 +30,22 @@ public struct BackupSettings: Sendable {
         let directory = try section.text("directory")
         let interval = try section.number("intervalMinutes", in: 1...525_600)
         let keep = try section.number("keep", in: 1...10_000)
-        var command = try section.exactTexts("command")
+        let command = try Self.command(
+            try section.exactTexts("command"), "command", section, absolute)
         let timeout = try section.number("commandTimeoutSeconds", in: 1...86_400)
+        let archive = try section.flag("archive")
+        let archiveInterval = try section.number("archiveIntervalSeconds", in: 1...60)
+        let maxAge = try section.number("archiveMaxAgeMinutes", in: 2...5_256_000)
+        let archiveCommand = try Self.command(
+            try section.exactTexts("archiveCommand"), "archiveCommand", section, absolute)
+        let archiveTimeout = try section.number("archiveCommandTimeoutSeconds", in: 1...86_400)
         try section.finish()
-        if let words = command {
-            guard let program = words.first, !program.isEmpty else {
-                throw section.problem(
-                    "command",
-                    #"must list a program and its arguments, such as ["cp", "{file}", "#
-                        + #""/mnt/backups"]"#)
-            }
-            guard !words.contains(where: { $0.utf8.contains(0) }) else {
-                throw section.problem("command", "must not contain a NUL character")
-            }
-            if program.contains("/") { command?[0] = absolute(program) }
+        if archiveCommand != nil, archive == nil {
+            throw section.missing("archive", advice: "archiveCommand runs only if it is true")
         }
         guard let directory else {
-            if interval == nil, keep == nil, command == nil, timeout == nil { return nil }
+            let numbers = [interval, keep, timeout, archiveInterval, maxAge, archiveTimeout]
+            if numbers.allSatisfy({ $0 == nil }), command == nil, archive != true { return nil }
             throw section.missing("directory", advice: "scheduled backups need a directory")
         }
         var settings = BackupSettings(directory: absolute(directory))
@@ -43,6 +53,35 @@ public struct BackupSettings: Sendable {
         settings.keep = keep ?? settings.keep
         settings.command = command
         settings.commandTimeoutSeconds = timeout ?? settings.commandTimeoutSeconds
+        settings.archive = archive ?? false
+        settings.archiveIntervalSeconds = archiveInterval ?? settings.archiveIntervalSeconds
+        settings.maxAge = maxAge
+        settings.archiveCommand = archiveCommand
+        settings.archiveCommandTimeoutSeconds =
+            archiveTimeout ?? settings.archiveCommandTimeoutSeconds
+        guard settings.archiveMaxAgeMinutes >= 2 * settings.intervalMinutes else {
+            throw section.problem(
+                "archiveMaxAgeMinutes",
+                "must be at least twice intervalMinutes, or segments expire too early")
+        }
         return settings
+    }
+
+    /// Checks a command, and makes the path of its program absolute.
+    private static func command(
+        _ words: [String]?, _ key: String, _ section: SettingsReader, _ absolute: (String) -> String
+    ) throws(ConfigurationError) -> [String]? {
+        guard let words else { return nil }
+        guard let program = words.first, !program.isEmpty else {
+            let example = key == "command" ? #""{file}""# : #""-ru", "{directory}""#
+            throw section.problem(
+                key,
+                "must list a program and its arguments, such as "
+                    + #"["cp", \#(example), "/mnt/backups"]"#)
+        }
+        guard !words.contains(where: { $0.utf8.contains(0) }) else {
+            throw section.problem(key, "must not contain a NUL character")
+        }
+        return program.contains("/") ? [absolute(program)] + words.dropFirst() : words
     }
 }

@@ -2,9 +2,8 @@ import Base
 import Foundation
 import Transport
 
-/// The `backup.command` setting: a program that runs after each scheduled backup.
+/// `backup.command` or `backup.archiveCommand`: a program that copies files off-site.
 package struct BackupCommand: Sendable {
-    private static let placeholder = "{file}"
     /// Variables that are for the node alone. Its settings can contain passwords, and the
     /// service manager would take the command's notifications for the node's.
     private static let withheldPrefixes = ["ROUNDHOUSE_", "NOTIFY_SOCKET", "GLIBC_TUNABLES"]
@@ -12,13 +11,21 @@ package struct BackupCommand: Sendable {
     private static let defaultPath = "/bin:/usr/bin"
 
     private let words: [String]
+    private let placeholder: String
     private let timeout: Duration
 
     /// Nil if the settings have no command.
     package init?(_ settings: BackupSettings) {
         guard let command = settings.command else { return nil }
-        words = command
+        (words, placeholder) = (command, "{file}")
         timeout = .seconds(settings.commandTimeoutSeconds)
+    }
+
+    /// Nil if the archive is off or has no command.
+    package init?(forArchive settings: BackupSettings) {
+        guard settings.archive, let command = settings.archiveCommand else { return nil }
+        (words, placeholder) = (command, "{directory}")
+        timeout = .seconds(settings.archiveCommandTimeoutSeconds)
     }
 
     /// The only part of the command that may be logged: the arguments can contain secrets.
@@ -35,13 +42,13 @@ package struct BackupCommand: Sendable {
         }
     }
 
-    /// Runs the command for a backup. Not for the loop's thread.
+    /// Runs the command for a backup or the archive's folder. Not for the loop's thread.
     func run(for file: String, isCancelled: () -> Bool) throws(ChildProcess.Failure) {
         let environment = ProcessInfo.processInfo.environment.filter { variable in
             !Self.withheldPrefixes.contains { variable.key.hasPrefix($0) }
         }
         let arguments = words.dropFirst().map {
-            $0.replacingOccurrences(of: Self.placeholder, with: file)
+            $0.replacingOccurrences(of: placeholder, with: file)
         }
         try ChildProcess.run(
             [program] + arguments, environment: environment, timeout: timeout,

@@ -29,6 +29,9 @@ package enum BackupFile {
                     "has nothing to back up, because its node has not stored the cluster's "
                         + "membership yet; wait until the node is ready, or back up another node")
             }
+            let history = try Lineage(of: partial).history
+            try Lineage(history: history, source: ArchiveSource.read(in: directory)).record(
+                in: partial)
             sha256 = try hash(partial, progress)
             let name = URL(fileURLWithPath: file).lastPathComponent
             do throws(ConfigurationError) {
@@ -59,14 +62,14 @@ package enum BackupFile {
         return true
     }
 
-    /// Loads the rows into memory as a starting node does; returns their feature level.
+    /// Loads the rows into memory as a starting node does.
     package static func load(
         _ file: String, newestLevel: FeatureLevel, _ progress: BackupProgress
-    ) throws -> FeatureLevel {
+    ) throws -> ReplicatedState {
         let tables = RowTable.allCases.filter(\.isLoadedAtStart)
         var state = try loadRows(of: tables, in: file, newestLevel: newestLevel, progress)
         try state.finishLoading(from: file)
-        return state.routing.level
+        return state
     }
 
     /// Throws if the feature level is above `newestLevel`. Reads only the table that has the level.
@@ -74,6 +77,14 @@ package enum BackupFile {
         of file: String, newestLevel: FeatureLevel, _ progress: BackupProgress
     ) throws {
         _ = try loadRows(of: [.scalar], in: file, newestLevel: newestLevel, progress)
+    }
+
+    /// Throws if a file's feature level is above `newest`.
+    package static func check(_ level: FeatureLevel, of file: String, newest: FeatureLevel) throws {
+        guard level > newest else { return }
+        throw Roundhouse.StartFailure(
+            description: NewerLevel(file: file, level: level, newest: newest).description,
+            code: Roundhouse.outdatedCode)
     }
 
     private static func loadRows(
@@ -92,12 +103,7 @@ package enum BackupFile {
                     problem = "table \(table), row (\(major), \(minor)): \(error)"
                 }
             }
-            guard state.routing.level <= newestLevel else {
-                let refusal = NewerLevel(
-                    file: file, level: state.routing.level, newest: newestLevel)
-                throw Roundhouse.StartFailure(
-                    description: refusal.description, code: Roundhouse.outdatedCode)
-            }
+            try check(state.routing.level, of: file, newest: newestLevel)
             if let problem { throw StorageError(.corrupt, file: file, problem) }
         }
         return state

@@ -99,8 +99,20 @@ struct BackupFolder: Sendable {
     }
 
     /// `20261121T100000Z`.
-    private static func stamp(_ time: Int64) -> String {
+    static func stamp(_ time: Int64) -> String {
         RFC3339.text(milliseconds: time * 1000).prefix(19).filter { !"-:".contains($0) } + "Z"
+    }
+
+    /// The reverse of `stamp`.
+    static func time(ofStamp stamp: Substring) -> Int64? {
+        var text = Array(stamp)
+        guard text.count == 16 else { return nil }
+        for (place, mark) in [(13, ":"), (11, ":"), (6, "-"), (4, "-")] as [(Int, Character)] {
+            text.insert(mark, at: place)
+        }
+        guard let time = RFC3339.milliseconds(String(text)), Self.stamp(time / 1000) == stamp
+        else { return nil }
+        return time / 1000
     }
 
     /// The files whose names start with this node's prefix and a time.
@@ -110,14 +122,7 @@ struct BackupFolder: Sendable {
         return names.filter { $0.hasPrefix(prefix) }.compactMap { name in
             let rest = name.dropFirst(prefix.count)
             let stamp = rest.prefix { $0 != "." }
-            var text = Array(stamp)
-            guard text.count == 16 else { return nil }
-            for (place, mark) in [(13, ":"), (11, ":"), (6, "-"), (4, "-")] as [(Int, Character)] {
-                text.insert(mark, at: place)
-            }
-            guard let time = RFC3339.milliseconds(String(text)), Self.stamp(time / 1000) == stamp
-            else { return nil }
-            return (time / 1000, String(rest.dropFirst(stamp.count)))
+            return Self.time(ofStamp: stamp).map { ($0, String(rest.dropFirst(stamp.count))) }
         }
     }
 }

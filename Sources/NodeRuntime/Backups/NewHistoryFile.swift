@@ -32,35 +32,61 @@ package struct NewHistoryFile {
         from source: Source, followedBy entries: [Entry] = [], in directory: DataDirectory,
         identity: StoreIdentity, progress: BackupProgress
     ) throws {
+        try self.init(source, in: directory, identity, progress) { store, name in
+            var replay = OfflineReplay(try Self.load(store, from: name), at: store.applied)
+            var rows: [RowChange] = []
+            for entry in entries {
+                _ = try replay.apply(entry, from: directory.logPath)
+                rows += replay.applied.rows
+            }
+            try store.write(rows, applied: replay.mark)
+            let wall = LogTime(milliseconds: WallClock.now())
+            let index = NewHistory.index(after: Int64(replay.index.rawValue), at: wall)
+            return Continuation(replay.state.routing, at: index, time: replay.meta.time, wall: wall)
+        }
+    }
+
+    /// Makes the file from a backup and the log archive. `review` can refuse what was found there.
+    package init(
+        _ archive: ArchiveReplay, erases: Bool, unsubscribes: Bool, in directory: DataDirectory,
+        configuration: NodeConfiguration, progress: BackupProgress, review: () throws -> Void
+    ) throws {
+        let identity = Stores.identity(configuration)
+        try self.init(.file(archive.base.path), in: directory, identity, progress) { store, name in
+            try archive.run(writingTo: store)
+            try review()
+            let reader = try store.reader()
+            defer { reader.close() }
+            let wall = LogTime(milliseconds: WallClock.now())
+            let history = try archive.later.continuation(
+                at: NewHistory.index(after: Int64(archive.highestIndex.rawValue), at: wall),
+                time: archive.restored.meta.time, wall: wall, erases: erases,
+                unsubscribes: unsubscribes
+            ) { try reader.evicted([$0], checksummed: [$0]).sessions }
+            try BackupFile.check(history.state.level, of: name, newest: configuration.newestLevel)
+            return history
+        }
+    }
+
+    /// `prepare` brings the staged rows to the point from which the new history continues.
+    private init(
+        _ source: Source, in directory: DataDirectory, _ identity: StoreIdentity,
+        _ progress: BackupProgress, prepare: (StateStore, _ name: String) throws -> Continuation
+    ) throws {
         (self.directory, self.identity) = (directory, identity)
         do {
             let (store, name) = try Self.stage(source, in: directory, identity, progress)
             defer { store.close() }
-            var state = try Self.load(store, from: name)
+            let history = try prepare(store, name)
             var mark = store.applied
-            var meta =
-                Replica.Mark.Meta(mark.meta)
-                ?? Replica.Mark.Meta(time: LogTime(milliseconds: 0), members: nil)
-            var rows: [RowChange] = []
-            for entry in entries {
-                do {
-                    rows += try state.applyOffline(entry, &meta)
-                } catch {
-                    throw Roundhouse.StartFailure(
-                        description: "cannot apply entry \(entry.index) of \(directory.logPath) "
-                            + "(\(error)); if a newer release wrote it, use that release",
-                        code: Roundhouse.outdatedCode)
-                }
-                (mark.index, mark.term) = (entry.index, entry.term)
-            }
-            let wall = LogTime(milliseconds: Int64(Date().timeIntervalSince1970 * 1000))
-            let index = NewHistory.index(after: Int64(mark.index.rawValue), at: wall)
-            var routing = state.routing
-            rows += routing.beginNewHistory(at: index, time: meta.time, wall: wall)
-            (mark.index, mark.meta) = (LogIndex(UInt64(index)), meta.encoded)
-            try store.write(rows, applied: mark)
+            mark.index = LogIndex(UInt64(history.index))
+            try store.write(history.applied.rows, applied: mark)
+            store.close()
+            let previous = try Lineage(of: store.path).history
+            try Lineage(history: max(previous + 1, UInt64(clamping: WallClock.now())), source: 0)
+                .record(in: store.path)
             self.mark = mark
-            heldBroadcasts = routing.unfinishedBroadcasts
+            heldBroadcasts = history.state.unfinishedBroadcasts
         } catch {
             removeFile(directory.incomingPath)
             throw error
@@ -100,12 +126,24 @@ package struct NewHistoryFile {
             guard state.routing.level <= .newest else { return }
             try state.load(table: table, major: major, minor: minor, value: value)
         }
-        guard state.routing.level <= .newest else {
-            let refusal = NewerLevel(file: source, level: state.routing.level, newest: .newest)
-            throw Roundhouse.StartFailure(
-                description: refusal.description, code: Roundhouse.outdatedCode)
-        }
+        try BackupFile.check(state.routing.level, of: source, newest: .newest)
         try state.finishLoading(from: source)
         return state
+    }
+}
+
+extension OfflineReplay {
+    /// Applies an entry of this file, or throws the error for an operator.
+    mutating func apply(_ entry: Entry, from file: String) throws -> (
+        command: Command, outcome: Outcome
+    )? {
+        do {
+            return try apply(entry)
+        } catch {
+            throw Roundhouse.StartFailure(
+                description: "cannot apply entry \(entry.index) of \(file) (\(error)); if a newer "
+                    + "release wrote it, use that release",
+                code: Roundhouse.outdatedCode)
+        }
     }
 }

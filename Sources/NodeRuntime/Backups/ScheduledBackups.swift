@@ -10,6 +10,7 @@ import Transport
 final class ScheduledBackups {
     private static let tick: Duration = .seconds(1)
 
+    let archive: LogArchive
     private let loop: EventLoop
     private let log: Log
     private let schedule: BackupSchedule
@@ -36,6 +37,7 @@ final class ScheduledBackups {
             intervalMinutes: settings.intervalMinutes, node: configuration.node)
         folder = BackupFolder(settings, configuration)
         command = BackupCommand(settings)
+        archive = try LogArchive(settings, configuration, loop: loop, log: log)
         worker = try WorkerPool(name: "backups", threads: 1, queueLimit: 1)
     }
 
@@ -43,6 +45,7 @@ final class ScheduledBackups {
     func start(currentNode: @escaping () -> Node?) {
         guard !loop.isIsolated else { return }
         self.currentNode = currentNode
+        archive.start(currentNode: currentNode)
         let folder = folder
         // The queue is empty, and closed only after the loop has ended.
         _ = worker.submit(on: loop) {
@@ -79,6 +82,7 @@ final class ScheduledBackups {
             help: "1 if a scheduled backup has succeeded and the next one is not overdue.")
         out.counter(
             "roundhouse_backup_failures_total", failures, help: "Scheduled backups that failed.")
+        archive.write(to: &out)
     }
 
     private func look(after delay: Duration) {
@@ -92,8 +96,9 @@ final class ScheduledBackups {
             return look(after: Self.tick)
         }
         let now = WallClock.now() / 1000
+        let isDue = schedule.isDue(at: now, after: newest) || (archive.needsBase && now != newest)
         // A node that is not ready may hold old state, which must not displace good backups.
-        guard schedule.isDue(at: now, after: newest), let node = currentNode(),
+        guard isDue, !archive.isStarting, let node = currentNode(),
             node.whyNotCurrent == nil
         else {
             guard let newest, newest > lastSuccess ?? 0 else { return look(after: Self.tick) }
@@ -129,6 +134,7 @@ final class ScheduledBackups {
         } completion: { [self] isDone in
             guard isDone else { return failed() }
             newest = time
+            archive.didMakeBase()
             finish(time)
         }
     }

@@ -11,6 +11,7 @@ extension Node: BotContext, ClockContext, CompactionContext, DiskContext, Forget
     JoiningContext
 {
     var clockReport: ClockReport { replica.clockReport }
+    var archiveLimit: LogIndex? { host.backups?.archive.cutLimit }
     var lacksWriters: Bool { health.lacksWriters }
     var retentionTime: LogTime? { replica.retentionTime }
     var isMember: Bool { replica.raft.configuration.contains(configuration.node) }

@@ -42,6 +42,15 @@ package struct KeyEvidence {
         (rotation, current) = (state.keyRotation, SealedSecret.all(in: state))
     }
 
+    /// The evidence in a backup and the state that the log archive has made of it.
+    package init(backup file: String, continuedTo state: RoutingState) throws(StorageError) {
+        place = "the data at the target time"
+        remedy = "restore with a new key and --adopt-key"
+        let base = try KeyEvidence(backup: file)
+        recorded = base.rotation == state.keyRotation ? base.recorded : nil
+        (rotation, current) = (state.keyRotation, SealedSecret.all(in: state))
+    }
+
     /// The key that the data needs: the recorded one, unless a rotation has replaced it.
     private var fingerprint: [UInt8]? {
         guard let rotation,

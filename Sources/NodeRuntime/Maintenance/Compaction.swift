@@ -8,6 +8,8 @@ import Transport
 protocol CompactionContext: StoreContext {
     var lastIndex: LogIndex { get }
     var snapshots: Snapshots! { get }
+    /// The last entry that the log archive can do without; nil if it sets no limit.
+    var archiveLimit: LogIndex? { get }
     func logWasCut(through index: LogIndex, term: Term)
 }
 
@@ -79,6 +81,7 @@ final class Compaction: Job, @unchecked Sendable {  // other threads only carry 
 
     private func look() {
         guard !isUnderWay, isDue else { return }
+        if let limit = node.archiveLimit, limit <= node.logBase { return }
         // A journal that misses an entry loses everything before it.
         if max(node.logBase.rawValue, node.stores.keeper.copiedIndex) < expired.rawValue,
             waited < Self.journalLooks
@@ -94,7 +97,7 @@ final class Compaction: Job, @unchecked Sendable {  // other threads only carry 
     }
 
     private func cut(through durable: LogIndex) {
-        let limit = min(durable, node.snapshots.cutLimit)
+        let limit = min(durable, node.snapshots.cutLimit, node.archiveLimit ?? durable)
         guard !node.isStopping, limit > node.logBase else { return isUnderWay = false }
         cutting = limit
         hasExpired = swept > node.logBase

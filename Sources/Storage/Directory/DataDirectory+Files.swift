@@ -100,7 +100,7 @@ extension DataDirectory {
 }
 
 /// Renames a file; the directory is not synced.
-func renameFile(_ from: String, _ to: String) throws(StorageError) {
+package func renameFile(_ from: String, _ to: String) throws(StorageError) {
     guard rename(from, to) == 0 else { throw systemError(from, "renaming to \(to)") }
 }
 

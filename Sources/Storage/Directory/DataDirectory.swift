@@ -115,7 +115,7 @@ func parentDirectory(of path: String) -> String {
 }
 
 /// Makes the name of a new file durable.
-func syncDirectory(of file: String) throws(StorageError) {
+package func syncDirectory(of file: String) throws(StorageError) {
     let parent = parentDirectory(of: file)
     let descriptor = Glibc.open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
     guard descriptor >= 0 else { throw systemError(parent, "opening the directory") }

@@ -66,7 +66,8 @@ public final class LogWriter: Sendable {
     /// How long a full disk is left alone before the same write is tried again.
     static let fullPauseNanoseconds: Int64 = 100_000_000
 
-    private let store: LogStore
+    /// For reading on another thread.
+    package let store: LogStore
     private let queue = Monitor(Queue())
     private let reads = Monitor(ReadQueue())
     private let threads: [Thread]

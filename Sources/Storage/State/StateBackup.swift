@@ -44,6 +44,15 @@ public enum StateBackup {
         return try StateFile.mark(in: database)
     }
 
+    /// Whose copy it is and up to where it goes, without changing any file.
+    public static func describe(_ path: String) throws(StorageError) -> (
+        identity: StoreIdentity, mark: AppliedMark
+    ) {
+        let database = try Database(path: path, role: .inspector)
+        defer { database.close() }
+        return (try database.claimedIdentity(), try StateFile.mark(in: database))
+    }
+
     /// Checks a copy's structure and every row, without changing any file. Returns whose copy it
     /// is and up to where it goes.
     public static func verify(

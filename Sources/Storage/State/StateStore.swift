@@ -66,6 +66,14 @@ public final class StateStore: Sendable {
         try write(packs: [PackedRows(changes)], applied: applied)
     }
 
+    /// The same without a `StateWriter`, which otherwise keeps the WAL short.
+    package func writeAndCheckpoint(_ changes: [RowChange], applied: AppliedMark)
+        throws(StorageError)
+    {
+        try write(changes, applied: applied)
+        try checkpoint()
+    }
+
     /// The same, of rows that are packed already.
     func write(packs: [PackedRows], applied: AppliedMark) throws(StorageError) {
         try keepingAlive { (file) throws(StorageError) in

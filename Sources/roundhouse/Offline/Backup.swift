@@ -110,7 +110,7 @@ public enum Backup {
         let (isHashed, found, level) = try showingProgress {
             (
                 try BackupFile.compareChecksum(of: file, $0), try StateBackup.verify(file, $0),
-                try BackupFile.load(file, newestLevel: newestLevel, $0)
+                try BackupFile.load(file, newestLevel: newestLevel, $0).routing.level
             )
         }
         guard let meta = Replica.Mark.Meta(found.mark.meta), meta.members != nil else {
@@ -150,14 +150,7 @@ public enum Backup {
                 throw withoutMembers(file)
             }
             try refuseData(configuration.dataDirectory)
-            let id = configuration.node
-            let highest = members.configuration.highestUsed
-            guard members.configuration.contains(id) || id > highest else {
-                throw Roundhouse.StartFailure(
-                    description: "node \(id) was removed from this cluster; use the ID of a "
-                        + "member, or an ID above \(highest)",
-                    code: 78)
-            }
+            try refuseRemoved(configuration.node, from: members.configuration)
             let (evidence, keyFile) = (try KeyEvidence(backup: file), configuration.clusterKeyFile)
             let secrets =
                 adoptsKey
@@ -169,13 +162,21 @@ public enum Backup {
                 KeyAdoption.report(evidence, secrets, keyFile: keyFile)
             }
             guard isForced || isRehearsal else {
-                print(
-                    "Nothing was changed. To restore, make sure that no node of the old cluster "
-                        + "will ever run again, then repeat the command with --force-new-cluster.")
+                print(dryRunNote)
                 return 75
             }
+            umask(0o077)
+            let directory = try DataDirectory.open(configuration.dataDirectory)
+            try RehearsalMark.set(isRehearsal, in: directory.path)
+            try KeyEvidence.record(secrets, in: directory)
+            let identity = Stores.identity(configuration)
+            let history = try showingProgress {
+                try NewHistoryFile(
+                    from: .file(file), in: directory, identity: identity, progress: $0)
+            }
             try install(
-                file, configuration, members.configuration, secrets, isRehearsal: isRehearsal)
+                history, in: directory, configuration, members.configuration,
+                isRehearsal: isRehearsal)
             return 0
         }
     }
@@ -188,7 +189,7 @@ public enum Backup {
         return try body(BackupProgress(report: { line.show($0, $1, of: $2) }))
     }
 
-    private static func withoutMembers(_ file: String) -> Roundhouse.StartFailure {
+    static func withoutMembers(_ file: String) -> Roundhouse.StartFailure {
         Roundhouse.StartFailure(
             description: "\(file) does not contain the cluster's membership", code: 74)
     }
@@ -197,19 +198,12 @@ public enum Backup {
         Roundhouse.StartFailure(description: "cannot write \(file): \(why)", code: 73)
     }
 
-    private static func install(
-        _ file: String, _ configuration: NodeConfiguration, _ members: Configuration,
-        _ secrets: Keyring, isRehearsal: Bool
+    /// Makes the directory that of a cluster with this node as its only member.
+    static func install(
+        _ history: NewHistoryFile, in directory: DataDirectory, _ configuration: NodeConfiguration,
+        _ members: Configuration, isRehearsal: Bool
     ) throws {
-        umask(0o077)
-        let id = configuration.node
-        let directory = try DataDirectory.open(configuration.dataDirectory)
-        try RehearsalMark.set(isRehearsal, in: directory.path)
-        try KeyEvidence.record(secrets, in: directory)
-        let identity = Stores.identity(configuration)
-        let history = try showingProgress {
-            try NewHistoryFile(from: .file(file), in: directory, identity: identity, progress: $0)
-        }
+        let (id, identity) = (configuration.node, Stores.identity(configuration))
         let (log, _) = try LogStore.open(
             path: directory.logPath, identity: identity,
             decodeConfiguration: Configuration.init(encoded:))
@@ -234,7 +228,17 @@ public enum Backup {
         NewHistoryNotes.report(held: history.heldBroadcasts)
     }
 
-    private static func refuseData(_ path: String) throws {
+    static func refuseRemoved(_ id: NodeID, from members: Configuration) throws {
+        let highest = members.highestUsed
+        guard members.contains(id) || id > highest else {
+            throw Roundhouse.StartFailure(
+                description: "node \(id) was removed from this cluster; use the ID of a "
+                    + "member, or an ID above \(highest)",
+                code: 78)
+        }
+    }
+
+    static func refuseData(_ path: String) throws {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
         if let found = names.sorted().first(where: { $0.contains(".db") }) {
             throw Roundhouse.StartFailure(
@@ -258,7 +262,20 @@ public enum Backup {
             """)
     }
 
-    private static let rehearsalNotes = """
+    static let dryRunNote =
+        "Nothing was changed. To restore, make sure that no node of the old cluster will ever run "
+        + "again, then repeat the command with --force-new-cluster."
+
+    static let productionNotes = """
+          - No node of the old cluster may ever start again with its old files. That would
+            create two clusters with the same identity (split brain).
+
+        Warning: the restored cluster acts as production as soon as it starts. It takes over
+        the bots' webhooks, polls their updates, and repeats webhook events and conversions.
+        To test a backup while the original cluster runs, use --rehearsal instead.
+        """
+
+    static let rehearsalNotes = """
         This is a rehearsal. The restored cluster contacts neither Telegram, nor any other outside
         service, nor the original nodes, and it makes no scheduled backups. The original cluster
         can keep running. A rehearsal cannot become a production cluster; delete its data
@@ -278,16 +295,11 @@ public enum Backup {
                 since, so customers may receive them twice. Messages that were being sent become
                 `uncertain`.
             \(NewHistoryNotes.consequences)
-              - No node of the old cluster may ever start again with its old files. That would
-                create two clusters with the same identity (split brain).
-
-            Warning: the restored cluster acts as production as soon as it starts. It takes over
-            the bots' webhooks, polls their updates, and repeats webhook events and conversions.
-            To test a backup while the original cluster runs, use --rehearsal instead.
+            \(productionNotes)
             """)
     }
 
-    private static func reporting(_ body: () throws -> Int32) throws -> Int32 {
+    static func reporting(_ body: () throws -> Int32) throws -> Int32 {
         do {
             return try body()
         } catch let error as StorageError {

@@ -32,10 +32,13 @@ public enum ConfigurationCheck {
             } catch {
                 notes.append("scheduled backups will fail: \(error)")
             }
-            if let command = configuration.backup.flatMap(BackupCommand.init), !command.isExecutable
-            {
+            let commands = [
+                ("command", configuration.backup.flatMap { BackupCommand($0) }),
+                ("archiveCommand", configuration.backup.flatMap { BackupCommand(forArchive: $0) }),
+            ]
+            for case (let key, let command?) in commands where !command.isExecutable {
                 notes.append(
-                    "backup.command will fail: \(command.program) is not an executable program; "
+                    "backup.\(key) will fail: \(command.program) is not an executable program; "
                         + "list the program and each argument separately")
             }
             guard preflight.createsKey else { return notes }

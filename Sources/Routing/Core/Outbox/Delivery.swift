@@ -88,14 +88,18 @@ extension RoutingState {
         for id in ids where outgoing.isNext(id) {
             var message = outgoing[id]!
             if let notBefore = message.notBefore, now.time < notBefore { continue }
-            message.state = .sending(epoch: epoch)
-            message.attempts &+= 1
-            (message.notBefore, message.isPostponed) = (nil, false)
-            message.companions = albumMates(of: message).filter { $0.state == .queued }.map(\.id)
-            keep(message)
+            beginCall(&message)
             started += 1
         }
         return .done(id: started)
+    }
+
+    mutating func beginCall(_ message: inout OutboxMessage) {
+        message.state = .sending(epoch: epoch)
+        message.attempts &+= 1
+        (message.notBefore, message.isPostponed) = (nil, false)
+        message.companions = albumMates(of: message).filter { $0.state == .queued }.map(\.id)
+        keep(message)
     }
 
     /// What became of a call; without effect unless the message is `sending` in this epoch, or

@@ -67,6 +67,12 @@ struct Outbox: Equatable, Sendable {
         (lines[chat]?.ids ?? []).map { messages[$0]! }
     }
 
+    /// The queued messages of all chats, ascending.
+    var queuedIDs: [OutboxID] {
+        (Array(pending.values) + ofBroadcasts.values).flatMap { $0.ascending() }
+            .filter { messages[$0]!.state == .queued }.sorted()
+    }
+
     /// Whether every message meets a condition.
     func allSatisfy(_ condition: (OutboxMessage) -> Bool) -> Bool {
         messages.allSatisfy { _, message in condition(message) }

@@ -153,7 +153,7 @@ extension RoutingState {
         _ user: TelegramID, of project: ProjectID, by agent: AgentID
     ) -> Outcome {
         guard let slot = roomSlots[project] else { return .refused(.notFound) }
-        guard isManager(agent, of: project) else { return .refused(.forbidden) }
+        guard draft.isReissued || isManager(agent, of: project) else { return .refused(.forbidden) }
         let chat = Chat(project: project, user: user)
         guard user.rawValue > 0,
             latest[chat].flatMap({ sessions[$0] }) != nil || hasParkedUpdates(of: chat)
@@ -163,7 +163,7 @@ extension RoutingState {
             return .refused(.notFound)
         }
         let underWay = erasures.list.count { $0.finishedAt == nil && $0.parent == nil }
-        guard underWay < Erasure.Limits.underWay else {
+        guard draft.isReissued || underWay < Erasure.Limits.underWay else {
             return .refused(.invalid("too many erasures are under way"))
         }
         let erasure = Erasure(

@@ -37,6 +37,8 @@ struct Draft: Sendable {
     var scalars: [Scalar] = []
     /// Whether an API token gave the command that is being performed.
     var isThroughToken = false
+    /// Whether a restore repeats the command offline. A node never sets this.
+    var isReissued = false
 }
 
 /// Things touched, each once, in order of first touch; for those of which an entry may have so many

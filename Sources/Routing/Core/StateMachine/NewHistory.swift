@@ -56,6 +56,32 @@ extension RoutingState {
         return draft.applied.rows
     }
 
+    /// Applies a command that the lost history had accepted, offline and after `beginNewHistory`.
+    /// `applied` also gets the rows of the direct changes since the previous command.
+    package mutating func reissue(
+        _ command: Command, at index: Int64, time: LogTime, into applied: inout Applied
+    ) -> Outcome {
+        writeRows()
+        applied.rows += draft.applied.rows
+        (draft.applied, draft.isReissued) = (Applied(), true)
+        defer { draft.isReissued = false }
+        return apply(command, at: index, time: time, into: &applied)
+    }
+
+    /// The messages that are being sent, and then those that are queued.
+    package var pendingMessages: [OutboxMessage] {
+        (outgoing.sending.ascending() + outgoing.queuedIDs).map { outgoing[$0]! }
+    }
+
+    /// Marks a message as being sent, whether or not it is its turn, so that it can take the result
+    /// of a call in the lost history. False if it has a result already.
+    package mutating func assumeCall(for id: OutboxID) -> Bool {
+        guard var message = outgoing[id], !message.state.isStuck else { return false }
+        guard message.state == .queued else { return true }
+        beginCall(&message)
+        return true
+    }
+
     /// A version from the lost history must not pass a later compare-and-set. The other versions
     /// that clients send are log indexes.
     private mutating func skipVersions() {

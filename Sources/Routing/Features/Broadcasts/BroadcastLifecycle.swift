@@ -167,6 +167,12 @@ extension RoutingState {
         }
     }
 
+    /// Moves a held broadcast's cursor past the customers whom a lost history has reached.
+    package mutating func skipRecipients(of id: BroadcastID, through user: TelegramID) {
+        guard broadcast(id)?.state.hasEnded == false else { return }
+        changeProgress(of: id) { $0.next = max($0.next, TelegramID(user.rawValue + 1)) }
+    }
+
     /// Deletes the broadcasts and the unsubscribed customers of a deleted project.
     mutating func removeBroadcasts(of project: ProjectID) {
         for id in broadcasts(of: project).map(\.id) {

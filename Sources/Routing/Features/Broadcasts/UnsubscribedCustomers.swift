@@ -27,6 +27,10 @@ public enum Unsubscriber: Hashable, Sendable {
         }
     }
 
+    fileprivate func replaces(_ other: Unsubscriber?) -> Bool {
+        other != self && (other == nil || other == .staff || self == .customer)
+    }
+
     fileprivate init(stored: Int64) {
         self = stored >= 0 ? .customer : stored == Self.staff.stored ? .staff : .import
     }
@@ -39,6 +43,16 @@ public struct UnsubscribedCustomers: Sendable {
     /// Nil if the customer is subscribed.
     public subscript(user: TelegramID) -> Unsubscriber? {
         pairs?.values(of: user.rawValue).first.map(Unsubscriber.init(stored:))
+    }
+
+    /// The customers whom another set lacks, or has by a choice that is easier to undo.
+    package func additions(to other: Self) -> [(user: TelegramID, by: Unsubscriber)] {
+        var found: [(user: TelegramID, by: Unsubscriber)] = []
+        pairs?.forEach { pair in
+            let (user, by) = (TelegramID(pair.0), Unsubscriber(stored: pair.1))
+            if by.replaces(other[user]) { found.append((user, by)) }
+        }
+        return found
     }
 }
 
@@ -78,6 +92,13 @@ extension RoutingState {
         didSetSubscribed(false, chat, by: by)
         withdrawBroadcasts(to: chat)
         return true
+    }
+
+    /// Repeats an unsubscribe of a lost history, which has already announced it.
+    package mutating func unsubscribeAgain(_ chat: Chat, by: Unsubscriber) {
+        guard by.replaces(unsubscriber(of: chat)) else { return }
+        setUnsubscribed(chat, to: by.stored)
+        withdrawBroadcasts(to: chat)
     }
 
     /// Subscribes a customer again if one of `kinds` unsubscribed them. Returns whether it did.

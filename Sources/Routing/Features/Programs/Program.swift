@@ -196,4 +196,10 @@ extension RoutingState {
             }
         }
     }
+
+    /// Takes the last update ID of a lost history, before `beginNewHistory` skips further.
+    package mutating func skipUpdateIDs(of project: ProjectID, through id: Int64) {
+        guard level >= .fourth else { return }
+        changeProgram(of: project) { $0.lastID = max($0.lastID, id) }
+    }
 }

@@ -160,6 +160,15 @@ extension RoutingState {
         }
     }
 
+    /// Drops the scheduled questions that a lost history has asked.
+    package mutating func cancelRatingQuestions(where wasAsked: (SessionID) -> Bool) {
+        for due in features.ratings.due.ascending() where wasAsked(due.session) {
+            var session = sessions[due.session]!
+            setRatingDue(nil, of: &session)
+            store(session)
+        }
+    }
+
     /// A question for a rating that waited behind a failed reply is not sent.
     mutating func withdrawRatingQuestion(of session: Session) {
         guard let askedAt = session.rating.request?.askedAt else { return }

@@ -5,6 +5,11 @@ extension RoutingState {
         features.revenue.queues[id]?.all.count ?? 0
     }
 
+    /// Whether the conversion of a report is still queued.
+    package func awaitsResult(_ report: ConversionReport) -> Bool {
+        features.revenue.queues[report.destination]?.all[report.attempt.sequence] != nil
+    }
+
     /// What all destinations add up to.
     public var conversionTotals: (waiting: Int, lost: UInt64) {
         features.revenue.destinations.values.reduce((0, 0)) {

@@ -1,0 +1,176 @@
+import Base
+import Foundation
+import Raft
+import Replica
+import Routing
+import Storage
+
+/// The backups and segments of one cluster in the directories given to `restore`.
+struct ArchiveCatalog {
+    /// A segment that was read, or should have been.
+    struct Segment {
+        let file: SegmentFile
+        /// The state's digest after it; nil if it is damaged or missing.
+        var digest: UInt64?
+        /// Its last entry that is not after the target.
+        var wanted: LogIndex?
+        var lastCommand: (index: LogIndex, time: LogTime)?
+        var resets: [LogIndex] = []
+    }
+
+    /// By history, then by index.
+    private(set) var bases: [BaseBackup] = []
+    /// By first index.
+    private(set) var segments: [Segment] = []
+    /// The backup that the operator chose, if any.
+    private(set) var chosen: BaseBackup?
+    /// The highest index in any file, including those that are not used.
+    private(set) var highestIndex = LogIndex.zero
+    /// The files that cannot be used, and why.
+    var problems: [String] = []
+
+    /// Searches directories recursively, and verifies every segment. A file among the paths is the
+    /// backup to start from, and only the files of its data directory and history are then used.
+    init(_ paths: [String], cluster: String, target: RestoreTarget, _ progress: BackupProgress)
+        throws
+    {
+        var files: Set<SegmentFile> = []
+        for path in paths { try search(path, cluster: cluster, &files) }
+        highestIndex = (files.map(\.last) + bases.map(\.mark.index)).max() ?? .zero
+        if let chosen {
+            bases.removeAll { $0.lineage != chosen.lineage }
+            files = files.filter { $0.lineage == chosen.lineage }
+        }
+        bases.sort { ($0.lineage.history, $0.mark.index) < ($1.lineage.history, $1.mark.index) }
+        for file in files.sorted(by: { ($0.first, $0.path) < ($1.first, $1.path) }) {
+            try progress.step("Verifying segments", Int64(segments.count), of: Int64(files.count))
+            verify(file, target)
+        }
+        guard contradiction != nil else { return }
+        // Nodes that were started with empty disks found a new cluster, but make no backup.
+        let lineages = Set(bases.map(\.lineage))
+        if let stray = segments.first(where: { !lineages.contains($0.file.lineage) }) {
+            problems.append("\(stray.file.path): it and the rest of its series have no backup")
+            segments.removeAll { !lineages.contains($0.file.lineage) }
+        }
+        if let (one, other) = contradiction { throw Self.mismatch(one, other) }
+    }
+
+    /// The error for two files that cannot both be this cluster's.
+    static func mismatch(_ file: String, _ other: String) -> StorageError {
+        StorageError(
+            .foreign, file: file,
+            "is not of the same history as \(other); move the wrong cluster's files away, or name "
+                + "the backup to start from: roundhouse restore BACKUP DIRECTORY --until TIME")
+    }
+
+    private mutating func search(_ root: String, cluster: String, _ files: inout Set<SegmentFile>)
+        throws
+    {
+        var status = stat()
+        guard stat(root, &status) == 0, access(root, R_OK) == 0 else {
+            throw Roundhouse.StartFailure(
+                description: "cannot read \(root): \(String(cString: strerror(errno)))",
+                code: EX_NOINPUT)
+        }
+        guard status.st_mode & S_IFMT == S_IFDIR else {
+            let base = try BaseBackup(path: root)
+            guard base.cluster == cluster, chosen == nil else {
+                throw StorageError(.foreign, file: root, "name only one backup, of \(cluster)")
+            }
+            chosen = base
+            return bases.append(base)
+        }
+        func isFolder(_ name: Substring) -> Bool {
+            let prefix = "archive-\(cluster)-node"
+            return name.hasPrefix(prefix) && UInt64(name.dropFirst(prefix.count)) != nil
+        }
+        for path in list(URL(fileURLWithPath: root).resolvingSymlinksInPath().path) {
+            let names = path.split(separator: "/")
+            let (name, end) = (names.last ?? "", ArchiveWriter.newestEnd)
+            if let file = SegmentFile(path: path) {
+                // A copy may have lost its folder's name; the digests then tell whose it is.
+                let folder = names.dropLast(2).last ?? ""
+                let isNamed = folder.hasPrefix("archive-") && folder.contains("-node")
+                if isFolder(folder) || !isNamed { files.insert(file) }
+            } else if name.hasSuffix(end), isFolder(name.dropLast(end.count)) {
+                // Without this file, only a missing last segment goes unnoticed.
+                let newest = (try? String(contentsOfFile: path, encoding: .utf8)) ?? ""
+                let file = SegmentFile(path: path.dropLast(end.count) + newest)
+                if let file { files.insert(file) }
+            } else if name.hasPrefix("backup-\(cluster)-node"), name.hasSuffix(".db") {
+                do {
+                    let base = try BaseBackup(path: path)
+                    if base.cluster == cluster { bases.append(base) }
+                } catch {
+                    problems.append(error.description)
+                }
+            }
+        }
+    }
+
+    /// The files below a path. Links to directories are not followed.
+    private mutating func list(_ path: String) -> [String] {
+        var status = stat()
+        guard lstat(path, &status) == 0, status.st_mode & S_IFMT == S_IFDIR else { return [path] }
+        guard let names = try? FileManager.default.contentsOfDirectory(atPath: path) else {
+            problems.append("\(path): cannot be read")
+            return []
+        }
+        return names.sorted().flatMap { list("\(path)/\($0)") }
+    }
+
+    private mutating func verify(_ file: SegmentFile, _ target: RestoreTarget) {
+        var segment = Segment(file: file)
+        let history = file.lineage.history
+        do {
+            let digest = try file.read { entry in
+                let time = logTime(of: entry)
+                if let time { segment.lastCommand = (entry.index, time) }
+                if resetsTime(entry) { segment.resets.append(entry.index) }
+                if target.includes(entry.index, at: time, history: history) {
+                    segment.wanted = entry.index
+                }
+            }
+            segment.digest = digest
+        } catch {
+            let isMissing = access(file.path, F_OK) != 0
+            // The newest segment expires like any other.
+            let isCovered = bases.contains {
+                $0.lineage == file.lineage && $0.mark.index >= file.last
+            }
+            if isMissing, isCovered { return }
+            problems.append(isMissing ? "\(file.path): is missing" : "\(error)")
+        }
+        segments.append(segment)
+    }
+
+    /// Two files of different data directories whose indexes and times are in opposite orders, as
+    /// happens if two clusters have the same name.
+    private var contradiction: (String, String)? {
+        typealias Point = (lineage: Lineage, index: LogIndex, time: LogTime, path: String)
+        var points: [Point] = bases.map { ($0.lineage, $0.mark.index, $0.time, $0.path) }
+        for segment in segments {
+            guard let last = segment.lastCommand else { continue }
+            points.append((segment.file.lineage, last.index, last.time, segment.file.path))
+        }
+        points.sort { ($0.lineage.history, $0.index) < ($1.lineage.history, $1.index) }
+        let resets = segments.flatMap(\.resets)
+        for (a, b) in zip(points, points.dropFirst())
+        where a.lineage.history == b.lineage.history && a.lineage != b.lineage && a.time > b.time {
+            if !resets.contains(where: { a.index < $0 && $0 <= b.index }) {
+                return (a.path, b.path)
+            }
+        }
+        // A history that has outlived its successor was not replaced by it.
+        let files = segments.map(\.file)
+        guard
+            let newest = files.max(by: {
+                ($0.time, $0.lineage.history) < ($1.time, $1.lineage.history)
+            }),
+            let last = points.last, last.lineage.history > newest.lineage.history,
+            last.lineage.history / 1000 < newest.time, last.time.milliseconds / 1000 < newest.time
+        else { return nil }
+        return (newest.path, last.path)
+    }
+}

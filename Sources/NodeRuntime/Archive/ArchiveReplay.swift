@@ -1,0 +1,281 @@
+import Base
+import Foundation
+import Raft
+import Replica
+import Routing
+import Storage
+import Wire
+
+/// Applies the log archive to a base backup up to a target, and then reads on to the archive's end
+/// to learn what must not be forgotten. Memory holds one block of entries and two states.
+package final class ArchiveReplay {
+    /// Entries that no intact segment has.
+    package struct Gap {
+        /// The missing entries.
+        package let entries: ClosedRange<LogIndex>
+        /// The last known log time before them.
+        package let after: LogTime
+        /// The later backup that shows their effects; nil if there is none.
+        package var backup: String?
+    }
+
+    /// An entry of the audit log with its log index.
+    package typealias Change = (index: Int64, line: AuditLine)
+
+    /// How many audited changes are kept on each side of the target.
+    private static let maxChanges = 15
+    /// The rows are written in transactions of about this size.
+    private static let batchBytes = 8 << 20
+
+    /// The backup that it starts from.
+    package let base: BaseBackup
+    /// The state to restore.
+    package private(set) var restored: OfflineReplay
+    /// What followed that state.
+    package private(set) var later = LaterHistory(after: RoutingState())
+    /// The gaps after that state.
+    package private(set) var gaps: [Gap] = []
+    /// When the later histories in the archive began.
+    package private(set) var laterHistories: [LogTime] = []
+    /// The last audited changes that are restored.
+    package private(set) var changesBefore: [Change] = []
+    /// The first audited changes that are not.
+    package private(set) var changesAfter: [Change] = []
+    /// How many more of those there are.
+    package private(set) var moreChanges = 0
+    /// The log time at which the archive ends.
+    package private(set) var endTime: LogTime
+    /// The highest node ID that was ever used.
+    package private(set) var highestNode = NodeID(0)
+
+    private var catalog: ArchiveCatalog
+    private let wanted: LogIndex
+    private let progress: BackupProgress
+    /// The fingerprints of the keys that the cluster is known to have had.
+    private var keys: Set<[UInt8]> = []
+
+    /// Finds and loads the newest usable backup before the target.
+    package init(
+        _ paths: [String], cluster: Text, target: RestoreTarget, _ progress: BackupProgress
+    )
+        throws
+    {
+        var catalog = try ArchiveCatalog(paths, cluster: "\(cluster)", target: target, progress)
+        let early = catalog.bases.filter {
+            target.includes($0.mark.index, at: $0.time, history: $0.lineage.history)
+        }
+        var found: (BaseBackup, OfflineReplay)?
+        for base in early.reversed() where base.path == catalog.chosen?.path ?? base.path {
+            found = try Self.load(base, progress, &catalog.problems).map { (base, $0) }
+            if found != nil { break }
+        }
+        guard let (base, replay) = found else {
+            let oldest = catalog.bases.map(\.time.milliseconds).min().map {
+                " before the target; the oldest is of \(RFC3339.text(milliseconds: $0))"
+            }
+            let problem = "no usable backup of the cluster \(cluster)\(oldest ?? "")"
+            throw StorageError(
+                .unavailable, file: paths.joined(separator: ", "),
+                ([problem] + catalog.problems).joined(separator: "\n  "))
+        }
+        let own = catalog.segments.filter { $0.file.lineage.history == base.lineage.history }
+        wanted = own.compactMap(\.wanted).max() ?? .zero
+        (self.catalog, self.base, self.progress) = (catalog, base, progress)
+        (restored, endTime) = (replay, base.time)
+    }
+
+    /// The files that could not be used, and why.
+    package var problems: [String] { catalog.problems }
+
+    /// No history in the archive has used a higher log index.
+    var highestIndex: LogIndex { catalog.highestIndex }
+
+    /// Reads the archive. `store` is a copy of `base`, which gets the rows up to the target.
+    package func run(writingTo store: StateStore?) throws {
+        try DirectoryInspection.visitRows(of: [.audit], in: base.path) { _, index, _, value in
+            noteChange(index, value, isRestored: true)
+        }
+        keys = try Self.keys(of: base, restored)
+        try restore(to: store)
+        later = LaterHistory(after: restored.state.routing)
+        try readOn(from: restored, of: base)
+        let histories = catalog.bases.map(\.lineage) + catalog.segments.map(\.file.lineage)
+        for history in Set(histories.map(\.history)).sorted() where history > base.lineage.history {
+            laterHistories.append(LogTime(milliseconds: Int64(clamping: history)))
+            later.noteNewHistory()
+            if let (backup, replay) = try nextBackup(in: history, after: .zero) {
+                try note(backup, replay)
+                try readOn(from: replay, of: backup)
+            } else if let indexes = span(of: history) {
+                gaps.append(Gap(entries: indexes, after: endTime))
+                try skim(history, after: LogIndex(indexes.lowerBound.rawValue - 1), upTo: nil)
+            }
+        }
+    }
+
+    private func restore(to store: StateStore?) throws {
+        var (rows, bytes) = ([RowChange](), 0)
+        try follow(&restored, from: base, through: wanted) { replay, _ in
+            noteChanges(in: replay, isRestored: true)
+            guard let store else { return }
+            rows += replay.applied.rows
+            for row in replay.applied.rows { bytes += 64 + (row.value?.count ?? 0) }
+            guard bytes >= Self.batchBytes else { return }
+            try store.writeAndCheckpoint(rows, applied: replay.mark)
+            (rows, bytes) = ([], 0)
+        }
+        try store?.writeAndCheckpoint(rows, applied: restored.mark)
+    }
+
+    /// Reads the rest of one history. After a gap, it continues from the next backup.
+    private func readOn(from start: OfflineReplay, of first: BaseBackup) throws {
+        var next: (backup: BaseBackup, replay: OfflineReplay)? = (first, start)
+        let history = first.lineage.history
+        while var current = next.take() {
+            let backup = current.backup
+            try follow(&current.replay, from: backup, through: nil) { replay, result in
+                noteChanges(in: replay, isRestored: false)
+                if let result { later.note(result.command, result.outcome, in: replay) }
+            }
+            let (index, meta) = (current.replay.index, current.replay.meta)
+            later.noteEnd(current.replay.state.routing)
+            keys.formUnion(try Self.keys(of: backup, current.replay))
+            endTime = meta.time
+            highestNode = max(highestNode, meta.members?.configuration.highestUsed ?? highestNode)
+            next = try nextBackup(in: history, after: index)
+            try skim(history, after: index, upTo: next?.backup)
+            if let next { try note(next.backup, next.replay) }
+        }
+    }
+
+    /// Applies the segments that continue a replay without a gap, and compares its digest with
+    /// every one that a node has recorded.
+    private func follow(
+        _ replay: inout OfflineReplay, from backup: BaseBackup, through limit: LogIndex?,
+        _ visit: (OfflineReplay, (command: Command, outcome: Outcome)?) throws -> Void
+    ) throws {
+        let segments = intactSegments(of: backup.lineage.history)
+        let ends = Dictionary(grouping: segments, by: \.file.last)
+        let limit = limit ?? highestIndex
+        for (place, segment) in segments.enumerated()
+        where segment.file.first <= replay.index.next
+            && replay.index < min(segment.file.last, limit)
+        {
+            try progress.step("Applying the archive", Int64(place), of: Int64(segments.count))
+            try segment.file.read { entry in
+                guard entry.index > replay.index, entry.index <= limit else { return }
+                let result = try replay.apply(entry, from: segment.file.path)
+                if let other = ends[entry.index]?.first(where: { $0.digest != replay.mark.digest })
+                {
+                    throw ArchiveCatalog.mismatch(other.file.path, backup.path)
+                }
+                try visit(replay, result)
+            }
+        }
+    }
+
+    /// Lists the gaps up to a backup or to the end, and reads the commands between them.
+    private func skim(_ history: UInt64, after start: LogIndex, upTo backup: BaseBackup?) throws {
+        guard let end = backup?.mark.index ?? span(of: history)?.upperBound else { return }
+        var reached = start
+        func skip(through last: LogIndex) {
+            guard reached < last else { return }
+            gaps.append(Gap(entries: reached.next...last, after: endTime, backup: backup?.path))
+            later.noteGap()
+        }
+        for file in intactSegments(of: history).map(\.file)
+        where reached < min(file.last, end) && file.first <= end {
+            skip(through: LogIndex(file.first.rawValue - 1))
+            try file.read { entry in
+                guard entry.index > reached, entry.index <= end else { return }
+                (reached, endTime) = (entry.index, logTime(of: entry) ?? endTime)
+                if let command = command(of: entry) {
+                    later.noteUnapplied(command, at: Int64(entry.index.rawValue))
+                } else if entry.kind == .configuration {
+                    let used = Configuration(encoded: entry.payload)?.highestUsed
+                    highestNode = max(highestNode, used ?? highestNode)
+                }
+            }
+        }
+        skip(through: end)
+    }
+
+    /// The entries that a history's files name, whether or not they are intact.
+    private func span(of history: UInt64) -> ClosedRange<LogIndex>? {
+        let files = catalog.segments.map(\.file).filter { $0.lineage.history == history }
+        let bases = catalog.bases.filter { $0.lineage.history == history }
+        let indexes = files.flatMap { [$0.first, $0.last] } + bases.map(\.mark.index)
+        guard let first = indexes.min(), let last = indexes.max(), first > .zero else { return nil }
+        return first...last
+    }
+
+    private func intactSegments(of history: UInt64) -> [ArchiveCatalog.Segment] {
+        catalog.segments.filter { $0.file.lineage.history == history && $0.digest != nil }
+    }
+
+    private func nextBackup(in history: UInt64, after index: LogIndex) throws
+        -> (backup: BaseBackup, replay: OfflineReplay)?
+    {
+        for backup in catalog.bases
+        where backup.lineage.history == history && backup.mark.index > index {
+            guard let replay = try Self.load(backup, progress, &catalog.problems) else { continue }
+            // No digest links it to the entries so far, so its key must.
+            guard
+                try backup.lineage.source == base.lineage.source
+                    || !keys.isDisjoint(with: Self.keys(of: backup, replay))
+            else { throw ArchiveCatalog.mismatch(backup.path, base.path) }
+            return (backup, replay)
+        }
+        return nil
+    }
+
+    private func note(_ backup: BaseBackup, _ replay: OfflineReplay) throws {
+        let state = replay.state.routing
+        try DirectoryInspection.visitRows(of: [.session, .evictedSession], in: backup.path) {
+            _, id, _, value in
+            // The erasure of an unreadable session is reported as unidentified.
+            guard state.isErased(SessionID(id)) == true,
+                let session = try? Session(id: SessionID(id), value: value)
+            else { return }
+            later.erasures.note(session, in: state)
+        }
+        later.noteBackup(state)
+    }
+
+    /// Nil if the backup is damaged.
+    private static func load(
+        _ backup: BaseBackup, _ progress: BackupProgress, _ problems: inout [String]
+    ) throws -> OfflineReplay? {
+        do {
+            return try backup.load(progress)
+        } catch let error as StorageError {
+            if !problems.contains(error.description) { problems.append(error.description) }
+            return nil
+        }
+    }
+
+    private static func keys(of backup: BaseBackup, _ replay: OfflineReplay) throws -> Set<[UInt8]>
+    {
+        let rotation = replay.state.routing.keyRotation
+        let active = [try StateBackup.keyFingerprint(of: backup.path), rotation?.fingerprint]
+        return Set(active.compactMap(\.self) + (rotation?.retired ?? []).map(\.fingerprint))
+    }
+
+    private func noteChanges(in replay: OfflineReplay, isRestored: Bool) {
+        for row in replay.applied.rows where row.table == .audit {
+            if let value = row.value { noteChange(row.major, value, isRestored: isRestored) }
+        }
+    }
+
+    private func noteChange(_ index: Int64, _ value: [UInt8], isRestored: Bool) {
+        // The list is only an aid, and must not prevent a restore.
+        guard let line = try? AuditLine(value: value) else { return }
+        if isRestored {
+            changesBefore = changesBefore.suffix(Self.maxChanges - 1) + [(index, line)]
+        } else if changesAfter.count < Self.maxChanges {
+            changesAfter.append((index, line))
+        } else {
+            moreChanges += 1
+        }
+    }
+}

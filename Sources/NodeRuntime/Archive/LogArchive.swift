@@ -1,0 +1,231 @@
+import Base
+import Foundation
+import Jobs
+import Raft
+import Replica
+import Storage
+import Synchronization
+import Transport
+
+/// Archives the committed log on one thread, and runs `backup.archiveCommand` on another. With the
+/// archive off, it only expires the segments of earlier runs. Loop's thread only.
+final class LogArchive {
+    /// The writer, which the loop never locks.
+    private final class Shared: Sendable {
+        let writer: Mutex<ArchiveWriter>
+        init(_ writer: ArchiveWriter) { self.writer = Mutex(writer) }
+    }
+
+    private struct Report: Sendable {
+        var position: LogIndex?
+        var needsBase = false
+        var gaps = 0
+        var written = 0
+        var failure: String?
+    }
+
+    private static let tick: Duration = .milliseconds(250)
+    /// How long compaction waits for a segment that is overdue.
+    private static let grace: Duration = .seconds(30)
+    /// The directory is listed once in this many intervals.
+    private static let intervalsPerSurvey = 10
+    /// A busy node writes a segment early after this many entries, so that its log stays short.
+    private static let maxEntries: UInt64 = 100_000
+    /// The longest pause between two backups for gaps is 2 to this power intervals.
+    private static let maxBackoff = 10
+    /// How long a shutdown waits for the last segment.
+    private static let closeSeconds = 5
+
+    private let loop: EventLoop
+    private let log: Log
+    private let isEnabled: Bool
+    private let interval: Duration
+    private let folder: String
+    private let command: BackupCommand?
+    private let shared: Shared
+    private let workers: WorkerPool
+    private let end = EndSignal()
+    private var currentNode: () -> Node? = { nil }
+    private var report = Report()
+    private var nextWrite = Duration.zero
+    private var nextSurvey = Duration.zero
+    private var holdsUntil: Duration?
+    private var nextBase = Duration.zero
+    /// The backups that gaps have caused since the last scheduled one.
+    private var extraBases = 0
+    private var hasNewBase = false
+    private var isCopying = false
+    /// `Report.written` when the last successful command began.
+    private var copied: Int?
+    /// Everything before these times is in the folder, and has also been copied. In seconds.
+    private var archivedAt: Int64 = 0
+    private var lastSuccess: Int64 = 0
+    private var failures = 0
+
+    init(
+        _ settings: BackupSettings, _ configuration: NodeConfiguration, loop: EventLoop, log: Log
+    ) throws(TransportError) {
+        let writer = ArchiveWriter(settings, configuration, log: log)
+        (self.loop, self.log, isEnabled, folder) = (loop, log, settings.archive, writer.folder)
+        interval = .seconds(settings.archiveIntervalSeconds)
+        command = BackupCommand(forArchive: settings)
+        shared = Shared(writer)
+        workers = try WorkerPool(name: "archive", threads: command == nil ? 1 : 2, queueLimit: 2)
+    }
+
+    /// Whether a backup made now could not be a base yet.
+    var isStarting: Bool { isEnabled && report.position == nil && report.failure == nil }
+
+    /// Whether a backup is due because the segments do not continue the newest one.
+    var needsBase: Bool {
+        report.needsBase && report.failure == nil && !hasNewBase && nextBase <= uptime
+    }
+
+    /// The last entry that compaction may delete; nil if it need not wait.
+    var cutLimit: LogIndex? {
+        guard isEnabled, !loop.isIsolated else { return nil }
+        if let holdsUntil, holdsUntil < uptime { return nil }
+        return report.position ?? .zero
+    }
+
+    func start(currentNode: @escaping () -> Node?) {
+        self.currentNode = currentNode
+        lookLater()
+    }
+
+    /// A backup has been written. Repeated gaps get ever fewer, because each displaces an old one.
+    func didMakeBase() {
+        extraBases = report.needsBase ? extraBases + 1 : 0
+        nextBase = uptime + interval * (1 << min(2 * extraBases, Self.maxBackoff))
+        (hasNewBase, nextWrite) = (true, uptime)
+    }
+
+    /// Writes a last segment while the log is still open. A hung disk does not block the exit.
+    func close() {
+        end.give()
+        let (shared, log, done) = (shared, log, DispatchSemaphore(value: 0))
+        let (source, workers) = (loop.isIsolated ? nil : source, workers)
+        Thread.detachNewThread {
+            do {
+                let now = WallClock.now() / 1000
+                if let source {
+                    try shared.writer.withLock { try $0.append(from: source, at: now) }
+                }
+            } catch {
+                log.error("archiving the log failed", ["reason": .text("\(error)")])
+            }
+            workers.shutDown()
+            done.signal()
+        }
+        _ = done.wait(timeout: .now() + .seconds(Self.closeSeconds))
+    }
+
+    /// The lines for `/metrics`.
+    func write(to out: inout MetricsWriter) {
+        guard isEnabled, !loop.isIsolated else { return }
+        out.gauge(
+            "roundhouse_archive_last_success_timestamp_seconds", lastSuccess,
+            help: "Unix time up to which the log is archived and copied; 0 before the first time.")
+        out.counter(
+            "roundhouse_archive_failures_total", failures,
+            help: "Archive segments and archive commands that failed.")
+        out.counter(
+            "roundhouse_archive_gaps_total", report.gaps, help: "Gaps found in the log archive.")
+    }
+
+    private var uptime: Duration { .nanoseconds(loop.now) }
+
+    private var source: ArchiveWriter.Source? {
+        guard isEnabled, let node = currentNode(), node.host.standing != .empty else { return nil }
+        let status = node.readReplica { $0.status }
+        // After a start, the node must first apply again what it had applied before.
+        guard status.applied > .zero, report.position != nil || node.whyNotCurrent == nil else {
+            return nil
+        }
+        return ArchiveWriter.Source(
+            log: node.stores.log.store, statePath: node.stores.statePath,
+            floor: report.position == nil ? node.compaction.floor : node.logBase,
+            applied: status.applied, digest: status.digest)
+    }
+
+    private func lookLater() {
+        _ = loop.schedule(after: Self.tick) { [weak self] in self?.look() }
+    }
+
+    private func look() {
+        // A rehearsal's folder and command may be production's. An empty node may yet join one.
+        guard !loop.isIsolated else { return }
+        guard let node = currentNode(), node.host.standing != .empty else { return lookLater() }
+        let (began, source) = (uptime, source)
+        holdsUntil = holdsUntil ?? began + interval + Self.grace
+        let isLong = report.position.map {
+            node.appliedIndex.rawValue > $0.rawValue + Self.maxEntries
+        }
+        let writes = began >= nextWrite || (isLong == true && report.failure == nil)
+        let surveys = began >= nextSurvey || hasNewBase
+        guard surveys || (writes && source != nil) else { return lookLater() }
+        if source != nil { nextWrite = began + interval }
+        if surveys { nextSurvey = began + interval * Self.intervalsPerSurvey }
+        if hasNewBase { (hasNewBase, report.needsBase) = (false, false) }
+        let (shared, now, isCurrent) = (shared, WallClock.now() / 1000, node.whyNotCurrent == nil)
+        // One segment and one command run at a time, so the queue has room.
+        _ = workers.submit(on: loop) {
+            shared.writer.withLock { Self.work(&$0, source, surveys: surveys, at: now) }
+        } completion: { [self] result in
+            report = result
+            if let reason = result.failure {
+                failures += 1
+                log.error("archiving the log failed", ["reason": .text(reason)])
+            } else if source != nil {
+                holdsUntil = began + interval + Self.grace
+                if isCurrent, !result.needsBase { archivedAt = now }
+                copy()
+            }
+            lookLater()
+        }
+    }
+
+    private static func work(
+        _ writer: inout ArchiveWriter, _ source: ArchiveWriter.Source?, surveys: Bool, at now: Int64
+    ) -> Report {
+        if surveys { writer.survey(at: now) }
+        var failure: String?
+        do {
+            if let source { try writer.append(from: source, at: now) }
+        } catch {
+            failure = "\(error)"
+        }
+        return Report(
+            position: writer.position, needsBase: writer.needsBase, gaps: writer.gaps,
+            written: writer.written, failure: failure)
+    }
+
+    /// Runs the command if there is anything new. After a failure, it runs in the next interval.
+    private func copy() {
+        guard !isCopying else { return }
+        guard let command, copied != report.written else { return lastSuccess = archivedAt }
+        isCopying = true
+        let (folder, log, end, written, time) = (folder, log, end, report.written, archivedAt)
+        // See `look`.
+        _ = workers.submit(on: loop) { () -> Bool in
+            do throws(ChildProcess.Failure) {
+                try command.run(for: folder) { end.isGiven }
+                return true
+            } catch {
+                guard !end.isGiven else { return false }
+                log.error(
+                    "archive command failed",
+                    [
+                        "reason": .text("\(command.program) \(error.reason)"),
+                        "output": .text(error.output),
+                    ])
+                return false
+            }
+        } completion: { [self] isDone in
+            isCopying = false
+            guard isDone else { return failures += 1 }
+            (copied, lastSuccess) = (written, time)
+            copy()
+        }
+    }
+}

@@ -1,0 +1,24 @@
+import Routing
+
+/// The first entries of a new history, which a restore applies offline.
+package struct Continuation {
+    /// The state so far.
+    package var state: RoutingState
+    /// The changes so far.
+    package private(set) var applied = Applied()
+    /// The last log index that was used.
+    package private(set) var index: Int64
+    private let time: LogTime
+
+    /// Begins a new history at `index` from a state of this log time.
+    package init(_ state: RoutingState, at index: Int64, time: LogTime, wall: LogTime) {
+        (self.state, self.index, self.time) = (state, index, time)
+        applied.rows = self.state.beginNewHistory(at: index, time: time, wall: wall)
+    }
+
+    /// Applies a command, and writes the rows of any direct change to `state` before it.
+    @discardableResult mutating func issue(_ command: Command) -> Outcome {
+        index += 1
+        return state.reissue(command, at: index, time: time, into: &applied)
+    }
+}

@@ -1,0 +1,115 @@
+import Routing
+
+/// The erasures that began after a restore's target.
+package struct LaterErasures {
+    /// Reads the rows of a session that is evicted at the target.
+    package typealias Reader = (SessionID) throws -> [EvictedSession]
+
+    /// An erasure that the new history refused.
+    package struct Failure: Error, CustomStringConvertible {
+        /// What failed, for the operator.
+        package let description: String
+    }
+
+    private enum Customer: Hashable {
+        case user(TelegramID)
+        case ofSession(SessionID, isWholePerson: Bool)
+    }
+
+    private struct Request {
+        let project: ProjectID
+        let by: AgentID?
+        let customer: Customer
+    }
+
+    private let target: RoutingState
+    private var requests: [ErasureID: Request] = [:]
+    /// Erasures in a gap that have left no trace of who the customer was.
+    package private(set) var unidentified: [Erasure] = []
+
+    init(after target: RoutingState) { self.target = target }
+
+    /// How many can be issued again.
+    package var count: Int { requests.count }
+
+    /// Takes a command that was not refused.
+    mutating func note(_ command: Command, at index: Int64) {
+        guard case .eraseCustomer(let user, let project, let by) = command.of(ErasureCommand.self)
+        else { return }
+        requests[ErasureID(index)] = Request(project: project, by: by, customer: .user(user))
+    }
+
+    /// Takes a session of a state from beyond a gap. A finished erasure no longer names its
+    /// customer, but the same session at the target does.
+    package mutating func note(_ session: Session, in state: RoutingState) {
+        guard session.isErased, target.isErased(session.id) == false else { return }
+        let own = ErasureID(-session.user.rawValue)
+        let erasure = state.erasure(own)
+        let id = erasure?.parent ?? own
+        guard requests[id] == nil, target.erasure(id) == nil else { return }
+        requests[id] = Request(
+            project: session.project, by: erasure?.by,
+            customer: .ofSession(session.id, isWholePerson: id != own))
+    }
+
+    /// Takes a state from beyond a gap, after its sessions.
+    mutating func noteList(in state: RoutingState) {
+        for erasure in state.erasureList
+        where erasure.parent == nil && requests[erasure.id] == nil
+            && target.erasure(erasure.id) == nil
+        {
+            if let user = erasure.user {
+                requests[erasure.id] = Request(
+                    project: erasure.project, by: erasure.by, customer: .user(user))
+            } else if !unidentified.contains(erasure) {
+                unidentified.append(erasure)
+            }
+        }
+    }
+
+    /// Begins each erasure again. The restored leader finishes them.
+    func carry(into history: inout Continuation, reading read: Reader) throws {
+        var erased: Set<Chat> = []
+        for (id, request) in requests.sorted(by: { $0.key < $1.key }) {
+            func failure(_ reason: String) -> Failure {
+                Failure(
+                    description: "cannot repeat erasure \(id): \(reason); restore with "
+                        + "--undo-erasures, and then erase the customers again")
+            }
+            guard let chat = try customer(of: request, read) else {
+                throw failure("its session is unreadable")
+            }
+            // The manager's account may be newer than the target.
+            guard erased.insert(chat).inserted,
+                let by = request.by.flatMap({ target.agent($0) })
+                    ?? target.agents.first(where: \.isAdmin)
+            else { continue }
+            if history.state.level < .second { history.issue(.raiseLevel(to: .second)) }
+            let command = Command.erasure(.eraseCustomer(chat.user, of: chat.project, by: by.id))
+            while let session = history.state.evictedSessions(neededBy: command).first {
+                history.issue(.eviction(.restore(try read(session), readAt: history.index)))
+                guard !history.state.isEvicted(session) else {
+                    throw failure("session \(session) is unreadable")
+                }
+            }
+            let outcome = history.issue(command)
+            // A customer who first wrote after the target has no data.
+            guard outcome.isDone || outcome == .refused(.notFound) else {
+                throw failure("\(outcome)")
+            }
+        }
+    }
+
+    private func customer(of request: Request, _ read: Reader) throws -> Chat? {
+        switch request.customer {
+        case .user(let user): return Chat(project: request.project, user: user)
+        case .ofSession(let id, let isWholePerson):
+            let session =
+                try target.session(id) ?? read(id).first.map { try Session(id: id, value: $0.row) }
+            guard let session else { return nil }
+            let chat = Chat(project: request.project, user: session.user)
+            return isWholePerson
+                ? Chat(project: chat.project, user: target.person(behind: chat)) : chat
+        }
+    }
+}

@@ -1,0 +1,126 @@
+import Routing
+import Wire
+
+/// What a restore must not forget of the entries after its target.
+package struct LaterHistory {
+    /// What must not be sent again.
+    package private(set) var deliveries: LaterDeliveries
+    /// Whose data must not come back.
+    package var erasures: LaterErasures
+    /// The customers' messages, which are lost.
+    package private(set) var customerMessages = 0
+
+    private let target: RoutingState
+    /// The last known set of each project, for the target's history and each later one. A later
+    /// one may have forgotten an unsubscribe, so a customer in any of them counts.
+    private var unsubscribed: [[ProjectID: UnsubscribedCustomers]] = [[:]]
+    private var lastUpdateIDs: [ProjectID: Int64] = [:]
+
+    /// Nothing has followed this state yet.
+    package init(after target: RoutingState) {
+        self.target = target
+        (deliveries, erasures) = (LaterDeliveries(after: target), LaterErasures(after: target))
+    }
+
+    /// Takes the command that a replay has just applied.
+    package mutating func note(_ command: Command, _ outcome: Outcome, in replay: OfflineReplay) {
+        // Deleting a project drops its set, and only an archived project can be deleted.
+        for row in replay.applied.rows where row.table == .project || row.table == .unsubscribed {
+            let (id, state) = (ProjectID(row.major), replay.state.routing)
+            if state.lifecycle(of: .project(id)) == .archived { remember(id, in: state) }
+        }
+        guard case .done(let id) = outcome else { return }
+        // This outcome means that the result was ignored as outdated.
+        if case .finishSending(_, _, let result) = command, id == 0, !result.isSent { return }
+        note(command, at: Int64(replay.index.rawValue), in: replay.state.routing)
+    }
+
+    /// Takes a command from beyond a gap, where no state can tell whether it was refused.
+    package mutating func noteUnapplied(_ command: Command, at index: Int64) {
+        deliveries.noteBatch(command)
+        note(command, at: index, in: nil)
+    }
+
+    private mutating func note(_ command: Command, at index: Int64, in state: RoutingState?) {
+        if case .through(_, let inner) = command { return note(inner, at: index, in: state) }
+        if case .ifUnchanged(_, let inner) = command { return note(inner, at: index, in: state) }
+        if let update = Self.update(in: command) {
+            if case .message = update.content { customerMessages += 1 }
+            return
+        }
+        erasures.note(command, at: index)
+        deliveries.noteMessages(command, in: state)
+        if unsubscribed.count == 1 { deliveries.noteReports(command) }
+    }
+
+    private static func update(in command: Command) -> InboundUpdate? {
+        if case .update(let update) = command { return update }
+        if case .update(let update, _, _) = command.of(ProgramCommand.self) { return update }
+        if case .receive(let update, _) = command.of(BotCommand.self) { return update }
+        return nil
+    }
+
+    /// Takes the state at which a replay ends.
+    package mutating func noteEnd(_ state: RoutingState) {
+        for project in state.projects where project.lifecycle != .deleted {
+            remember(project.id, in: state)
+        }
+    }
+
+    /// Entries are missing here.
+    package mutating func noteGap() { deliveries.noteGap() }
+
+    /// What follows is the history of a cluster that was restored or recovered.
+    package mutating func noteNewHistory() {
+        noteGap()
+        unsubscribed.append([:])
+    }
+
+    /// Takes a backup from beyond a gap, after `erasures` has seen its sessions.
+    package mutating func noteBackup(_ state: RoutingState) {
+        erasures.noteList(in: state)
+        deliveries.noteProgress(in: state)
+        noteEnd(state)
+    }
+
+    private mutating func remember(_ id: ProjectID, in state: RoutingState) {
+        guard let lifecycle = target.lifecycle(of: .project(id)), lifecycle != .deleted else {
+            return
+        }
+        unsubscribed[unsubscribed.count - 1][id] = state.unsubscribedCustomers(of: id)
+        lastUpdateIDs[id] = max(lastUpdateIDs[id] ?? 0, state.program(of: id).lastID)
+    }
+
+    /// How many customers unsubscribed and have not subscribed again.
+    package var unsubscribeCount: Int { Set(unsubscribes(missingIn: target).map(\.chat)).count }
+
+    private func unsubscribes(missingIn state: RoutingState) -> [(chat: Chat, by: Unsubscriber)] {
+        unsubscribed.flatMap { $0.sorted { $0.key < $1.key } }.flatMap { project, customers in
+            customers.additions(to: state.unsubscribedCustomers(of: project)).map {
+                (Chat(project: project, user: $0.user), $0.by)
+            }
+        }
+    }
+
+    /// Begins a new history from the target, and repeats in it what must not be forgotten.
+    package func continuation(
+        at index: Int64, time: LogTime, wall: LogTime, erases: Bool, unsubscribes: Bool,
+        reading read: LaterErasures.Reader
+    ) throws -> Continuation {
+        var state = target
+        for (project, id) in lastUpdateIDs.sorted(by: { $0.key < $1.key }) {
+            state.skipUpdateIDs(of: project, through: id)
+        }
+        var history = Continuation(state, at: index, time: time, wall: wall)
+        deliveries.carry(into: &history)
+        if erases { try erasures.carry(into: &history, reading: read) }
+        // An erasure forgets an unsubscribe, which the customer may have repeated afterwards.
+        for (chat, by) in unsubscribes ? self.unsubscribes(missingIn: history.state) : [] {
+            let level: FeatureLevel = by == .customer ? .fourth : .fifth
+            if history.state.level < level { history.issue(.raiseLevel(to: level)) }
+            history.state.unsubscribeAgain(chat, by: by)
+        }
+        history.issue(.advance)
+        return history
+    }
+}
