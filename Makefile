@@ -18,7 +18,7 @@ FAKED_CLOCK = $(if $(MIDNIGHT),--midnight '$(MIDNIGHT)')
 .PHONY: help run build check test lagging sim mutations failover chaos bench scale catchup crowd
 .PHONY: bench-console bench-desk bench-reports limits upgrade-test fuzz lint format clean venv
 .PHONY: bench-compare bench-program bench-broadcast soak sizing test-long release-check
-.PHONY: bench-group bench-import bench-instructions bench-sustained test-all venv-quick
+.PHONY: bench-archive bench-group bench-import bench-instructions bench-sustained test-all venv-quick
 .PHONY: install uninstall package package-test tarball-test kubernetes-test translation-test
 
 define HELP
@@ -55,6 +55,7 @@ Benchmark (see docs/internals/benchmarks.md)
                         the same by counting instructions, to 1%; PROFILES=<folder> keeps profiles
   make bench            compare with etcd, nginx and a small bot
   make bench-sustained  find the webhook rate at which search and reports keep up for five minutes
+  make bench-archive    measure the cost of the log archive, and the time to restore it
   make bench-desk       measure replies and live updates with 200 agents, against the last release
   make bench-reports    time reports with SESSIONS=1000000 sessions and with a tenth
   make bench-program    compare a bot program through Roundhouse with a direct one
@@ -201,6 +202,10 @@ bench-instructions:
 bench-sustained: build
 	@$(PROBES) webhook-load
 	@python3 Tests/Benchmarks/sustained.py
+
+bench-archive: build
+	@$(PROBES) webhook-load
+	@python3 Tests/Benchmarks/archive.py
 
 bench-desk: build
 	@cluster/prepare bench-desk

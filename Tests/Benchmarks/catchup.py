@@ -170,10 +170,11 @@ class Catchup:
 
 
 @contextlib.contextmanager
-def running_cluster(directory):
+def running_cluster(directory, changes=None):
     """Three nodes with a project and five agents without limits, whose consoles are open."""
     ports = free_ports(9)
-    make_cluster(directory, list(zip(ports[:3], ports[3:6], ports[6:])), "catchup")
+    make_cluster(
+        directory, list(zip(ports[:3], ports[3:6], ports[6:])), "catchup", changes=changes)
     cluster = Cluster(directory, bound=True)
     try:
         cluster.start()

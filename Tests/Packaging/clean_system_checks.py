@@ -119,10 +119,10 @@ def check_reload_and_crash(system):
 def test_the_off_site_copy_runs_in_the_units_sandbox(system):
     """The repository is a local directory, because the system has no network."""
     shutil.copy(in_dist("*.deb"), system.home)
-    create, settings, expire, fetch = (
-        re.sub(r"rest:\S+", "/var/backups/roundhouse/remote", block.text)
+    create, settings, fetch = (
+        re.sub(r"rest:\S+", "/var/backups/roundhouse/remote-$1", block.text)
         for block in code_blocks(DOCS / "operating/backup-and-recovery.md")
-        if "restic" in block.text)
+        if "offsite" in block.text)
     for command in (f"{INSTALL} restic", STEPS[0], create):
         system.run(command)
     path = system.root / "etc/roundhouse/node1/node.json"
@@ -130,8 +130,11 @@ def test_the_off_site_copy_runs_in_the_units_sandbox(system):
     system.run(STEPS[1])
     wait_until("the copy is made", seconds=90, every=1, condition=lambda: (
         "backup command complete" in system.run(f"sudo journalctl -u {NODES[0]}")))
-    system.run(expire)
-    file = system.run(fetch).splitlines()[-1]
+    wait_until("the archive is copied", seconds=90, every=1, condition=(
+        system.root / "var/lib/roundhouse/restic/archive.pruned").exists)
+    system.run(fetch)
+    files = system.run("sudo find /var/lib/roundhouse/fetched -type f").split()
+    file = next(name for name in files if name.endswith(".db"))
     assert "matches" in system.run(f"sudo -u roundhouse roundhouse backup verify {file} {CONFIG}")
 
 

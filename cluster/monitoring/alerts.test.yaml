@@ -761,6 +761,46 @@ tests:
         eval_time: 20m
         exp_samples: []
 
+  - name: RoundhouseArchiveBehind fires
+    interval: 1m
+    input_series:
+      - series: roundhouse_archive_last_success_timestamp_seconds{instance="n1"}
+        values: 0x10
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="RoundhouseArchiveBehind", alertstate="firing"})
+        eval_time: 6m
+        exp_samples: [{value: 1}]
+
+  - name: RoundhouseArchiveBehind does not fire
+    interval: 1m
+    input_series:
+      - series: roundhouse_archive_last_success_timestamp_seconds{instance="n1"}
+        values: 0+60x10
+    promql_expr_test:
+      - expr: max_over_time(ALERTS{alertname="RoundhouseArchiveBehind", alertstate="firing"}[1d])
+        eval_time: 6m
+        exp_samples: []
+
+  - name: RoundhouseArchiveGap fires
+    interval: 1m
+    input_series:
+      - series: roundhouse_archive_gaps_total{instance="n1"}
+        values: 0 0 1x8
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="RoundhouseArchiveGap", alertstate="firing"})
+        eval_time: 6m
+        exp_samples: [{value: 1}]
+
+  - name: RoundhouseArchiveGap does not fire
+    interval: 1m
+    input_series:
+      - series: roundhouse_archive_gaps_total{instance="n1"}
+        values: 0x10
+    promql_expr_test:
+      - expr: max_over_time(ALERTS{alertname="RoundhouseArchiveGap", alertstate="firing"}[1d])
+        eval_time: 6m
+        exp_samples: []
+
   - name: RoundhouseBackupFailing fires
     interval: 1m
     input_series:

@@ -341,6 +341,24 @@ groups:
 
   - name: roundhouse-backups
     rules:
+      - alert: RoundhouseArchiveBehind
+        expr: time() - roundhouse_archive_last_success_timestamp_seconds > 120
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: The log archive of {{ $labels.instance }} is more than two minutes behind.
+          runbook_url: docs/operating/runbook.md#roundhousearchivebehind
+
+      - alert: RoundhouseArchiveGap
+        # A gap that is found at a start can precede the first scrape.
+        expr: |
+          increase(roundhouse_archive_gaps_total[1h]) > 0
+          or (roundhouse_archive_gaps_total > 0 and time() - process_start_time_seconds < 3600)
+        labels: {severity: warning}
+        annotations:
+          summary: The log archive of {{ $labels.instance }} has a gap.
+          runbook_url: docs/operating/runbook.md#roundhousearchivegap
+
       - alert: RoundhouseBackupFailing
         expr: increase(roundhouse_backup_failures_total[1h]) > 0
         labels: {severity: warning}

@@ -141,7 +141,8 @@ def test_the_documented_metrics_are_those_in_the_source():
 
 
 def test_the_documented_metrics_are_those_of_a_node(new_cluster):
-    node = new_cluster(nodes=1, tls=True, changes={"backup": {"directory": "backups"}})[1]
+    backup = {"directory": "backups", "archive": True}
+    node = new_cluster(nodes=1, tls=True, changes={"backup": backup})[1]
     with urllib.request.urlopen(f"http://{node.operations}/metrics", timeout=10) as response:
         exposed = dict(re.findall(r"^# TYPE (\w+) (\w+)$", response.read().decode(), re.MULTILINE))
     assert documented_metrics() == exposed

@@ -25,6 +25,7 @@ CLONE_NEWNS = 0x00020000
 # On a busy test machine, these can be true of a cluster that has no fault.
 LOAD_ALERTS = {"RoundhouseDiskSlow", "RoundhouseEventLoopStalling"}
 SCHEDULED_BACKUP_METRICS = {
+    "roundhouse_archive_gaps_total", "roundhouse_archive_last_success_timestamp_seconds",
     "roundhouse_backup_failures_total", "roundhouse_backup_last_success_timestamp_seconds"}
 
 

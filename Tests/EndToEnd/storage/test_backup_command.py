@@ -1,24 +1,16 @@
-"""`backup.command`, the manual's off-site copy, and backups that could not be restored."""
+"""`backup.command`, and backups that could not be restored."""
 
 import json
 import os
 import pathlib
-import shutil
-import subprocess
 import sys
 import time
 
 import pytest
-from desk import Desk, new_user
 from driver.configuration import write_secret
-from driver.processes import ROOT
 from driver.waiting import free_ports, wait_until
-from node_control import start_nodes
 from setup_folders import roundhouse
 from test_scheduled_backups import FAILURES, SUCCESS, metrics, next_backup, skip_until
-
-sys.path.insert(0, str(ROOT / "Tests" / "EndToEnd" / "manual"))
-from manual_pages import DOCS, code_blocks
 
 
 def configure(node, **changes):
@@ -139,48 +131,6 @@ def test_invalid_commands(cluster_with):
         assert reason in roundhouse("config", "check", node.path, code=os.EX_CONFIG).stderr
     configure(node, backup={"command": ["true"]})
     assert "backup.directory" in roundhouse("config", "check", node.path, code=os.EX_CONFIG).stderr
-
-
-def test_the_manuals_encrypted_copy_restores_a_lost_machine(new_cluster, tmp_path):
-    def localize(text):
-        for shown, local in [
-                ("rest:https://USER:PASSWORD@backup.example.com/support", f"{tmp_path}/remote"),
-                ("sudo -u roundhouse ", ""), ("sudo install -g roundhouse", "install"),
-                ("/etc/roundhouse", str(tmp_path)), ("/var/lib/roundhouse", str(tmp_path)),
-                ("/var/backups/roundhouse", f"{tmp_path}/backups")]:
-            text = text.replace(shown, local)
-        return text
-
-    def run(script):
-        return subprocess.check_output(
-            ["bash", "-ec", script], text=True, env={**os.environ, **cache})
-
-    cache = {"RESTIC_CACHE_DIR": str(tmp_path / "cache")}
-    create, settings, expire, fetch = (
-        localize(block.text) for block in code_blocks(DOCS / "operating/backup-and-recovery.md")
-        if "restic" in block.text)
-    cluster = new_cluster(nodes=1)
-    node, desk = cluster[1], Desk(cluster, None, ["Ana"])
-    message = desk.write(new_user(), "a message for the vault")
-    node.stop()
-    run(create)
-    configure(node, **json.loads(settings))
-    node.start(cache)
-    wait_until("the copy", lambda: metrics(node)[SUCCESS], seconds=90)
-    run(expire)
-    node.kill()
-    for folder in (node.data, tmp_path / "backups", tmp_path / "cache"):
-        shutil.rmtree(folder)
-    stored = b"".join(f.read_bytes() for f in (tmp_path / "remote").rglob("*") if f.is_file())
-    assert b"for the vault" not in stored and b"SQLite" not in stored
-
-    file = run(fetch).splitlines()[-1]
-    configure(node, backup=None)
-    output = roundhouse("restore", file, "--config", node.path, "--force-new-cluster").stdout
-    assert "not verified" not in output
-    start_nodes(cluster)
-    assert message in [each for session in desk.exported() for each in session["messages"]]
-    desk.close()
 
 
 def test_a_node_that_has_not_joined_has_no_backup(new_cluster, tmp_path):

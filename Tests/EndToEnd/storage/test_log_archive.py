@@ -1,0 +1,120 @@
+"""How a node keeps its log archive through restarts, gaps and failures."""
+
+import os
+import shutil
+
+import pytest
+from archives import Archive, last_entry, metric
+from bulk_writes import SHORT_LOG, compact_logs, write_many
+from driver.waiting import wait_until
+from node_control import lead, restart, start_nodes
+from setup_folders import roundhouse
+from test_scheduled_backups import name_at
+
+GAPS, FAILURES = "archive_gaps_total", "archive_failures_total"
+SUCCESS = "archive_last_success_timestamp_seconds"
+
+
+def test_compaction_a_crash_and_a_shutdown_leave_no_gap(new_cluster, tmp_path):
+    archive = Archive(new_cluster, tmp_path, backup={"archiveIntervalSeconds": 20}, **SHORT_LOG)
+    compact_logs(archive.desk)
+    archive.customer()
+    archive.node.kill()
+    start_nodes(archive.cluster)
+    archive.flush()
+    archive.customer()
+    assert metric(archive.node, GAPS) == 0 and len(archive.backups()) == 1
+    archive.cluster.settle()
+    before = [session["messages"] for session in archive.desk.exported()]
+    assert "missing" not in archive.restore("latest")
+    assert [session["messages"] for session in archive.desk.exported()] == before
+
+
+def test_a_snapshot_leaves_a_gap_that_another_node_fills(new_cluster, tmp_path):
+    archive = Archive(new_cluster, tmp_path / "backups", nodes=3, **SHORT_LOG)
+    cluster = archive.cluster
+    lead(cluster, cluster[1])
+    archive.flush()
+    cluster[3].kill()
+    user = archive.customer()
+    target = archive.moment()
+    compact_logs(archive.desk)
+    restart(cluster, 3)
+    archive.until("a new backup", lambda: len(archive.backups(3)) == 2)
+    assert metric(cluster[3], GAPS) == 1
+    archive.destroy()
+    (tmp_path / "others").mkdir()
+    for path in list(archive.folder.glob("*-node[12]*")):
+        shutil.move(path, tmp_path / "others")
+    assert "cannot get further" in archive.run(target)
+    for path in (tmp_path / "others").glob("backup-*"):
+        path.unlink()
+    assert "missing" not in archive.restore(target, tmp_path / "others")
+    assert archive.desk.session_of(user) and len(archive.desk.exported()) == 1
+
+
+def test_a_hung_disk_stops_neither_compaction_nor_a_shutdown(new_cluster, tmp_path):
+    archive = Archive(new_cluster, tmp_path, **SHORT_LOG)
+    archive.flush()
+    [newest] = tmp_path.glob("*.newest")
+    # Opening a pipe blocks until somebody reads it.
+    wait_until("the pipe is in place", lambda: os.mkfifo(f"{newest}.new") is None)
+    archive.customer()
+    archive.cluster.advance(3)
+    success = metric(archive.node, SUCCESS)
+    compact_logs(archive.desk)
+    assert metric(archive.node, SUCCESS) == success
+    archive.node.stop()
+    assert archive.node.child.returncode == 0
+    os.unlink(f"{newest}.new")
+    start_nodes(archive.cluster)
+    archive.until("the archive recovers", lambda: metric(archive.node, SUCCESS) > success)
+    assert metric(archive.node, GAPS) == 1 and len(archive.backups()) == 2
+
+
+def test_a_hung_command_delays_no_segment_and_is_repeated(new_cluster, tmp_path):
+    command = ["sh", "-c", '[ -e "$1" ] || sleep 600; cp -r "$0" "$1"', "{directory}",
+               str(tmp_path / "copy")]
+    archive = Archive(new_cluster, tmp_path / "backups", backup={
+        "archiveCommand": command, "archiveCommandTimeoutSeconds": 30})
+    index = archive.flush()
+    assert metric(archive.node, SUCCESS) == 0
+    (tmp_path / "copy").mkdir()
+    archive.until("the copy", lambda: metric(archive.node, SUCCESS))
+    assert metric(archive.node, FAILURES) >= 1
+    assert max(map(last_entry, (tmp_path / "copy").rglob("*.segment"))) >= index
+
+
+def test_segments_expire_with_their_backup_and_by_age(new_cluster, tmp_path):
+    def has(text):
+        return any(text in file.read_bytes() for file in archive.segments())
+
+    archive = Archive(new_cluster, tmp_path, backup={"keep": 1, "archiveMaxAgeMinutes": 4 * 1440})
+    archive.customer("first words")
+    archive.flush()
+    assert has(b"first words")
+    archive.node.shim.set_clock(2 * 86_400)
+    archive.until("the segment expires", lambda: not has(b"first words"))
+    archive.customer("later words")
+    archive.flush()
+    assert has(b"later words")
+    # Backups fail from now on, because another cluster's, which is ahead, seems to be the newest.
+    other = Archive(new_cluster, tmp_path / "other")
+    write_many(other.desk, 100)
+    [backup] = archive.backups()
+    ahead = backup.with_name(name_at(metric(archive.node, SUCCESS) + 60))
+    roundhouse("backup", "--config", other.node.path, "--to", ahead)
+    archive.node.shim.set_clock(7 * 86_400)
+    archive.until("the segment is too old", lambda: not has(b"later words"))
+    assert archive.backups() == [backup, ahead]
+
+
+@pytest.mark.parametrize(("backup", "reason"), [
+    ({"archive": True}, "backup.directory"),
+    ({"directory": "b", "archiveCommand": ["true"]}, "runs only if"),
+    ({"directory": "b", "archive": True, "archiveCommand": []}, "{directory}"),
+    ({"directory": "b", "archiveIntervalSeconds": 61}, "from 1 to 60"),
+    ({"directory": "b", "archiveMaxAgeMinutes": 7}, "at least twice")])
+def test_invalid_settings(new_cluster, backup, reason):
+    node = new_cluster(nodes=1, start=False, changes={"backup": backup})[1]
+    assert reason in roundhouse("config", "check", node.path, code=os.EX_CONFIG).stderr

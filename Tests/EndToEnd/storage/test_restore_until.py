@@ -1,0 +1,328 @@
+"""`restore --until`: what it undoes, what it carries over, and what it says about gaps."""
+
+import contextlib
+import json
+import os
+import pathlib
+import shutil
+
+import pytest
+from ad_platform import AdPlatform
+from archives import Archive, last_entry, metric
+from clicks import BROWSER
+from driver import outcomes
+from driver.api import request
+from driver.bot_api import PROGRAM_PATH, BotApi
+from driver.configuration import write_secret
+from driver.waiting import wait_until
+from hook_receiver import Receiver
+from node_control import start_nodes
+from setup_folders import contents, roundhouse
+
+
+@pytest.fixture
+def archive(new_cluster, tmp_path):
+    limits = {"evictionSeconds": 1, "clickSweepSeconds": 1}
+    return Archive(new_cluster, tmp_path / "backups", limits=limits)
+
+
+def act(archive, user, action, **body):
+    session = archive.desk.session_of(user)
+    archive.desk.browser("Ana").post(
+        f"/api/v1/sessions/{session['id']}/{action}", body or {"version": session["version"]})
+
+
+def customer_path(archive, user):
+    return f"{archive.project}/customers/{user}"
+
+
+def is_known(archive, user):
+    return archive.admin.attempt("GET", customer_path(archive, user)).status == 200
+
+
+def wait_erased(archive):
+    archive.until("the erasures end", lambda: all(
+        each["finishedAt"] for each in archive.admin.get(f"{archive.project}/erasures")["items"]))
+
+
+def erase(archive, user):
+    archive.admin.send("DELETE", customer_path(archive, user))
+    wait_erased(archive)
+
+
+def unsubscribe(archive, user, flag=True):
+    archive.admin.put(f"{customer_path(archive, user)}/subscription", {"isUnsubscribed": flag})
+
+
+def is_unsubscribed(archive, user):
+    return archive.admin.get(f"{customer_path(archive, user)}/subscription")["isUnsubscribed"]
+
+
+def received(archive, user):
+    chat = archive.standin.chat(archive.desk.bot, user)
+    return [each["text"] for each in chat if each["from"] == "bot"]
+
+
+def queue_reply(archive, user):
+    """Telegram asks the node to wait for half a minute."""
+    archive.standin.post(f"/standin/bots/{archive.desk.bot}/faults", {
+        "method": "sendMessage", "effect": "fail", "code": 429, "retry_after": 30})
+    act(archive, user, "reply", text="Once")
+    archive.until("the refusal", lambda: archive.standin.calls(archive.desk.bot))
+
+
+def assert_not_sent_again(archive, user, state):
+    session = archive.desk.session_of(user)["id"]
+    history = archive.admin.get(f"/api/v1/sessions/{session}/history")
+    assert f'"{state}"' in json.dumps(history)
+    act(archive, user, "reply", text="Next")
+    archive.until("the next reply", lambda: "Next" in received(archive, user))
+    assert received(archive, user) == ["Once", "Next"]
+
+
+def test_a_retention_mistake_is_undone(archive):
+    for _ in range(20):
+        act(archive, archive.customer(), "complete")
+    target = archive.moment()
+    before = archive.desk.exported()
+    archive.admin.put(archive.project, {"sessionRetentionSeconds": 7})
+    archive.until("the sessions are deleted", lambda: not archive.desk.exported())
+    lost = [archive.desk.session_of(archive.customer())["id"] for _ in range(3)]
+    archive.destroy()
+    files = contents(archive.folder)
+    output = archive.run(target)
+    kept, undone = output.split("the restore stops here")
+    assert "customers' messages: 3 " in kept and "createdProject" in kept
+    assert "sessionRetentionSeconds" in undone and '-> "7"' in undone
+    assert not archive.node.data.exists()
+
+    archive.restore(target, "--rehearsal")
+    archive.cluster.advance(15)
+    assert archive.node.status()["isRehearsal"] and archive.desk.exported() == before
+    archive.destroy()
+    assert contents(archive.folder) == files
+
+    archive.restore(target)
+    archive.cluster.advance(15)
+    assert archive.desk.exported() == before and len(before) == 20
+    assert int(archive.desk.session_of(archive.customer())["id"]) > max(map(int, lost))
+
+
+@pytest.mark.parametrize("flags", [(), ("--undo-erasures", "--undo-unsubscribes")])
+def test_later_erasures_unsubscribes_and_sends_are_carried_over(archive, flags):
+    erased, stopped, returned, answered = (archive.customer(text) for text in ["Secret", *"abc"])
+    act(archive, erased, "complete")
+    archive.until("the eviction", lambda: metric(archive.node, "sessions_evicted"))
+    queue_reply(archive, answered)
+    target = archive.moment()
+    archive.until("the reply", lambda: received(archive, answered))
+    erase(archive, erased)
+    erase(archive, archive.customer())
+    archive.desk.write(stopped, "/stop")
+    for flag in (True, False):
+        unsubscribe(archive, returned, flag)
+    output = archive.restore(target, *flags)
+    assert "erasures: 2 " in output and "unsubscribes: 1 " in output and "uncertain: 1 " in output
+    wait_erased(archive)
+    assert is_known(archive, erased) == bool(flags)
+    assert is_unsubscribed(archive, stopped) != bool(flags)
+    assert not is_unsubscribed(archive, returned)
+    assert_not_sent_again(archive, answered, "sent")
+    copy = archive.folder.parent / "copy"
+    roundhouse("backup", "--config", archive.node.path, "--to", copy)
+    assert (b"\x06Secret" in copy.read_bytes()) == bool(flags)
+
+
+def test_a_later_backup_tells_what_happened_in_a_gap(archive):
+    erased, stopped, answered = (archive.customer() for _ in range(3))
+    queue_reply(archive, answered)
+    target = archive.moment()
+    kept = set(archive.segments())
+    archive.until("the reply", lambda: received(archive, answered))
+    erase(archive, erased)
+    erase(archive, archive.customer())
+    unsubscribe(archive, stopped)
+    archive.flush()
+    for segment in set(archive.segments()) - kept:
+        segment.unlink()
+    archive.until("a new backup", lambda: len(archive.backups()) == 2)
+    assert metric(archive.node, "archive_gaps_total") >= 1
+    archive.destroy()
+    assert "--accept-gaps" in archive.run(target, "--force-new-cluster", code=os.EX_IOERR)
+    output = archive.restore(target, "--accept-gaps")
+    assert f"taken from {archive.backups()[1]}" in output and output.count("NOT issued again") == 1
+    wait_erased(archive)
+    assert not is_known(archive, erased) and is_unsubscribed(archive, stopped)
+    assert_not_sent_again(archive, answered, "uncertain")
+
+
+def test_damaged_and_missing_segments_are_named(archive):
+    erased = archive.customer()
+    archive.flush()
+    lost = archive.customer("In the gap")
+    archive.flush()
+    erase(archive, erased)
+    archive.destroy()
+    segments = archive.segments()
+    [middle] = [each for each in segments if b"In the gap" in each.read_bytes()]
+    segments[-1].rename(archive.folder / "away")
+    assert f"{segments[-1]}: is missing" in archive.run("latest")
+    (archive.folder / "away").rename(segments[-1])
+    intact, reach = middle.read_bytes(), last_entry(segments[segments.index(middle) - 1])
+    for damaged in (intact.replace(b"gap", b"gip"), intact[:-1], b"", segments[0].read_bytes()):
+        middle.write_bytes(damaged)
+        output = archive.run("latest")
+        assert f"{middle}: is damaged" in output and f"further than entry {reach}." in output
+    middle.unlink()
+    output = archive.restore("latest", "--accept-gaps")
+    assert f"entries {reach + 1} to {last_entry(middle)}," in output and "UNKNOWN" in output
+    wait_erased(archive)
+    assert not is_known(archive, erased) and not is_known(archive, lost)
+
+
+@pytest.mark.parametrize("is_deleted", [True, False])
+def test_queues_lose_what_was_delivered_but_not_what_was_deleted(new_cluster, tmp_path, is_deleted):
+    with contextlib.closing(Receiver()) as hook, contextlib.closing(AdPlatform()) as platform:
+        archive = Archive(new_cluster, tmp_path, **platform.settings)
+        admin, desk, project = archive.admin, archive.desk, archive.project
+        admin.put(project, {"botProgram": {"enabled": True}, "clickIdParameter": "subid"})
+        outcomes.enable(admin, desk.id)
+        admin.post(f"{project}/hooks", {"url": hook.url, "events": ["outcome.recorded"]})
+        admin.post(f"{project}/conversion-destinations", {
+            "name": "Tracker", "type": "postback", "url": platform.url + "/sold?id={click_id}",
+            "events": [{"on": "outcome", "outcome": "sale", "name": "sale"}]})
+        click = request(archive.node.url, "GET", f"/{desk.links[desk.add_link()]}?subid=a", BROWSER)
+        user = archive.customer("/start " + click.headers["Location"].split("start=")[1])
+        archive.cluster.settle()
+        if is_deleted:
+            hook.answers = [500] * 100
+            platform.answer = lambda target: (500, {})
+        outcomes.record(admin, desk.id, user)
+        target = f"entry:{admin.seen.index}"
+        wait_until("the attempts", lambda: hook.calls and platform.calls)
+        unsubscribe(archive, user)
+        if is_deleted:
+            admin.post(f"{project}/archive")
+            admin.send("DELETE", project)
+        else:
+            program = BotApi(archive.node.url + PROGRAM_PATH, desk.token)
+            assert program.poll() and not program.poll()
+        archive.flush()
+        archive.destroy()
+        hook.answers, hook.calls, platform.calls = [], [], []
+        platform.answer = lambda target: (200, {})
+        archive.restore(target)
+        assert is_unsubscribed(archive, user)
+        assert bool(BotApi(archive.node.url + PROGRAM_PATH, desk.token).poll()) == is_deleted
+        archive.until("the queues are empty", lambda: not any(
+            metric(archive.node, f"{name}_waiting") for name in ("hook_deliveries", "conversions")))
+        assert len(hook.calls) == len(platform.calls) == is_deleted
+
+
+def test_a_held_broadcast_skips_those_whom_it_reached(archive):
+    users = [archive.customer() for _ in range(3)]
+    made = archive.admin.post(
+        f"{archive.project}/broadcasts", {"name": "Sale", "filter": {}, "text": "Sale"})
+    path = f"{archive.project}/broadcasts/{made['id']}"
+
+    def send():
+        archive.cluster.settle()
+        archive.admin.post(f"{path}/start")
+        archive.until("the end", lambda: archive.admin.get(path)["state"] == "done")
+
+    target = archive.moment()
+    send()
+    archive.restore(target)
+    assert archive.admin.get(path)["problem"] == "backupRestored"
+    users.append(archive.customer())
+    send()
+    assert [received(archive, user) for user in users] == [["Sale"]] * 4
+
+
+def test_the_histories_before_and_after_a_restore_share_a_directory(archive):
+    first, erased = archive.customer(), archive.customer()
+    early = archive.moment()
+    abandoned = archive.customer()
+    late = archive.moment()
+    archive.restore(early)
+    archive.until("the new history's backup", lambda: len(archive.backups()) == 2)
+    new = archive.customer()
+    erase(archive, erased)
+    unsubscribe(archive, first)
+    archive.restore("latest", "--rehearsal")
+    assert is_known(archive, new) and not is_known(archive, abandoned)
+    assert "that is undone too" in archive.restore(late)
+    wait_erased(archive)
+    assert [is_known(archive, user) for user in (abandoned, new, erased)] == [True, False, False]
+    assert is_unsubscribed(archive, first)
+
+
+def test_another_cluster_of_the_same_name_is_not_mixed_in(archive, new_cluster, tmp_path):
+    user = archive.customer()
+    archive.destroy()
+    [own] = archive.backups()
+    other = Archive(new_cluster, tmp_path / "other")
+    for _ in range(5):
+        other.customer()
+    other.destroy()
+    shutil.move(other.folder, archive.folder)
+    assert "not of the same history" in archive.run("latest", code=os.EX_IOERR)
+    archive.restore("latest", own)
+    assert is_known(archive, user)
+
+
+def test_the_key_and_level_are_those_of_the_target(new_cluster, tmp_path):
+    archive = Archive(new_cluster, tmp_path, newestLevel=3)
+    node, user = archive.node, archive.customer()
+    early = archive.moment()
+    file = pathlib.Path(node.configuration["clusterKeyFile"])
+    old, new = file.read_text().strip(), "5a" * 32
+    node.stop()
+    write_secret(file, f"{old}\n{new}")
+    node.path.write_text(json.dumps(node.configuration | {"newestLevel": None}))
+    start_nodes(archive.cluster)
+    for command in (("level", "raise"), ("key", "rotate")):
+        roundhouse(*command, "--config", node.path)
+    unsubscribe(archive, user)
+    archive.destroy()
+    write_secret(file, old)
+    archive.run("latest", code=os.EX_CONFIG)
+    archive.restore(early, "--rehearsal")
+    assert is_unsubscribed(archive, user)
+    archive.destroy()
+    write_secret(file, new)
+    archive.run(early, code=os.EX_CONFIG)
+    archive.restore("latest")
+    act(archive, user, "reply", text="With the new key")
+    archive.until("the reply", lambda: received(archive, user))
+
+
+def test_a_target_after_log_time_was_set_back(new_cluster, tmp_path):
+    archive = Archive(new_cluster, tmp_path, backup={"intervalMinutes": 525_600})
+    users = []
+    for seconds in (7200, 0):
+        archive.node.stop()
+        archive.node.shim.set_clock(seconds)
+        start_nodes(archive.cluster)
+        roundhouse("clock", "sync", "--config", archive.node.path)
+        users.append(archive.customer())
+    target = archive.moment()
+    users.append(archive.customer())
+    archive.restore(target)
+    assert [is_known(archive, user) for user in users] == [True, True, False]
+
+
+def test_bad_arguments_change_nothing(archive):
+    assert "empty data directory" in archive.run("latest", code=os.EX_IOERR)
+    archive.destroy()
+    for time in ("2026-11-21T10:00:00", "2026-11-21", "yesterday", "entry:x", "7"):
+        assert "with its zone" in archive.run(time, code=os.EX_USAGE)
+    assert "the oldest is of" in archive.run("2020-01-01T08:00+08:00", code=os.EX_IOERR)
+    assert "ends before the target" in archive.run("2100-01-01T00:00Z")
+    assert "cannot read" in archive.run("latest", archive.folder / "none", code=os.EX_NOINPUT)
+    assert "--until" in roundhouse(
+        "restore", archive.folder, "--config", archive.node.path, code=os.EX_IOERR).stderr
+    [backup] = archive.backups()
+    backup.write_bytes(backup.read_bytes() + b"x")
+    assert "checksum mismatch" in archive.run("latest", "--force-new-cluster", code=os.EX_IOERR)
+    assert not archive.node.data.exists()
