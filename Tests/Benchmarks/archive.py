@@ -79,13 +79,14 @@ def restore_seconds(webhooks: int) -> float:
                 raise RuntimeError("the cluster did not accept every webhook")
             cluster.stop()
         base = min(folder.glob(f"*-node{node.number}-*.db"))
+        [own] = folder.glob(f"archive-*-node{node.number}")
         times = []
         for _ in range(3):
             shutil.rmtree(node.data)
             machine.settle()
             begun = time.monotonic()
             subprocess.run(
-                [binary("roundhouse"), "restore", base, folder, "--until", "latest", "--config",
+                [binary("roundhouse"), "restore", base, own, "--until", "latest", "--config",
                  node.path, "--force-new-cluster"], check=True, stdout=subprocess.DEVNULL)
             times.append(time.monotonic() - begun)
         return min(times)

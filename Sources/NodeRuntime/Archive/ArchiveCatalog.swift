@@ -23,45 +23,70 @@ struct ArchiveCatalog {
     /// By first index.
     private(set) var segments: [Segment] = []
     /// The backup that the operator chose, if any.
-    private(set) var chosen: BaseBackup?
+    private var chosen: BaseBackup?
+    private var unverified: Set<SegmentFile> = []
+    /// The files that the operator's choice leaves out, with the times that they reach.
+    private(set) var excluded: [(path: String, time: LogTime)] = []
     /// The highest index in any file, including those that are not used.
     private(set) var highestIndex = LogIndex.zero
     /// The files that cannot be used, and why.
     var problems: [String] = []
 
-    /// Searches directories recursively, and verifies every segment. A file among the paths is the
-    /// backup to start from, and only the files of its data directory and history are then used.
-    init(_ paths: [String], cluster: String, target: RestoreTarget, _ progress: BackupProgress)
-        throws
-    {
+    /// Searches directories recursively. If one of the paths is a backup, only the files of its
+    /// lineage are used.
+    init(_ paths: [String], cluster: String) throws {
         var files: Set<SegmentFile> = []
         for path in paths { try search(path, cluster: cluster, &files) }
         highestIndex = (files.map(\.last) + bases.map(\.mark.index)).max() ?? .zero
-        if let chosen {
-            bases.removeAll { $0.lineage != chosen.lineage }
-            files = files.filter { $0.lineage == chosen.lineage }
+        if let own = chosen?.lineage {
+            excluded = bases.filter { $0.lineage != own }.map { ($0.path, $0.time) }
+            for file in files where file.lineage != own {
+                excluded.append((file.path, LogTime(milliseconds: file.time * 1000)))
+            }
+            bases.removeAll { $0.lineage != own }
+            files = files.filter { $0.lineage == own }
         }
         bases.sort { ($0.lineage.history, $0.mark.index) < ($1.lineage.history, $1.mark.index) }
-        for file in files.sorted(by: { ($0.first, $0.path) < ($1.first, $1.path) }) {
-            try progress.step("Verifying segments", Int64(segments.count), of: Int64(files.count))
-            verify(file, target)
+        unverified = files
+    }
+
+    /// Reads the segments that follow a backup, and checks that they are all of one cluster.
+    mutating func verify(
+        after base: BaseBackup, _ target: RestoreTarget, _ progress: BackupProgress
+    ) throws {
+        let history = base.lineage.history
+        if let pair = outlivedHistory { throw mismatch(pair.0, pair.1) }
+        bases.removeAll { $0.lineage.history < history }
+        // An earlier reset of log time can explain a contradiction.
+        for start in [base.mark.index, .zero] {
+            let files = unverified.filter { ($0.lineage.history, $0.last) > (history, start) }
+            unverified.subtract(files)
+            for (place, file) in files.sorted(by: { $0.path < $1.path }).enumerated() {
+                try progress.step("Verifying segments", Int64(place), of: Int64(files.count))
+                verify(file, target)
+            }
+            segments.sort { $0.file.first < $1.file.first }
+            if contradiction == nil { return }
         }
-        guard contradiction != nil else { return }
-        // Nodes that were started with empty disks found a new cluster, but make no backup.
+        // Nodes that were started with empty disks found a new cluster, which may have no backup.
         let lineages = Set(bases.map(\.lineage))
         if let stray = segments.first(where: { !lineages.contains($0.file.lineage) }) {
             problems.append("\(stray.file.path): it and the rest of its series have no backup")
             segments.removeAll { !lineages.contains($0.file.lineage) }
         }
-        if let (one, other) = contradiction { throw Self.mismatch(one, other) }
+        if let (one, other) = contradiction { throw mismatch(one, other) }
     }
 
     /// The error for two files that cannot both be this cluster's.
-    static func mismatch(_ file: String, _ other: String) -> StorageError {
-        StorageError(
+    func mismatch(_ file: String, _ other: String) -> StorageError {
+        let choices = Dictionary(grouping: bases, by: \.lineage).values.compactMap(\.last).map {
+            "\n  \($0.path) (entry \($0.mark.index))"
+        }
+        return StorageError(
             .foreign, file: file,
-            "is not of the same history as \(other); move the wrong cluster's files away, or name "
-                + "the backup to start from: roundhouse restore BACKUP DIRECTORY --until TIME")
+            "is not of the same history as \(other); move the wrong cluster's files away, or add "
+                + "one of these backups to the command to use only its node's files:"
+                + choices.sorted().joined())
     }
 
     private mutating func search(_ root: String, cluster: String, _ files: inout Set<SegmentFile>)
@@ -162,13 +187,17 @@ struct ArchiveCatalog {
                 return (a.path, b.path)
             }
         }
-        // A history that has outlived its successor was not replaced by it.
-        let files = segments.map(\.file)
+        return nil
+    }
+
+    /// The newest segment and a backup of a later history, if the segment is newer than all of that
+    /// history. The later one has then not replaced the earlier one.
+    private var outlivedHistory: (String, String)? {
         guard
-            let newest = files.max(by: {
+            let newest = unverified.max(by: {
                 ($0.time, $0.lineage.history) < ($1.time, $1.lineage.history)
             }),
-            let last = points.last, last.lineage.history > newest.lineage.history,
+            let last = bases.last, last.lineage.history > newest.lineage.history,
             last.lineage.history / 1000 < newest.time, last.time.milliseconds / 1000 < newest.time
         else { return nil }
         return (newest.path, last.path)

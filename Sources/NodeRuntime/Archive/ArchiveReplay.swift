@@ -49,6 +49,10 @@ package final class ArchiveReplay {
     package private(set) var highestNode = NodeID(0)
 
     private var catalog: ArchiveCatalog
+    private let adoptsKey: Bool
+    /// Segments whose digests differ from the replay's, until a later digest confirms the replay.
+    private var disputed: [SegmentFile] = []
+    private var refuted: Set<Lineage> = []
     private let wanted: LogIndex
     private let progress: BackupProgress
     /// The fingerprints of the keys that the cluster is known to have had.
@@ -56,16 +60,17 @@ package final class ArchiveReplay {
 
     /// Finds and loads the newest usable backup before the target.
     package init(
-        _ paths: [String], cluster: Text, target: RestoreTarget, _ progress: BackupProgress
+        _ paths: [String], cluster: Text, target: RestoreTarget, adoptsKey: Bool,
+        _ progress: BackupProgress
     )
         throws
     {
-        var catalog = try ArchiveCatalog(paths, cluster: "\(cluster)", target: target, progress)
+        var catalog = try ArchiveCatalog(paths, cluster: "\(cluster)")
         let early = catalog.bases.filter {
             target.includes($0.mark.index, at: $0.time, history: $0.lineage.history)
         }
         var found: (BaseBackup, OfflineReplay)?
-        for base in early.reversed() where base.path == catalog.chosen?.path ?? base.path {
+        for base in early.reversed() {
             found = try Self.load(base, progress, &catalog.problems).map { (base, $0) }
             if found != nil { break }
         }
@@ -78,6 +83,8 @@ package final class ArchiveReplay {
                 .unavailable, file: paths.joined(separator: ", "),
                 ([problem] + catalog.problems).joined(separator: "\n  "))
         }
+        try catalog.verify(after: base, target, progress)
+        self.adoptsKey = adoptsKey
         let own = catalog.segments.filter { $0.file.lineage.history == base.lineage.history }
         wanted = own.compactMap(\.wanted).max() ?? .zero
         (self.catalog, self.base, self.progress) = (catalog, base, progress)
@@ -86,6 +93,14 @@ package final class ArchiveReplay {
 
     /// The files that could not be used, and why.
     package var problems: [String] { catalog.problems }
+
+    /// The newest file that naming a backup has left out, if it is newer than all that was read.
+    package var unread: String? {
+        catalog.excluded.filter { $0.time > endTime }.max { $0.time < $1.time }?.path
+    }
+
+    /// Whether entries after the restored one are known to exist, and could not be read.
+    package var isIncomplete: Bool { !gaps.isEmpty || unread != nil }
 
     /// No history in the archive has used a higher log index.
     var highestIndex: LogIndex { catalog.highestIndex }
@@ -111,6 +126,7 @@ package final class ArchiveReplay {
                 try skim(history, after: LogIndex(indexes.lowerBound.rawValue - 1), upTo: nil)
             }
         }
+        if unread != nil { later.noteGap() }
     }
 
     private func restore(to store: StateStore?) throws {
@@ -137,6 +153,7 @@ package final class ArchiveReplay {
                 noteChanges(in: replay, isRestored: false)
                 if let result { later.note(result.command, result.outcome, in: replay) }
             }
+            if let file = disputed.first { throw catalog.mismatch(file.path, backup.path) }
             let (index, meta) = (current.replay.index, current.replay.meta)
             later.noteEnd(current.replay.state.routing)
             keys.formUnion(try Self.keys(of: backup, current.replay))
@@ -161,17 +178,29 @@ package final class ArchiveReplay {
         where segment.file.first <= replay.index.next
             && replay.index < min(segment.file.last, limit)
         {
+            if refuted.contains(segment.file.lineage) { continue }
             try progress.step("Applying the archive", Int64(place), of: Int64(segments.count))
             try segment.file.read { entry in
                 guard entry.index > replay.index, entry.index <= limit else { return }
                 let result = try replay.apply(entry, from: segment.file.path)
-                if let other = ends[entry.index]?.first(where: { $0.digest != replay.mark.digest })
-                {
-                    throw ArchiveCatalog.mismatch(other.file.path, backup.path)
-                }
+                if let ending = ends[entry.index] { compare(ending, with: replay.mark.digest) }
                 try visit(replay, result)
             }
         }
+    }
+
+    /// One node whose state was wrong must not make the other nodes' archives useless.
+    private func compare(_ segments: [ArchiveCatalog.Segment], with digest: UInt64) {
+        disputed += segments.filter { $0.digest != digest }.map(\.file)
+            .filter { !refuted.contains($0.lineage) }
+        let agreeing = segments.filter { $0.digest == digest }.map(\.file.lineage)
+        refuted.subtract(agreeing)
+        guard !agreeing.isEmpty else { return }
+        for file in disputed
+        where !agreeing.contains(file.lineage) && refuted.insert(file.lineage).inserted {
+            catalog.problems.append("\(file.path): its node's state differs from the others'")
+        }
+        disputed = []
     }
 
     /// Lists the gaps up to a backup or to the end, and reads the commands between them.
@@ -210,20 +239,25 @@ package final class ArchiveReplay {
     }
 
     private func intactSegments(of history: UInt64) -> [ArchiveCatalog.Segment] {
-        catalog.segments.filter { $0.file.lineage.history == history && $0.digest != nil }
+        catalog.segments.filter { $0.file.lineage.history == history && $0.digest != nil }.filter {
+            !refuted.contains($0.file.lineage)
+        }
     }
 
     private func nextBackup(in history: UInt64, after index: LogIndex) throws
         -> (backup: BaseBackup, replay: OfflineReplay)?
     {
         for backup in catalog.bases
-        where backup.lineage.history == history && backup.mark.index > index {
+        where backup.lineage.history == history && backup.mark.index > index
+            && !refuted.contains(backup.lineage)
+        {
             guard let replay = try Self.load(backup, progress, &catalog.problems) else { continue }
             // No digest links it to the entries so far, so its key must.
             guard
                 try backup.lineage.source == base.lineage.source
+                    || (adoptsKey && history > base.lineage.history)
                     || !keys.isDisjoint(with: Self.keys(of: backup, replay))
-            else { throw ArchiveCatalog.mismatch(backup.path, base.path) }
+            else { throw catalog.mismatch(backup.path, base.path) }
             return (backup, replay)
         }
         return nil

@@ -29,6 +29,8 @@ struct ArchiveWriter: Sendable {
     private(set) var written = 0
 
     private let backups: BackupFolder
+    /// The name of a node's folder, without the node's ID.
+    private let prefix: String
     private let directory: String
     private let dataDirectory: String
     private let maxAgeSeconds: Int64
@@ -44,7 +46,8 @@ struct ArchiveWriter: Sendable {
     private var oldestUsable = LogIndex.zero
 
     init(_ settings: BackupSettings, _ configuration: NodeConfiguration, log: Log) {
-        folder = "\(settings.directory)/archive-\(configuration.cluster)-node\(configuration.node)"
+        prefix = "archive-\(configuration.cluster)-node"
+        folder = "\(settings.directory)/\(prefix)\(configuration.node)"
         backups = BackupFolder(settings, configuration)
         (directory, dataDirectory) = (settings.directory, configuration.dataDirectory)
         maxAgeSeconds = Int64(settings.archiveMaxAgeMinutes) * 60
@@ -92,7 +95,7 @@ struct ArchiveWriter: Sendable {
         statePath = source.statePath
         guard current != lineage else { return current }
         lineage = current
-        inherited = segments().filter { $0.lineage == current }.max { $0.last < $1.last }
+        inherited = segments(in: folder).filter { $0.lineage == current }.max { $0.last < $1.last }
         position = inherited?.last ?? newestBase(at: now)?.mark.index ?? source.floor
         survey(at: now)
         return current
@@ -113,7 +116,7 @@ struct ArchiveWriter: Sendable {
     /// Deletes the expired segments, and checks that the others continue the newest backup.
     mutating func survey(at now: Int64) {
         unlink(folder + ".partial")
-        let found = segments()
+        let found = segments(in: folder)
         let missing = known.subtracting(found).map(\.path).min()
         known = expire(found, at: now)
         if let missing { noteGap("\(missing) is missing") }
@@ -131,18 +134,37 @@ struct ArchiveWriter: Sendable {
         needsBase = isBroken
     }
 
+    /// Applies the maximum age to former members' folders. A host that returns with a new node ID
+    /// leaves one behind.
+    func expireFolders(except members: [NodeID], at now: Int64) {
+        // `append` reports a directory that cannot be used.
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
+        for name in names where name.hasPrefix(prefix) {
+            guard let id = UInt64(name.dropFirst(prefix.count)), !members.contains(NodeID(id))
+            else { continue }
+            let path = "\(directory)/\(name)"
+            let kept = delete(segments(in: path)) { $0.time <= now - maxAgeSeconds }
+            if kept.isEmpty { for end in [Self.newestEnd, ".partial"] { unlink(path + end) } }
+        }
+    }
+
     /// Returns the segments that remain.
     private func expire(_ segments: [SegmentFile], at now: Int64) -> Set<SegmentFile> {
         guard !segments.isEmpty else { return [] }
         let since = backups.times(through: now).last
         // An unreadable backup lets nothing expire early.
         let oldest = since.flatMap { try? BaseBackup(path: backups.file(at: $0)) }
-        func hasExpired(_ segment: SegmentFile) -> Bool {
+        return delete(segments) { segment in
             if segment.time <= now - maxAgeSeconds { return true }
             guard let since, let oldest else { return false }
             if segment.lineage == oldest.lineage { return segment.last <= oldest.mark.index }
             return segment.time < since
         }
+    }
+
+    private func delete(_ segments: [SegmentFile], where hasExpired: (SegmentFile) -> Bool) -> Set<
+        SegmentFile
+    > {
         var kept = Set(segments)
         var failure: String?
         for segment in segments where hasExpired(segment) {
@@ -172,7 +194,7 @@ struct ArchiveWriter: Sendable {
         return base?.lineage == lineage ? base : nil
     }
 
-    private func segments() -> [SegmentFile] {
+    private func segments(in folder: String) -> [SegmentFile] {
         // `append` reports a directory that cannot be used.
         let paths = (try? FileManager.default.subpathsOfDirectory(atPath: folder)) ?? []
         return paths.compactMap { SegmentFile(path: "\(folder)/\($0)") }

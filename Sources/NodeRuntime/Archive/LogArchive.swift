@@ -93,7 +93,7 @@ final class LogArchive {
         lookLater()
     }
 
-    /// A backup has been written. Repeated gaps get ever fewer, because each displaces an old one.
+    /// A backup has been written. Repeated gaps get ever fewer, because each is a full copy.
     func didMakeBase() {
         extraBases = report.needsBase ? extraBases + 1 : 0
         nextBase = uptime + interval * (1 << min(2 * extraBases, Self.maxBackoff))
@@ -139,9 +139,9 @@ final class LogArchive {
         guard isEnabled, let node = currentNode(), node.host.standing != .empty else { return nil }
         let status = node.readReplica { $0.status }
         // After a start, the node must first apply again what it had applied before.
-        guard status.applied > .zero, report.position != nil || node.whyNotCurrent == nil else {
-            return nil
-        }
+        let hasCaughtUp = report.position != nil || end.isGiven || node.whyNotCurrent == nil
+        let isSound = !status.isSuspended && node.readReplica { $0.failure == nil }
+        guard hasCaughtUp, isSound, status.applied > .zero else { return nil }
         return ArchiveWriter.Source(
             log: node.stores.log.store, statePath: node.stores.statePath,
             floor: report.position == nil ? node.compaction.floor : node.logBase,
@@ -168,9 +168,13 @@ final class LogArchive {
         if surveys { nextSurvey = began + interval * Self.intervalsPerSurvey }
         if hasNewBase { (hasNewBase, report.needsBase) = (false, false) }
         let (shared, now, isCurrent) = (shared, WallClock.now() / 1000, node.whyNotCurrent == nil)
+        let members = isCurrent && surveys ? node.members : nil
         // One segment and one command run at a time, so the queue has room.
         _ = workers.submit(on: loop) {
-            shared.writer.withLock { Self.work(&$0, source, surveys: surveys, at: now) }
+            shared.writer.withLock { writer in
+                if let members { writer.expireFolders(except: members, at: now) }
+                return Self.work(&writer, source, surveys: surveys, at: now)
+            }
         } completion: { [self] result in
             report = result
             if let reason = result.failure {

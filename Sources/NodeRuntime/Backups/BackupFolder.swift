@@ -81,7 +81,12 @@ struct BackupFolder: Sendable {
     /// Deletes the oldest backups beyond `backup.keep`, counting back from the one just made.
     func rotate(newest: Int64) throws(StorageError) {
         var failure: StorageError?
-        for time in times(through: newest).dropFirst(settings.keep) {
+        var times = times(through: newest)
+        // Backups that follow gaps in the archive displace each other, and not the older ones.
+        if settings.archive, times.count > 2, times[0] - times[2] < settings.intervalMinutes * 60 {
+            times.append(times.remove(at: 1))
+        }
+        for time in times.dropFirst(settings.keep) {
             let file = path(time, Self.backupEnd)
             guard unlink(file) == 0 || errno == ENOENT else {
                 failure = StorageError(

@@ -18,6 +18,8 @@ package struct LaterDeliveries {
     private var confirmedUpdates: [ProjectID: Int64] = [:]
     private var lastRecipients: [BroadcastID: TelegramID] = [:]
     private var askedForRating: Set<SessionID> = []
+    /// Sessions whose customers have since been told that they wait.
+    private var told: Set<SessionID> = []
     private var hasGap = false
 
     init(after target: RoutingState) { self.target = target }
@@ -54,8 +56,11 @@ package struct LaterDeliveries {
         if let state {
             guard let message = state.outbox(id), case .sending = message.state else { return }
             if let broadcast = message.broadcast { reach(message.chat, in: broadcast) }
-            if message.feature == .rating, target.session(message.session)?.rating.dueAt != nil {
-                askedForRating.insert(message.session)
+            if message.isProjectText, target.outbox(id) == nil,
+                let session = target.session(message.session)
+            {
+                if message.feature == .rating { askedForRating.insert(session.id) }
+                if session.isUntold { told.insert(session.id) }
             }
         }
         if target.outbox(id) != nil { calls.insert(id) }
@@ -78,7 +83,9 @@ package struct LaterDeliveries {
     /// Takes a state from beyond a gap.
     mutating func noteProgress(in state: RoutingState) {
         for broadcast in target.unfinishedBroadcasts.compactMap({ state.broadcast($0.id) }) {
-            let next = broadcast.state == .done ? .max : broadcast.progress.next.rawValue
+            // The end of a broadcast clears its cursor.
+            let hasRun = broadcast.state.hasEnded && broadcast.startedAt != nil
+            let next = hasRun ? .max : broadcast.progress.next.rawValue
             reach(TelegramID(next - 1), in: broadcast.id)
         }
     }
@@ -128,7 +135,8 @@ package struct LaterDeliveries {
 
     /// Records all of it in the new history.
     func carry(into history: inout Continuation) {
-        history.state.cancelRatingQuestions { hasGap || askedForRating.contains($0) }
+        history.state.assumeRatingQuestions(in: askedForRating, andAllDue: hasGap)
+        history.state.assumeTold(told.sorted())
         for (id, user) in lastRecipients.sorted(by: { $0.key < $1.key }) {
             history.state.skipRecipients(of: id, through: user)
         }

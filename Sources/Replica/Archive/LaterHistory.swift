@@ -14,6 +14,8 @@ package struct LaterHistory {
     /// The last known set of each project, for the target's history and each later one. A later
     /// one may have forgotten an unsubscribe, so a customer in any of them counts.
     private var unsubscribed: [[ProjectID: UnsubscribedCustomers]] = [[:]]
+    /// Those that an erasure has removed, which count if the erasure is undone.
+    private var erasedUnsubscribes: [(chat: Chat, by: Unsubscriber)] = []
     private var lastUpdateIDs: [ProjectID: Int64] = [:]
 
     /// Nothing has followed this state yet.
@@ -24,10 +26,15 @@ package struct LaterHistory {
 
     /// Takes the command that a replay has just applied.
     package mutating func note(_ command: Command, _ outcome: Outcome, in replay: OfflineReplay) {
-        // Deleting a project drops its set, and only an archived project can be deleted.
-        for row in replay.applied.rows where row.table == .project || row.table == .unsubscribed {
+        for row in replay.applied.rows where row.table == .unsubscribed {
             let (id, state) = (ProjectID(row.major), replay.state.routing)
-            if state.lifecycle(of: .project(id)) == .archived { remember(id, in: state) }
+            if let erasure = state.erasure(ErasureID(Int64(replay.index.rawValue))),
+                let user = erasure.user, let by = unsubscribed.last?[id]?[user]
+            {
+                erasedUnsubscribes.append((Chat(project: id, user: user), by))
+            }
+            // Deleting a project drops its set.
+            if state.lifecycle(of: .project(id)) != .deleted { remember(id, in: state) }
         }
         guard case .done(let id) = outcome else { return }
         // This outcome means that the result was ignored as outdated.
@@ -115,7 +122,8 @@ package struct LaterHistory {
         deliveries.carry(into: &history)
         if erases { try erasures.carry(into: &history, reading: read) }
         // An erasure forgets an unsubscribe, which the customer may have repeated afterwards.
-        for (chat, by) in unsubscribes ? self.unsubscribes(missingIn: history.state) : [] {
+        let missing = self.unsubscribes(missingIn: history.state)
+        for (chat, by) in missing + (erases ? [] : erasedUnsubscribes) where unsubscribes {
             let level: FeatureLevel = by == .customer ? .fourth : .fifth
             if history.state.level < level { history.issue(.raiseLevel(to: level)) }
             history.state.unsubscribeAgain(chat, by: by)

@@ -25,7 +25,7 @@ struct ArchiveReport {
               restores through:    entry \(restored.index), log time \(restored.meta.time.text)
               archive ends at:     \(replay.endTime.text)
 
-            Found after that entry\(replay.gaps.isEmpty ? "" : " (incomplete; see the gaps below)"):
+            Found after that entry\(replay.isIncomplete ? " (incomplete; see the warnings)" : ""):
               customers' messages: \(later.customerMessages) (lost; Telegram will not resend them)
               erasures:            \(later.erasures.count) (\(erases ? "issued again" : undone))
               unsubscribes:        \(later.unsubscribeCount) \
@@ -64,13 +64,20 @@ struct ArchiveReport {
 
     private var warnings: [String] {
         var all = replay.problems.map { "not used: \($0)" } + replay.gaps.map(describe)
+        if let file = replay.unread {
+            all.append(
+                """
+                naming a backup leaves out newer files, such as \(file).
+                  If they are this cluster's, their erasures and unsubscribes are UNKNOWN.
+                """)
+        }
         if case .time(let time) = target, time > replay.endTime {
             all.append("the archive ends before the target time.")
         }
         for time in replay.laterHistories {
             all.append("the cluster was restored or recovered at \(time.text); that is undone too.")
         }
-        if !replay.gaps.isEmpty || !replay.laterHistories.isEmpty {
+        if replay.isIncomplete || !replay.laterHistories.isEmpty {
             all.append(
                 """
                 it is not fully known what was sent. Every queued message becomes `uncertain`,

@@ -26,13 +26,14 @@ struct ArchiveRestore {
         defer { line.clear() }
         let progress = BackupProgress(report: { line.show($0, $1, of: $2) })
         let replay = try ArchiveReplay(
-            paths, cluster: configuration.cluster, target: target, progress)
+            paths, cluster: configuration.cluster, target: target,
+            adoptsKey: flags.contains("adopt-key"), progress)
         guard isRehearsal || flags.contains("force-new-cluster") else {
             try replay.run(writingTo: nil)
             line.clear()
             _ = try review(replay)
             print(Backup.dryRunNote)
-            if !replay.gaps.isEmpty { print("Because of the gaps, also add --accept-gaps.") }
+            if replay.isIncomplete { print("Because of the gaps, also add --accept-gaps.") }
             return 75
         }
         umask(0o077)
@@ -43,7 +44,7 @@ struct ArchiveRestore {
         ) {
             line.clear()
             let secrets = try review(replay)
-            guard replay.gaps.isEmpty || flags.contains("accept-gaps") else {
+            guard !replay.isIncomplete || flags.contains("accept-gaps") else {
                 throw Roundhouse.StartFailure(
                     description: "the archive has gaps, so nothing was restored; add another "
                         + "node's directory, or repeat the command with --accept-gaps",
@@ -93,6 +94,8 @@ struct ArchiveRestore {
           - All other changes after the restored entry are lost, including revoked access.
           - Nothing is known about the time after the archive ends. Erasures and unsubscribes of
             that time are forgotten, and messages that were sent in it can be sent again.
+          - An erasure that found no customer left no entry, so repeat such requests.
+          - Timers that were running fire again, with their webhook events.
           - New IDs start far above the lost ones, and every unfinished broadcast is held.
         \(Backup.productionNotes)
         """

@@ -32,6 +32,13 @@ public enum ConfigurationCheck {
             } catch {
                 notes.append("scheduled backups will fail: \(error)")
             }
+            if let backup = configuration.backup, backup.archiveCommand != nil,
+                backup.command == nil
+            {
+                notes.append(
+                    "backup.archiveCommand copies no backups, and a restore needs one; also set "
+                        + "backup.command")
+            }
             let commands = [
                 ("command", configuration.backup.flatMap { BackupCommand($0) }),
                 ("archiveCommand", configuration.backup.flatMap { BackupCommand(forArchive: $0) }),

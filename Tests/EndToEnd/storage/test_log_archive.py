@@ -104,9 +104,24 @@ def test_segments_expire_with_their_backup_and_by_age(new_cluster, tmp_path):
     [backup] = archive.backups()
     ahead = backup.with_name(name_at(metric(archive.node, SUCCESS) + 60))
     roundhouse("backup", "--config", other.node.path, "--to", ahead)
+    [own] = tmp_path.glob("archive-*-node1")
+    former = shutil.copytree(own, own.with_name(own.name.replace("node1", "node9")))
     archive.node.shim.set_clock(7 * 86_400)
     archive.until("the segment is too old", lambda: not has(b"later words"))
     assert archive.backups() == [backup, ahead]
+    archive.until("a former member's segments expire", lambda: not list(former.iterdir()))
+
+
+def test_repeated_gaps_do_not_displace_the_oldest_backup(new_cluster, tmp_path):
+    archive = Archive(new_cluster, tmp_path, backup={"keep": 2, "intervalMinutes": 525_600})
+    [oldest] = archive.backups()
+    for count in (2, 3):
+        archive.customer()
+        archive.flush()
+        archive.segments()[-1].unlink()
+        archive.until("a new backup", lambda count=count: (
+            archive.node.log.read_text().count("backup complete") == count))
+    assert len(archive.backups()) == 2 and oldest.exists()
 
 
 @pytest.mark.parametrize(("backup", "reason"), [

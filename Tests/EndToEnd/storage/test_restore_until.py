@@ -93,7 +93,7 @@ def test_a_retention_mistake_is_undone(archive):
     output = archive.run(target)
     kept, undone = output.split("the restore stops here")
     assert "customers' messages: 3 " in kept and "createdProject" in kept
-    assert "sessionRetentionSeconds" in undone and '-> "7"' in undone
+    assert "sessionRetentionSeconds" in undone and '-> "7.0"' in undone
     assert not archive.node.data.exists()
 
     archive.restore(target, "--rehearsal")
@@ -108,7 +108,7 @@ def test_a_retention_mistake_is_undone(archive):
     assert int(archive.desk.session_of(archive.customer())["id"]) > max(map(int, lost))
 
 
-@pytest.mark.parametrize("flags", [(), ("--undo-erasures", "--undo-unsubscribes")])
+@pytest.mark.parametrize("flags", [(), ("--undo-erasures",), ("--undo-unsubscribes",)])
 def test_later_erasures_unsubscribes_and_sends_are_carried_over(archive, flags):
     erased, stopped, returned, answered = (archive.customer(text) for text in ["Secret", *"abc"])
     act(archive, erased, "complete")
@@ -116,6 +116,7 @@ def test_later_erasures_unsubscribes_and_sends_are_carried_over(archive, flags):
     queue_reply(archive, answered)
     target = archive.moment()
     archive.until("the reply", lambda: received(archive, answered))
+    unsubscribe(archive, erased)
     erase(archive, erased)
     erase(archive, archive.customer())
     archive.desk.write(stopped, "/stop")
@@ -124,13 +125,15 @@ def test_later_erasures_unsubscribes_and_sends_are_carried_over(archive, flags):
     output = archive.restore(target, *flags)
     assert "erasures: 2 " in output and "unsubscribes: 1 " in output and "uncertain: 1 " in output
     wait_erased(archive)
-    assert is_known(archive, erased) == bool(flags)
-    assert is_unsubscribed(archive, stopped) != bool(flags)
+    is_back = "--undo-erasures" in flags
+    assert is_known(archive, erased) == is_back
+    assert not is_back or is_unsubscribed(archive, erased)
+    assert is_unsubscribed(archive, stopped) != ("--undo-unsubscribes" in flags)
     assert not is_unsubscribed(archive, returned)
     assert_not_sent_again(archive, answered, "sent")
     copy = archive.folder.parent / "copy"
     roundhouse("backup", "--config", archive.node.path, "--to", copy)
-    assert (b"\x06Secret" in copy.read_bytes()) == bool(flags)
+    assert (b"\x06Secret" in copy.read_bytes()) == is_back
 
 
 def test_a_later_backup_tells_what_happened_in_a_gap(archive):
@@ -203,7 +206,7 @@ def test_queues_lose_what_was_delivered_but_not_what_was_deleted(new_cluster, tm
         unsubscribe(archive, user)
         if is_deleted:
             admin.post(f"{project}/archive")
-            admin.send("DELETE", project)
+            admin.send("DELETE", f"{project}?confirm=true")
         else:
             program = BotApi(archive.node.url + PROGRAM_PATH, desk.token)
             assert program.poll() and not program.poll()
@@ -219,10 +222,27 @@ def test_queues_lose_what_was_delivered_but_not_what_was_deleted(new_cluster, tm
         assert len(hook.calls) == len(platform.calls) == is_deleted
 
 
+def test_a_session_that_is_completed_again_asks_for_no_second_rating(archive):
+    archive.admin.put(archive.project, {"ratings": {"enabled": True}})
+    asked, other = archive.customer(), archive.customer()
+    for user in (asked, other):
+        act(archive, user, "reply", text="Done")
+    archive.until("the replies", lambda: received(archive, asked) and received(archive, other))
+    target = archive.moment()
+    act(archive, asked, "complete")
+    archive.until("the question", lambda: len(received(archive, asked)) == 2)
+    archive.restore(target)
+    for user in (asked, other):
+        act(archive, user, "complete")
+        archive.cluster.advance(2)
+    archive.until("the other question", lambda: len(received(archive, other)) == 2)
+    assert len(received(archive, asked)) == 2
+
+
 def test_a_held_broadcast_skips_those_whom_it_reached(archive):
     users = [archive.customer() for _ in range(3)]
     made = archive.admin.post(
-        f"{archive.project}/broadcasts", {"name": "Sale", "filter": {}, "text": "Sale"})
+        f"{archive.project}/broadcasts", {"name": "Sale", "audience": "all", "text": "Sale"})
     path = f"{archive.project}/broadcasts/{made['id']}"
 
     def send():
@@ -262,12 +282,13 @@ def test_another_cluster_of_the_same_name_is_not_mixed_in(archive, new_cluster, 
     archive.destroy()
     [own] = archive.backups()
     other = Archive(new_cluster, tmp_path / "other")
+    other.cluster.advance(archive.cluster.skipped + 2)
     for _ in range(5):
         other.customer()
     other.destroy()
     shutil.move(other.folder, archive.folder)
     assert "not of the same history" in archive.run("latest", code=os.EX_IOERR)
-    archive.restore("latest", own)
+    assert "leaves out newer files" in archive.restore("latest", own, "--accept-gaps")
     assert is_known(archive, user)
 
 

@@ -82,6 +82,14 @@ extension RoutingState {
         return true
     }
 
+    /// The lost history has told these sessions' customers that they wait.
+    package mutating func assumeTold(_ ids: [SessionID]) {
+        for var session in ids.compactMap({ sessions[$0] }) {
+            forgetUntold(&session)
+            store(session)
+        }
+    }
+
     /// A version from the lost history must not pass a later compare-and-set. The other versions
     /// that clients send are log indexes.
     private mutating func skipVersions() {

@@ -160,12 +160,16 @@ extension RoutingState {
         }
     }
 
-    /// Drops the scheduled questions that a lost history has asked.
-    package mutating func cancelRatingQuestions(where wasAsked: (SessionID) -> Bool) {
-        for due in features.ratings.due.ascending() where wasAsked(due.session) {
-            var session = sessions[due.session]!
+    /// A lost history has asked in these sessions, so only a new reply leads to another question.
+    package mutating func assumeRatingQuestions(in ids: Set<SessionID>, andAllDue: Bool) {
+        let due = andAllDue ? features.ratings.due.ascending().map(\.session) : []
+        for var session in ids.union(due).sorted().compactMap({ sessions[$0] })
+        where session.state != .completed || session.rating.dueAt != nil {
             setRatingDue(nil, of: &session)
+            session.rating.repliedBy = nil
+            session.rating.questions += 1
             store(session)
+            writeRows()
         }
     }
 
