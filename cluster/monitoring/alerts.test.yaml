@@ -968,6 +968,8 @@ tests:
   - name: An idle cluster raises no alert
     interval: 1m
     input_series:
+      - series: roundhouse_backup_last_success_timestamp_seconds{instance="n1"}
+        values: 1x120
       - series: up{job="roundhouse", instance="n1"}
         values: 1x120
       - series: roundhouse_ready{instance="n1"}

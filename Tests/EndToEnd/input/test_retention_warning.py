@@ -93,6 +93,7 @@ def test_seconds_that_were_meant_as_days_are_named_with_the_evicted_sessions(pro
 def test_the_numbers_are_those_that_retention_deletes(project):
     admin, path = project.admin, project.path
     admin.put(f"{path}/customer-schema", {"tags": [{"name": "VIP"}]})
+    admin.put(f"{path}/outcome-types", {"types": [{"key": "sale", "kind": "sale"}]})
     request(project.node.url, "GET", f"/{project.desk.links['ad']}", BROWSER)
     buyer, tagged_soon, tagged_late = new_user(), new_user(), new_user()
     kept = [project.completed(buyer)]
