@@ -8,7 +8,7 @@ import shutil
 
 import pytest
 from ad_platform import AdPlatform
-from archives import Archive, last_entry, metric
+from archives import Archive, configure, last_entry, metric
 from clicks import BROWSER
 from driver import outcomes
 from driver.api import request
@@ -16,7 +16,7 @@ from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.configuration import write_secret
 from driver.waiting import wait_until
 from hook_receiver import Receiver
-from node_control import start_nodes
+from node_control import new_joiner, start_nodes
 from setup_folders import contents, roundhouse
 
 
@@ -275,6 +275,26 @@ def test_the_histories_before_and_after_a_restore_share_a_directory(archive):
     wait_erased(archive)
     assert [is_known(archive, user) for user in (abandoned, new, erased)] == [True, False, False]
     assert is_unsubscribed(archive, first)
+
+
+def test_a_node_that_joins_a_restored_cluster_archives_the_same_history(archive):
+    archive.restore("latest")
+    archive.until("the new history's backup", lambda: len(archive.backups()) == 2)
+    target, settings = archive.moment(), archive.node.configuration
+    two = new_joiner(archive.cluster, 2, settings["peer"]["listen"])
+    configure(two, **settings["backup"])
+    two.start()
+    roundhouse("members", "add", "2", two.configuration["peer"]["listen"], "--wait",
+               "--config", archive.node.path)
+    archive.until("its backup", lambda: archive.backups(2))
+    user = archive.customer()
+    archive.flush()
+    assert metric(two, "archive_gaps_total") == 0
+    assert "IDs above 2" in archive.restore(target, "--rehearsal")
+    for segment in archive.segments():
+        segment.unlink()
+    archive.restore("latest")
+    assert is_known(archive, user)
 
 
 def test_another_cluster_of_the_same_name_is_not_mixed_in(archive, new_cluster, tmp_path):
