@@ -117,6 +117,8 @@ package struct StatusView: Codable {
     package var queuedLogLines: Int?
     /// The whole cluster's backups. Nil in a rehearsal, and from releases before 0.5.0.
     package var backup: BackupHealth.View?
+    /// This node's `ArchiveHealth`; nil unless it archives its log.
+    package var archive: String?
 
     package init(
         cluster: String, node: UInt64, version: String, role: String, leader: UInt64? = nil,

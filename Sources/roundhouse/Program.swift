@@ -144,6 +144,8 @@ enum Program {
     }
 
     private static func complain(_ text: String) {
+        // Piped output must not be interrupted in the middle of a line.
+        fflush(nil)
         let bytes = Array(Terminal.escaped(text, keepingLineFeeds: true).utf8)
         // Nothing can be done when standard error is closed.
         _ = write(STDERR_FILENO, bytes, bytes.count)

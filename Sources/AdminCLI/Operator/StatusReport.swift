@@ -42,6 +42,11 @@ public enum StatusReport {
             if let warning = BackupHealth.warning(for: views.compactMap { $0?.backup }) {
                 Terminal.complain("warning: \(warning)")
             }
+            for case let view? in views {
+                if let warning = view.archive.flatMap(ArchiveHealth.init(rawValue:))?.warning {
+                    Terminal.complain("warning: node \(view.node): \(warning)")
+                }
+            }
         }
         let leaders = Set(views.map { $0?.leader })
         return views.contains { $0?.ready != true } || leaders.count != 1 || leaders.contains(nil)

@@ -29,6 +29,8 @@ struct ArchiveCatalog {
     private(set) var excluded: [(path: String, time: LogTime)] = []
     /// The highest index in any file, including those that are not used.
     private(set) var highestIndex = LogIndex.zero
+    /// The histories that have a segment, or the name of one.
+    private(set) var archivedHistories: Set<UInt64> = []
     /// The files that cannot be used, and why.
     var problems: [String] = []
 
@@ -38,6 +40,12 @@ struct ArchiveCatalog {
         var files: Set<SegmentFile> = []
         for path in paths { try search(path, cluster: cluster, &files) }
         highestIndex = (files.map(\.last) + bases.map(\.mark.index)).max() ?? .zero
+        unverified = files
+        let empty = EmptySeries.find(bases, files).filter { $0 != chosen?.lineage }
+        for lineage in empty.sorted(by: { $0.source < $1.source }) {
+            setAside(lineage, "started empty and never had a project")
+        }
+        files = unverified
         if let own = chosen?.lineage {
             excluded = bases.filter { $0.lineage != own }.map { ($0.path, $0.time) }
             for file in files where file.lineage != own {
@@ -48,6 +56,19 @@ struct ArchiveCatalog {
         }
         bases.sort { ($0.lineage.history, $0.mark.index) < ($1.lineage.history, $1.mark.index) }
         unverified = files
+        archivedHistories = Set(files.map(\.lineage.history))
+    }
+
+    /// Leaves out the files of another cluster with the same name.
+    private mutating func setAside(_ lineage: Lineage, _ reason: String) {
+        let files = (segments.map(\.file) + unverified).filter { $0.lineage == lineage }
+        if let path = bases.first(where: { $0.lineage == lineage })?.path ?? files.map(\.path).min()
+        {
+            problems.append("\(path): its series is set aside, because that cluster \(reason)")
+        }
+        bases.removeAll { $0.lineage == lineage }
+        segments.removeAll { $0.file.lineage == lineage }
+        unverified.subtract(files)
     }
 
     /// Reads the segments that follow a backup, and checks that they are all of one cluster.
@@ -74,13 +95,23 @@ struct ArchiveCatalog {
             problems.append("\(stray.file.path): it and the rest of its series have no backup")
             segments.removeAll { !lineages.contains($0.file.lineage) }
         }
-        if let (one, other) = contradiction { throw mismatch(one, other) }
+        while let (one, other, younger) = contradiction {
+            guard case .time(let time) = target, younger.history == history,
+                bases.allSatisfy({ $0.lineage != younger || $0.time > time })
+            else { throw mismatch(one, other) }
+            setAside(younger, "is another one, whose backups begin after the target")
+        }
     }
 
     /// The error for two files that cannot both be this cluster's.
     func mismatch(_ file: String, _ other: String) -> StorageError {
-        let choices = Dictionary(grouping: bases, by: \.lineage).values.compactMap(\.last).map {
-            "\n  \($0.path) (entry \($0.mark.index))"
+        let choices = Dictionary(grouping: bases, by: \.lineage).map { lineage, own in
+            let newest = own[own.count - 1]
+            let files = (segments.map(\.file) + unverified).filter { $0.lineage == lineage }
+            let last = files.map(\.last).reduce(newest.mark.index, max)
+            let end = files.map { $0.time * 1000 }.reduce(newest.time.milliseconds, max)
+            let span = [own[0].time.milliseconds, end].map { RFC3339.text(milliseconds: $0) }
+            return "\n  \(newest.path) (from \(span[0]) to \(span[1]), through entry \(last))"
         }
         return StorageError(
             .foreign, file: file,
@@ -106,7 +137,9 @@ struct ArchiveCatalog {
             chosen = base
             return bases.append(base)
         }
-        func isFolder(_ name: Substring) -> Bool {
+        // A copy may have lost its folder's name; the digests then tell whose it is.
+        func isFolder(_ name: Substring?) -> Bool {
+            guard let name, name.hasPrefix("archive-"), name.contains("-node") else { return true }
             let prefix = "archive-\(cluster)-node"
             return name.hasPrefix(prefix) && UInt64(name.dropFirst(prefix.count)) != nil
         }
@@ -114,11 +147,8 @@ struct ArchiveCatalog {
             let names = path.split(separator: "/")
             let (name, end) = (names.last ?? "", ArchiveWriter.newestEnd)
             if let file = SegmentFile(path: path) {
-                // A copy may have lost its folder's name; the digests then tell whose it is.
-                let folder = names.dropLast(2).last ?? ""
-                let isNamed = folder.hasPrefix("archive-") && folder.contains("-node")
-                if isFolder(folder) || !isNamed { files.insert(file) }
-            } else if name.hasSuffix(end), isFolder(name.dropLast(end.count)) {
+                if isFolder(names.dropLast(2).last) { files.insert(file) }
+            } else if path.hasSuffix(end), isFolder(names.dropLast().last) {
                 // Without this file, only a missing last segment goes unnoticed.
                 let newest = (try? String(contentsOfFile: path, encoding: .utf8)) ?? ""
                 let file = SegmentFile(path: path.dropLast(end.count) + newest)
@@ -172,7 +202,7 @@ struct ArchiveCatalog {
 
     /// Two files of different data directories whose indexes and times are in opposite orders, as
     /// happens if two clusters have the same name.
-    private var contradiction: (String, String)? {
+    private var contradiction: (String, String, younger: Lineage)? {
         typealias Point = (lineage: Lineage, index: LogIndex, time: LogTime, path: String)
         var points: [Point] = bases.map { ($0.lineage, $0.mark.index, $0.time, $0.path) }
         for segment in segments {
@@ -184,7 +214,7 @@ struct ArchiveCatalog {
         for (a, b) in zip(points, points.dropFirst())
         where a.lineage.history == b.lineage.history && a.lineage != b.lineage && a.time > b.time {
             if !resets.contains(where: { a.index < $0 && $0 <= b.index }) {
-                return (a.path, b.path)
+                return (a.path, b.path, a.lineage)
             }
         }
         return nil

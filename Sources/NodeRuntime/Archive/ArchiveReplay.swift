@@ -17,6 +17,8 @@ package final class ArchiveReplay {
         package let after: LogTime
         /// The later backup that shows their effects; nil if there is none.
         package var backup: String?
+        /// Whether they are a whole history that has no backup to apply them to.
+        package var lacksBase = false
     }
 
     /// An entry of the audit log with its log index.
@@ -48,6 +50,8 @@ package final class ArchiveReplay {
     /// The highest node ID that was ever used.
     package private(set) var highestNode = NodeID(0)
 
+    private let target: RestoreTarget
+    private var evictions = ReplayedEvictions()
     private var catalog: ArchiveCatalog
     private let adoptsKey: Bool
     /// Segments whose digests differ from the replay's, until a later digest confirms the replay.
@@ -84,7 +88,7 @@ package final class ArchiveReplay {
                 ([problem] + catalog.problems).joined(separator: "\n  "))
         }
         try catalog.verify(after: base, target, progress)
-        self.adoptsKey = adoptsKey
+        (self.adoptsKey, self.target) = (adoptsKey, target)
         let own = catalog.segments.filter { $0.file.lineage.history == base.lineage.history }
         wanted = own.compactMap(\.wanted).max() ?? .zero
         (self.catalog, self.base, self.progress) = (catalog, base, progress)
@@ -99,11 +103,37 @@ package final class ArchiveReplay {
         catalog.excluded.filter { $0.time > endTime }.max { $0.time < $1.time }?.path
     }
 
-    /// Whether entries after the restored one are known to exist, and could not be read.
-    package var isIncomplete: Bool { !gaps.isEmpty || unread != nil }
+    /// Whether the backup's history has no segment at all.
+    package var lacksSegments: Bool { !catalog.archivedHistories.contains(base.lineage.history) }
 
-    /// No history in the archive has used a higher log index.
-    var highestIndex: LogIndex { catalog.highestIndex }
+    /// The start of the history that ran at the target time, if it has no backup before that time.
+    package var unreachedHistory: LogTime? {
+        guard case .time(let time) = target else { return nil }
+        return laterHistories.last { $0 <= time }
+    }
+
+    /// Whether entries after the restored one could not be read or applied.
+    package var isIncomplete: Bool {
+        !gaps.isEmpty || unread != nil || lacksSegments || unreachedHistory != nil
+    }
+
+    /// How many customers were erased after the restored entry.
+    package var erasureCount: Int {
+        later.erasures.count { try evictions.read($0, after: base) }
+    }
+
+    /// The start of the new history, after `run`. Changes no file.
+    package func continuation(erases: Bool, unsubscribes: Bool, newest: FeatureLevel) throws
+        -> Continuation
+    {
+        let wall = LogTime(milliseconds: WallClock.now())
+        let history = try later.continuation(
+            at: NewHistory.index(after: Int64(catalog.highestIndex.rawValue), at: wall),
+            time: restored.meta.time, wall: wall, erases: erases, unsubscribes: unsubscribes
+        ) { try evictions.read($0, after: base) }
+        try BackupFile.check(history.state.level, of: base.path, newest: newest)
+        return history
+    }
 
     /// Reads the archive. `store` is a copy of `base`, which gets the rows up to the target.
     package func run(writingTo store: StateStore?) throws {
@@ -118,21 +148,42 @@ package final class ArchiveReplay {
         for history in Set(histories.map(\.history)).sorted() where history > base.lineage.history {
             laterHistories.append(LogTime(milliseconds: Int64(clamping: history)))
             later.noteNewHistory()
+            if gaps.isEmpty { later.erasures.knownThrough = endTime }
             if let (backup, replay) = try nextBackup(in: history, after: .zero) {
+                if let start = try archivedStart(before: backup) {
+                    try skim(history, after: LogIndex(start.rawValue - 1), upTo: backup)
+                } else {
+                    later.noteGap()
+                }
                 try note(backup, replay)
                 try readOn(from: replay, of: backup)
             } else if let indexes = span(of: history) {
-                gaps.append(Gap(entries: indexes, after: endTime))
+                gaps.append(Gap(entries: indexes, after: endTime, lacksBase: true))
                 try skim(history, after: LogIndex(indexes.lowerBound.rawValue - 1), upTo: nil)
             }
         }
-        if unread != nil { later.noteGap() }
+        if isIncomplete { later.noteGap() }
+    }
+
+    /// The first entry of a later history, if the segments lead from it to this backup.
+    private func archivedStart(before backup: BaseBackup) throws -> LogIndex? {
+        let files = intactSegments(of: backup.lineage.history).map(\.file)
+        guard let oldest = files.first else { return nil }
+        var head: [Entry] = []
+        try oldest.read { if head.count < 2 { head.append($0) } }
+        // A history begins with a membership of one node, in a term of its own.
+        guard head.count == 2, head[0].kind == .configuration, head[0].term < head[1].term,
+            Configuration(encoded: head[0].payload)?.members.count == 1
+        else { return nil }
+        let reached = files.reduce(oldest.last) { $1.first <= $0.next ? max($0, $1.last) : $0 }
+        return reached >= backup.mark.index ? oldest.first : nil
     }
 
     private func restore(to store: StateStore?) throws {
         var (rows, bytes) = ([RowChange](), 0)
         try follow(&restored, from: base, through: wanted) { replay, _ in
             noteChanges(in: replay, isRestored: true)
+            evictions.note(replay.applied.rows)
             guard let store else { return }
             rows += replay.applied.rows
             for row in replay.applied.rows { bytes += 64 + (row.value?.count ?? 0) }
@@ -173,7 +224,7 @@ package final class ArchiveReplay {
     ) throws {
         let segments = intactSegments(of: backup.lineage.history)
         let ends = Dictionary(grouping: segments, by: \.file.last)
-        let limit = limit ?? highestIndex
+        let limit = limit ?? catalog.highestIndex
         for (place, segment) in segments.enumerated()
         where segment.file.first <= replay.index.next
             && replay.index < min(segment.file.last, limit)
@@ -219,7 +270,7 @@ package final class ArchiveReplay {
                 guard entry.index > reached, entry.index <= end else { return }
                 (reached, endTime) = (entry.index, logTime(of: entry) ?? endTime)
                 if let command = command(of: entry) {
-                    later.noteUnapplied(command, at: Int64(entry.index.rawValue))
+                    later.noteUnapplied(command, at: Int64(entry.index.rawValue), time: endTime)
                 } else if entry.kind == .configuration {
                     let used = Configuration(encoded: entry.payload)?.highestUsed
                     highestNode = max(highestNode, used ?? highestNode)

@@ -16,7 +16,7 @@ struct ArchiveWriter: Sendable {
     }
 
     /// Appended to the folder's path for the file that names the newest segment.
-    static let newestEnd = ".newest"
+    static let newestEnd = "/.newest"
 
     /// The directory of the segments.
     let folder: String

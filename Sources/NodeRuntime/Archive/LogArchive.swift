@@ -3,6 +3,7 @@ import Foundation
 import Jobs
 import Raft
 import Replica
+import Routing
 import Storage
 import Synchronization
 import Transport
@@ -35,6 +36,12 @@ final class LogArchive {
     private static let maxBackoff = 10
     /// How long a shutdown waits for the last segment.
     private static let closeSeconds = 5
+    /// The thresholds of `health`, which are those of the alerts.
+    private static let maxLagSeconds: Int64 = 120
+    private static let gapNotice: Duration = .seconds(3_600)
+
+    /// Whether the segments continue a backup for which `backup.command` has yet to succeed.
+    var awaitsBaseCopy = false
 
     private let loop: EventLoop
     private let log: Log
@@ -61,6 +68,11 @@ final class LogArchive {
     private var archivedAt: Int64 = 0
     private var lastSuccess: Int64 = 0
     private var failures = 0
+    private var hasCopyFailed = false
+    private var lastGap: Duration?
+    private var hasLoggedWithholding = false
+    private let hasCommands: Bool
+    private let startedAt = WallClock.now() / 1000
 
     init(
         _ settings: BackupSettings, _ configuration: NodeConfiguration, loop: EventLoop, log: Log
@@ -70,6 +82,10 @@ final class LogArchive {
         interval = .seconds(settings.archiveIntervalSeconds)
         command = BackupCommand(forArchive: settings)
         shared = Shared(writer)
+        hasCommands = settings.archive && (command != nil || settings.command != nil)
+        if command != nil, settings.command == nil {
+            log.warning("backup.archiveCommand copies no backups; also set backup.command")
+        }
         workers = try WorkerPool(name: "archive", threads: command == nil ? 1 : 2, queueLimit: 2)
     }
 
@@ -79,6 +95,19 @@ final class LogArchive {
     /// Whether a backup is due because the segments do not continue the newest one.
     var needsBase: Bool {
         report.needsBase && report.failure == nil && !hasNewBase && nextBase <= uptime
+    }
+
+    /// Whether no command may run. Nodes that lost their disks found a cluster without projects,
+    /// whose copies must not hide or replace the real ones.
+    var withholdsCopies: Bool { hasCommands && currentNode()?.state.projects.isEmpty != false }
+
+    /// Nil if the node does not archive.
+    var health: ArchiveHealth? {
+        guard isEnabled, !loop.isIsolated else { return nil }
+        if withholdsCopies { return .withheld }
+        let lag = WallClock.now() / 1000 - max(lastSuccess, startedAt)
+        if report.failure != nil || hasCopyFailed || lag > Self.maxLagSeconds { return .behind }
+        return lastGap.map { uptime < $0 + Self.gapNotice } == true ? .gap : .current
     }
 
     /// The last entry that compaction may delete; nil if it need not wait.
@@ -95,6 +124,7 @@ final class LogArchive {
 
     /// A backup has been written. Repeated gaps get ever fewer, because each is a full copy.
     func didMakeBase() {
+        if report.needsBase { awaitsBaseCopy = true }
         extraBases = report.needsBase ? extraBases + 1 : 0
         nextBase = uptime + interval * (1 << min(2 * extraBases, Self.maxBackoff))
         (hasNewBase, nextWrite) = (true, uptime)
@@ -176,13 +206,14 @@ final class LogArchive {
                 return Self.work(&writer, source, surveys: surveys, at: now)
             }
         } completion: { [self] result in
+            if result.gaps > report.gaps { lastGap = uptime }
             report = result
             if let reason = result.failure {
                 failures += 1
                 log.error("archiving the log failed", ["reason": .text(reason)])
             } else if source != nil {
                 holdsUntil = began + interval + Self.grace
-                if isCurrent, !result.needsBase { archivedAt = now }
+                if isCurrent, !result.needsBase, !awaitsBaseCopy { archivedAt = now }
                 copy()
             }
             lookLater()
@@ -207,6 +238,12 @@ final class LogArchive {
     /// Runs the command if there is anything new. After a failure, it runs in the next interval.
     private func copy() {
         guard !isCopying else { return }
+        guard !withholdsCopies else {
+            if !hasLoggedWithholding {
+                log.warning("backup commands do not run until the cluster has a project")
+            }
+            return hasLoggedWithholding = true
+        }
         guard let command, copied != report.written else { return lastSuccess = archivedAt }
         isCopying = true
         let (folder, log, end, written, time) = (folder, log, end, report.written, archivedAt)
@@ -226,7 +263,7 @@ final class LogArchive {
                 return false
             }
         } completion: { [self] isDone in
-            isCopying = false
+            (isCopying, hasCopyFailed) = (false, !isDone)
             guard isDone else { return failures += 1 }
             (copied, lastSuccess) = (written, time)
             copy()

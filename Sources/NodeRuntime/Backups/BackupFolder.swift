@@ -82,11 +82,14 @@ struct BackupFolder: Sendable {
     func rotate(newest: Int64) throws(StorageError) {
         var failure: StorageError?
         var times = times(through: newest)
+        let earlier = settings.archive ? ofEarlierLineages(times) : []
+        times.removeAll(where: earlier.contains)
+        let expired = earlier.filter { newest - $0 >= settings.archiveMaxAgeMinutes * 60 }
         // Backups that follow gaps in the archive displace each other, and not the older ones.
         if settings.archive, times.count > 2, times[0] - times[2] < settings.intervalMinutes * 60 {
             times.append(times.remove(at: 1))
         }
-        for time in times.dropFirst(settings.keep) {
+        for time in expired + times.dropFirst(settings.keep) {
             let file = path(time, Self.backupEnd)
             guard unlink(file) == 0 || errno == ENOENT else {
                 failure = StorageError(
@@ -97,6 +100,16 @@ struct BackupFolder: Sendable {
             unlink(path(time, Self.doneEnd))
         }
         if let failure { throw failure }
+    }
+
+    /// The backups from before a restore or a lost data directory. No newer backup can be the base
+    /// of their segments, so they expire by age as those do.
+    private func ofEarlierLineages(_ times: [Int64]) -> [Int64] {
+        // An unreadable backup is no base.
+        let lineages = times.map { try? Lineage(of: file(at: $0)) }
+        return zip(times, lineages).filter { _, lineage in
+            (lineage?.source ?? 0) != 0 && lineage != lineages[0]
+        }.map(\.0)
     }
 
     private func path(_ time: Int64, _ end: String) -> String {

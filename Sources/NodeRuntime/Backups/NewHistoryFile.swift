@@ -52,19 +52,11 @@ package struct NewHistoryFile {
         configuration: NodeConfiguration, progress: BackupProgress, review: () throws -> Void
     ) throws {
         let identity = Stores.identity(configuration)
-        try self.init(.file(archive.base.path), in: directory, identity, progress) { store, name in
+        try self.init(.file(archive.base.path), in: directory, identity, progress) { store, _ in
             try archive.run(writingTo: store)
             try review()
-            let reader = try store.reader()
-            defer { reader.close() }
-            let wall = LogTime(milliseconds: WallClock.now())
-            let history = try archive.later.continuation(
-                at: NewHistory.index(after: Int64(archive.highestIndex.rawValue), at: wall),
-                time: archive.restored.meta.time, wall: wall, erases: erases,
-                unsubscribes: unsubscribes
-            ) { try reader.evicted([$0], checksummed: [$0]).sessions }
-            try BackupFile.check(history.state.level, of: name, newest: configuration.newestLevel)
-            return history
+            return try archive.continuation(
+                erases: erases, unsubscribes: unsubscribes, newest: configuration.newestLevel)
         }
     }
 

@@ -54,6 +54,7 @@ final class ScheduledBackups {
         } completion: { [self] found in
             newest = found.newest
             lastSuccess = command == nil ? found.newest : found.done
+            archive.awaitsBaseCopy = lastSuccess != newest
             look()
         }
     }
@@ -101,7 +102,9 @@ final class ScheduledBackups {
         guard isDue, !archive.isStarting, let node = currentNode(),
             node.whyNotCurrent == nil
         else {
-            guard let newest, newest > lastSuccess ?? 0 else { return look(after: Self.tick) }
+            guard let newest, newest > lastSuccess ?? 0, !archive.withholdsCopies else {
+                return look(after: Self.tick)
+            }
             return retry(newest)
         }
         let index = awaited ?? node.replica.status.applied
@@ -158,6 +161,7 @@ final class ScheduledBackups {
     /// Runs the command for a backup that is written.
     private func finish(_ time: Int64) {
         guard let command else { return succeeded(time) }
+        guard !archive.withholdsCopies else { return look(after: Self.tick) }
         let (folder, log, end, file) = (folder, log, end, folder.file(at: time))
         // The backup has left the queue.
         _ = worker.submit(on: loop) { () -> Bool in
@@ -184,6 +188,7 @@ final class ScheduledBackups {
 
     private func succeeded(_ time: Int64) {
         lastSuccess = time
+        archive.awaitsBaseCopy = false
         look(after: Self.tick)
     }
 

@@ -87,6 +87,7 @@ extension Node {
             journal: stores.keeper.copiedIndex)
         view.queuedLogLines = log.queuedLines
         view.backup = clusterWatch.backup
+        view.archive = host.backups?.archive.health?.rawValue
         if !view.membership.isEmpty {
             view.nextNode = status.configuration.highestUsed.rawValue + 1
         }

@@ -20,7 +20,9 @@ package struct LaterDeliveries {
     private var askedForRating: Set<SessionID> = []
     /// Sessions whose customers have since been told that they wait.
     private var told: Set<SessionID> = []
-    private var hasGap = false
+    private var hasLaterHistory = false
+    /// Whether any message may have been sent.
+    package private(set) var hasGap = false
 
     init(after target: RoutingState) { self.target = target }
 
@@ -33,6 +35,21 @@ package struct LaterDeliveries {
 
     /// Entries are missing, in which any message may have been sent.
     mutating func noteGap() { hasGap = true }
+
+    /// A history ends. No result in the next one says what became of its open calls.
+    mutating func noteNewHistory() {
+        hasLaterHistory = true
+        for id in calls where results[id] == nil { results[id] = .uncertain(reason: Self.doubt) }
+    }
+
+    /// Takes a later history's first backup, which can know of calls that were never archived.
+    mutating func noteQueue(in state: RoutingState) {
+        for message in target.pendingMessages where state.outbox(message.id)?.state != .queued {
+            // A history that branched off earlier never had the message.
+            let items = [state, target].map { $0.session(message.session)?.historyCount ?? 0 }
+            if items[0] >= items[1] || state.isEvicted(message.session) { calls.insert(message.id) }
+        }
+    }
 
     /// Takes a command that was not refused, with the state after it if that is known.
     mutating func noteMessages(_ command: Command, in state: RoutingState?) {
@@ -135,7 +152,8 @@ package struct LaterDeliveries {
 
     /// Records all of it in the new history.
     func carry(into history: inout Continuation) {
-        history.state.assumeRatingQuestions(in: askedForRating, andAllDue: hasGap)
+        history.state.assumeRatingQuestions(
+            in: askedForRating, andAllDue: hasGap || hasLaterHistory)
         history.state.assumeTold(told.sorted())
         for (id, user) in lastRecipients.sorted(by: { $0.key < $1.key }) {
             history.state.skipRecipients(of: id, through: user)

@@ -26,11 +26,18 @@ package struct LaterErasures {
     private var requests: [ErasureID: Request] = [:]
     /// Erasures in a gap that have left no trace of who the customer was.
     package private(set) var unidentified: [Erasure] = []
+    /// Every erasure up to this time has been read. A later history's repetition of one has the
+    /// time of that restore's target, and is no news.
+    package var knownThrough: LogTime?
 
     init(after target: RoutingState) { self.target = target }
 
-    /// How many can be issued again.
-    package var count: Int { requests.count }
+    /// How many customers they erase. One can have an erasure in each history.
+    package func count(reading read: Reader) -> Int {
+        // `carry` reports an unreadable session.
+        let chats = requests.values.compactMap { try? customer(of: $0, read) }
+        return Set(chats).count + requests.count - chats.count
+    }
 
     /// Takes a command that was not refused.
     mutating func note(_ command: Command, at index: Int64) {
@@ -61,7 +68,9 @@ package struct LaterErasures {
             if let user = erasure.user {
                 requests[erasure.id] = Request(
                     project: erasure.project, by: erasure.by, customer: .user(user))
-            } else if !unidentified.contains(erasure) {
+            } else if !unidentified.contains(erasure),
+                knownThrough.map({ $0 < erasure.askedAt }) ?? true
+            {
                 unidentified.append(erasure)
             }
         }

@@ -12,8 +12,12 @@ package struct LaterHistory {
 
     private let target: RoutingState
     /// The last known set of each project, for the target's history and each later one. A later
-    /// one may have forgotten an unsubscribe, so a customer in any of them counts.
+    /// one may have forgotten an unsubscribe, so only one that it had and then dropped is undone.
     private var unsubscribed: [[ProjectID: UnsubscribedCustomers]] = [[:]]
+    /// The first known sets of the later histories, by their place in `unsubscribed`.
+    private var inherited: [Int: [ProjectID: UnsubscribedCustomers]] = [:]
+    /// The state before a gap, on which later commands are tried to see whether they unsubscribe.
+    private var beforeGap: RoutingState?
     /// Those that an erasure has removed, which count if the erasure is undone.
     private var erasedUnsubscribes: [(chat: Chat, by: Unsubscriber)] = []
     private var lastUpdateIDs: [ProjectID: Int64] = [:]
@@ -43,9 +47,21 @@ package struct LaterHistory {
     }
 
     /// Takes a command from beyond a gap, where no state can tell whether it was refused.
-    package mutating func noteUnapplied(_ command: Command, at index: Int64) {
+    package mutating func noteUnapplied(_ command: Command, at index: Int64, time: LogTime) {
         deliveries.noteBatch(command)
         note(command, at: index, in: nil)
+        guard Self.canUnsubscribe(command), var state = beforeGap.take() else { return }
+        var applied = Applied()
+        _ = state.apply(command, at: index, time: time, into: &applied)
+        for row in applied.rows where row.table == .unsubscribed {
+            remember(ProjectID(row.major), in: state)
+        }
+        beforeGap = state
+    }
+
+    private static func canUnsubscribe(_ command: Command) -> Bool {
+        if case .through(_, let inner) = command { return canUnsubscribe(inner) }
+        return update(in: command) != nil || command.of(SubscriptionCommand.self) != nil
     }
 
     private mutating func note(_ command: Command, at index: Int64, in state: RoutingState?) {
@@ -69,6 +85,7 @@ package struct LaterHistory {
 
     /// Takes the state at which a replay ends.
     package mutating func noteEnd(_ state: RoutingState) {
+        beforeGap = state
         for project in state.projects where project.lifecycle != .deleted {
             remember(project.id, in: state)
         }
@@ -79,7 +96,8 @@ package struct LaterHistory {
 
     /// What follows is the history of a cluster that was restored or recovered.
     package mutating func noteNewHistory() {
-        noteGap()
+        deliveries.noteNewHistory()
+        beforeGap = nil
         unsubscribed.append([:])
     }
 
@@ -88,6 +106,11 @@ package struct LaterHistory {
         erasures.noteList(in: state)
         deliveries.noteProgress(in: state)
         noteEnd(state)
+        beforeGap = nil
+        let place = unsubscribed.count - 1
+        guard place > 0, inherited[place] == nil else { return }
+        inherited[place] = unsubscribed[place]
+        deliveries.noteQueue(in: state)
     }
 
     private mutating func remember(_ id: ProjectID, in state: RoutingState) {
@@ -102,11 +125,20 @@ package struct LaterHistory {
     package var unsubscribeCount: Int { Set(unsubscribes(missingIn: target).map(\.chat)).count }
 
     private func unsubscribes(missingIn state: RoutingState) -> [(chat: Chat, by: Unsubscriber)] {
-        unsubscribed.flatMap { $0.sorted { $0.key < $1.key } }.flatMap { project, customers in
-            customers.additions(to: state.unsubscribedCustomers(of: project)).map {
-                (Chat(project: project, user: $0.user), $0.by)
+        var all: [(chat: Chat, by: Unsubscriber)] = []
+        for (place, sets) in unsubscribed.enumerated() {
+            all.removeAll { chat, _ in
+                inherited[place]?[chat.project]?[chat.user] != nil
+                    && sets[chat.project]?[chat.user] == nil
+            }
+            for (project, customers) in sets.sorted(by: { $0.key < $1.key }) {
+                for (user, by) in customers.additions(to: state.unsubscribedCustomers(of: project))
+                {
+                    all.append((Chat(project: project, user: user), by))
+                }
             }
         }
+        return all
     }
 
     /// Begins a new history from the target, and repeats in it what must not be forgotten.

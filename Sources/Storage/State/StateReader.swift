@@ -25,6 +25,14 @@ public final class StateReader: Sendable {
         connection = Mutex(StatementCache(database))
     }
 
+    /// Reads a backup without changing it.
+    public init(backup path: String) throws(StorageError) {
+        (self.path, options) = (path, .state)
+        tolerance = Atomic(false)
+        let database = try Database(path: path, role: .inspector)
+        connection = Mutex(StatementCache(database))
+    }
+
     /// Whether a row with a wrong checksum is returned as an empty one, instead of an error.
     var isTolerant: Bool { tolerance.load(ordering: .sequentiallyConsistent) }
 

@@ -16,22 +16,18 @@ struct ArchiveReport {
     let unsubscribes: Bool
 
     func show() {
-        let (restored, later) = (replay.restored, replay.later)
-        let undone = "UNDONE, as requested"
+        let (restored, state) = (replay.restored, replay.restored.state.routing)
+        let projects = state.projects.count { $0.lifecycle != .deleted }
         print(
             """
             \(replay.base.path)
               backup's log time:   \(replay.base.time.text)
               restores through:    entry \(restored.index), log time \(restored.meta.time.text)
+              restored projects:   \(projects)
+              restored sessions:   \(state.sessionCount)
               archive ends at:     \(replay.endTime.text)
 
-            Found after that entry\(replay.isIncomplete ? " (incomplete; see the warnings)" : ""):
-              customers' messages: \(later.customerMessages) (lost; Telegram will not resend them)
-              erasures:            \(later.erasures.count) (\(erases ? "issued again" : undone))
-              unsubscribes:        \(later.unsubscribeCount) \
-            (\(unsubscribes ? "issued again" : undone))
-              sent or uncertain:   \(later.deliveries.withheldMessages.count) of the queued \
-            messages (not sent again)
+            \(findings)
 
             Audited changes:
             """)
@@ -43,17 +39,39 @@ struct ArchiveReport {
         for warning in warnings { print("Warning: \(warning)\n") }
     }
 
+    private var findings: String {
+        if replay.lacksSegments, replay.gaps.isEmpty, replay.laterHistories.isEmpty {
+            return "Nothing is known about later messages, erasures and unsubscribes."
+        }
+        let (later, undone) = (replay.later, "UNDONE, as requested")
+        return """
+            Found after that entry\(replay.isIncomplete ? " (incomplete; see the warnings)" : ""):
+              customers' messages: \(later.customerMessages) (lost; Telegram will not resend them)
+              erasures:            \(replay.erasureCount) (\(erases ? "issued again" : undone))
+              unsubscribes:        \(later.unsubscribeCount) \
+            (\(unsubscribes ? "issued again" : undone))
+              sent or uncertain:   \(later.deliveries.withheldMessages.count) of the queued \
+            messages (not sent again)
+            """
+    }
+
     private func show(_ change: ArchiveReplay.Change) {
         let line = change.line
         let actor = line.actor.map { id in
             replay.restored.state.routing.agent(id).map { quoted($0.login) } ?? "agent \(id)"
         }
         var fields = line.changes.prefix(Self.maxFields).map { change in
-            let values = "\(quoted(change.before)) -> \(quoted(change.after))"
+            let isDuration = change.field.string.hasSuffix("Seconds")
+            let sides = change.before.isEmpty ? [change.after] : [change.before, change.after]
+            let values = sides.map { value -> String in
+                guard isDuration, Double(value.string) != nil else { return quoted(value) }
+                return "\(value.string.dropLast(value.string.hasSuffix(".0") ? 2 : 0)) seconds"
+            }.joined(separator: " -> ")
             return "\(quoted(change.field).dropFirst().dropLast()) "
                 + (change.isSecret ? "(secret)" : values)
         }
         if line.changes.count > Self.maxFields { fields.append("...") }
+        if line.act == .erasedCustomer { fields = ["the audit log does not name the customer"] }
         print(
             "  \(line.at.text)  entry \(change.index)  \(line.act) \(line.subject) by "
                 + "\(actor ?? "the cluster"): \(fields.joined(separator: ", "))")
@@ -63,7 +81,21 @@ struct ArchiveReport {
     private func quoted(_ text: Text) -> String { text.string.debugDescription }
 
     private var warnings: [String] {
-        var all = replay.problems.map { "not used: \($0)" } + replay.gaps.map(describe)
+        var all = replay.problems + replay.gaps.map(describe)
+        if replay.restored.state.routing.projects.isEmpty {
+            all.append(
+                "the restored cluster is EMPTY. Check the target, and which copy you fetched.")
+        }
+        if replay.lacksSegments {
+            all.append("no segment of this backup's history was found. Add the archive's folder.")
+        }
+        if let time = replay.unreachedHistory {
+            all.append(
+                """
+                the target is in the history that began at \(time.text), which has no backup
+                  before the target. This restores an EARLIER history instead.
+                """)
+        }
         if let file = replay.unread {
             all.append(
                 """
@@ -77,12 +109,16 @@ struct ArchiveReport {
         for time in replay.laterHistories {
             all.append("the cluster was restored or recovered at \(time.text); that is undone too.")
         }
-        if replay.isIncomplete || !replay.laterHistories.isEmpty {
+        if replay.later.deliveries.hasGap {
             all.append(
                 """
                 it is not fully known what was sent. Every queued message becomes `uncertain`,
                   and webhook events, conversions and a bot program's updates can be repeated.
                 """)
+        } else if !replay.laterHistories.isEmpty {
+            all.append(
+                "webhook events, conversions and a bot program's updates that were delivered\n"
+                    + "  since then can be repeated.")
         }
         for erasure in replay.later.erasures.unidentified {
             all.append(
@@ -96,15 +132,19 @@ struct ArchiveReport {
     }
 
     private func describe(_ gap: ArchiveReplay.Gap) -> String {
-        var text =
-            "entries \(gap.entries.lowerBound) to \(gap.entries.upperBound), after "
-            + "\(gap.after.text), are missing."
+        let (first, last) = (gap.entries.lowerBound, gap.entries.upperBound)
+        let entries = first == last ? "entry \(first)" : "entries \(first) to \(last)"
+        if gap.lacksBase {
+            return
+                "the history of \(entries) has no usable backup, so its unsubscribes are UNKNOWN."
+        }
+        var text = "\(entries), after \(gap.after.text), \(first == last ? "is" : "are") missing."
         if gap.entries.lowerBound == replay.restored.index.next {
             text += "\n  The restore cannot get further than entry \(replay.restored.index)."
         }
         guard let backup = gap.backup else {
-            return text + "\n  No backup follows, so the erasures in the gap and all unsubscribes "
-                + "from there on are UNKNOWN."
+            return text + "\n  No backup of that history follows, so the erasures and unsubscribes "
+                + "in the gap are UNKNOWN,\n  and later unsubscribes can be incomplete."
         }
         return text + "\n  Their erasures and unsubscribes are taken from \(backup)."
     }

@@ -21,17 +21,20 @@ struct ArchiveRestore {
 
     /// Returns the exit code: 0 if it restored, and 75 after a dry run.
     func run() throws -> Int32 {
-        try Backup.refuseData(configuration.dataDirectory)
+        let isDryRun = !isRehearsal && !flags.contains("force-new-cluster")
+        if !isDryRun { try Backup.refuseData(configuration.dataDirectory) }
         let line = ProgressLine()
         defer { line.clear() }
         let progress = BackupProgress(report: { line.show($0, $1, of: $2) })
         let replay = try ArchiveReplay(
             paths, cluster: configuration.cluster, target: target,
             adoptsKey: flags.contains("adopt-key"), progress)
-        guard isRehearsal || flags.contains("force-new-cluster") else {
+        if isDryRun {
             try replay.run(writingTo: nil)
             line.clear()
             _ = try review(replay)
+            _ = try replay.continuation(
+                erases: erases, unsubscribes: unsubscribes, newest: configuration.newestLevel)
             print(Backup.dryRunNote)
             if replay.isIncomplete { print("Because of the gaps, also add --accept-gaps.") }
             return 75
@@ -54,7 +57,8 @@ struct ArchiveRestore {
             try KeyEvidence.record(secrets, in: directory)
         }
         try Backup.install(
-            history, in: directory, configuration, try members(replay), isRehearsal: isRehearsal)
+            history, in: directory, configuration, try members(replay), isRehearsal: isRehearsal,
+            knowsRecipients: !replay.later.deliveries.hasGap && unsubscribes)
         return 0
     }
 

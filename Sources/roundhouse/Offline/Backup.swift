@@ -201,7 +201,7 @@ public enum Backup {
     /// Makes the directory that of a cluster with this node as its only member.
     static func install(
         _ history: NewHistoryFile, in directory: DataDirectory, _ configuration: NodeConfiguration,
-        _ members: Configuration, isRehearsal: Bool
+        _ members: Configuration, isRehearsal: Bool, knowsRecipients: Bool = false
     ) throws {
         let (id, identity) = (configuration.node, Stores.identity(configuration))
         let (log, _) = try LogStore.open(
@@ -223,9 +223,9 @@ public enum Backup {
             """
             Done: restored the backup into \(configuration.dataDirectory)\(purpose).
             Node \(id) is the only member, as of entry \(index) of term \(term).
-            \(sole.nextSteps)
+            \(isRehearsal ? sole.rehearsalSteps : sole.nextSteps)
             """)
-        NewHistoryNotes.report(held: history.heldBroadcasts)
+        NewHistoryNotes.report(held: history.heldBroadcasts, knowsRecipients: knowsRecipients)
     }
 
     static func refuseRemoved(_ id: NodeID, from members: Configuration) throws {

@@ -11,12 +11,17 @@ enum NewHistoryNotes {
         """
 
     /// Lists the broadcasts that were held, if there are any.
-    static func report(held broadcasts: [Broadcast]) {
+    static func report(held broadcasts: [Broadcast], knowsRecipients: Bool = false) {
         guard !broadcasts.isEmpty else { return }
         print("Warning: these broadcasts are held until somebody resumes or starts them:")
         for each in broadcasts {
             print("  broadcast \(each.id) of project \(each.project) (\(each.state.word))")
         }
-        print(Broadcast.restoreWarning)
+        guard knowsRecipients else { return print(Broadcast.restoreWarning) }
+        print(
+            """
+            Each skips the customers whom it had reached when the archive ends. Check that it was
+            not cancelled or changed after the target, or still sending after the archive's end.
+            """)
     }
 }

@@ -39,6 +39,14 @@ struct SoleMember {
             ?? listen
     }
 
+    /// What the operator does next in a rehearsal.
+    var rehearsalSteps: String {
+        """
+        Start this node, and leave production's nodes as they are. Any further nodes of the
+        rehearsal need empty data directories and IDs above \(configuration.highestUsed).
+        """
+    }
+
     /// What the operator does next.
     var nextSteps: String {
         """
