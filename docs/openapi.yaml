@@ -14569,6 +14569,12 @@ components:
             search: {type: integer}
             reports: {type: integer}
             journal: {type: integer}
+        archive:
+          type: string
+          enum: [current, behind, gap, withheld]
+          description: >-
+            The state of this node's log archive, if it has one. `gap` means a gap in the last hour, and `withheld` that
+            no backup command runs because the cluster has never had a project.
         queuedLogLines: {type: integer, description: The number of log lines that the node has not written yet.}
         backup: {$ref: '#/components/schemas/BackupHealth'}
 

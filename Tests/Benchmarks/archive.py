@@ -63,7 +63,7 @@ def cost(rate: int, archive: bool) -> tuple[float, float]:
             if archive:
                 wait_until("the last entries are archived", lambda: all(
                     int(Path(file.read_text()).stem.split("-")[-1]) >= last
-                    for file in folder.glob("*.newest")), 60)
+                    for file in folder.glob("*/.newest")), 60)
             return total, own + archive_seconds(cluster.nodes)
 
 

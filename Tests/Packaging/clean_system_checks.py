@@ -127,7 +127,7 @@ def test_the_off_site_copy_runs_in_the_units_sandbox(system):
         system.run(command)
     path = system.root / "etc/roundhouse/node1/node.json"
     path.write_text(json.dumps(json.loads(path.read_text()) | json.loads(settings)))
-    system.run(STEPS[1])
+    route_a_customer(system.run, system.telegram, STEPS[1:])
     wait_until("the copy is made", seconds=90, every=1, condition=lambda: (
         "backup command complete" in system.run(f"sudo journalctl -u {NODES[0]}")))
     wait_until("the archive is copied", seconds=90, every=1, condition=(

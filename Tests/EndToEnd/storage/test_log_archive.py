@@ -56,7 +56,7 @@ def test_a_snapshot_leaves_a_gap_that_another_node_fills(new_cluster, tmp_path):
 def test_a_hung_disk_stops_neither_compaction_nor_a_shutdown(new_cluster, tmp_path):
     archive = Archive(new_cluster, tmp_path, **SHORT_LOG)
     archive.flush()
-    [newest] = tmp_path.glob("*.newest")
+    [newest] = tmp_path.glob("*/.newest")
     # Opening a pipe blocks until somebody reads it.
     wait_until("the pipe is in place", lambda: os.mkfifo(f"{newest}.new") is None)
     archive.customer()
@@ -72,6 +72,45 @@ def test_a_hung_disk_stops_neither_compaction_nor_a_shutdown(new_cluster, tmp_pa
     assert metric(archive.node, GAPS) == 1 and len(archive.backups()) == 2
 
 
+def status_warnings(node):
+    return roundhouse("status", "--config", node.path).stderr
+
+
+def test_an_unwritable_directory_delays_compaction_and_leads_to_a_new_base(new_cluster, tmp_path):
+    archive = Archive(new_cluster, tmp_path / "backups", **SHORT_LOG)
+    archive.flush()
+    assert status_warnings(archive.node) == ""
+    # A file in its place also stops root, whom permissions do not.
+    archive.node.stop()
+    archive.folder.rename(tmp_path / "away")
+    archive.folder.touch()
+    start_nodes(archive.cluster)
+    user = archive.customer()
+    compact_logs(archive.desk)
+    assert metric(archive.node, FAILURES) and not metric(archive.node, SUCCESS)
+    assert "is behind" in status_warnings(archive.node)
+    with_old_files = tmp_path / "link"
+    with_old_files.symlink_to(tmp_path / "away")
+    with_old_files.replace(archive.folder)
+    archive.cluster.advance(300)
+    archive.until("the archive recovers", lambda: metric(archive.node, SUCCESS))
+    assert metric(archive.node, GAPS) and len(archive.backups()) == 2
+    assert "had a gap" in status_warnings(archive.node)
+    archive.restore("latest")
+    assert archive.desk.session_of(user)
+
+
+def test_the_archive_is_behind_until_its_base_is_copied(new_cluster, tmp_path):
+    archive = Archive(new_cluster, tmp_path / "backups", backup={
+        "intervalMinutes": 1, "command": ["test", "-e", str(tmp_path / "online")]})
+    archive.until("the failure", lambda: metric(archive.node, "backup_failures_total"))
+    archive.customer()
+    archive.flush()
+    assert metric(archive.node, SUCCESS) == 0
+    (tmp_path / "online").touch()
+    archive.until("the copy", lambda: metric(archive.node, SUCCESS))
+
+
 def test_a_hung_command_delays_no_segment_and_is_repeated(new_cluster, tmp_path):
     command = ["sh", "-c", '[ -e "$1" ] || sleep 600; cp -r "$0" "$1"', "{directory}",
                str(tmp_path / "copy")]
@@ -83,6 +122,8 @@ def test_a_hung_command_delays_no_segment_and_is_repeated(new_cluster, tmp_path)
     archive.until("the copy", lambda: metric(archive.node, SUCCESS))
     assert metric(archive.node, FAILURES) >= 1
     assert max(map(last_entry, (tmp_path / "copy").rglob("*.segment"))) >= index
+    assert list((tmp_path / "copy").glob("*/.newest"))
+    assert "also set backup.command" in archive.node.log.read_text()
 
 
 def test_segments_expire_with_their_backup_and_by_age(new_cluster, tmp_path):

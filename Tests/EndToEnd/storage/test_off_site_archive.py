@@ -14,17 +14,21 @@ from desk import Desk, new_user
 from driver.processes import ROOT
 from driver.waiting import pause, wait_until
 from node_control import start_nodes
-from setup_folders import roundhouse
+from setup_folders import contents, roundhouse
 
 sys.path.insert(0, str(ROOT / "Tests" / "EndToEnd" / "manual"))
 from manual_pages import DOCS, code_blocks
 
 
 def test_at_most_two_minutes_are_lost_with_all_three_nodes(new_cluster, tmp_path):
+    cluster = new_cluster(nodes=3, start=False)
+    node = cluster[1]
+
     def localize(text):
         for shown, local in [
                 ("rest:https://USER:PASSWORD@backup.example.com", f"{tmp_path}/remote"),
                 ("sudo -u roundhouse ", ""), ("sudo install -g roundhouse", "install"),
+                ("/var/lib/roundhouse/node1", str(node.data)),
                 ("/etc/roundhouse", str(tmp_path)), ("/var/lib/roundhouse", f"{tmp_path}/disk")]:
             text = text.replace(shown, local)
         return text
@@ -33,13 +37,11 @@ def test_at_most_two_minutes_are_lost_with_all_three_nodes(new_cluster, tmp_path
         localize(block.text) for block in code_blocks(DOCS / "operating/backup-and-recovery.md")
         if "offsite" in block.text)
     subprocess.run(["bash", "-ec", create], check=True)
-    cluster = new_cluster(nodes=3, start=False)
-    node = cluster[1]
     configure(node, **json.loads(settings)["backup"])
     cluster.start()
+    desk, users, record = Desk(cluster, None, ["Ana"]), [new_user() for _ in range(200)], {}
     wait_until("the backup is copied",
                lambda: metric(node, "backup_last_success_timestamp_seconds"), 120)
-    desk, users, record = Desk(cluster, None, ["Ana"]), [new_user() for _ in range(200)], {}
 
     def now():
         return time.monotonic() + cluster.skipped
@@ -76,7 +78,27 @@ def test_at_most_two_minutes_are_lost_with_all_three_nodes(new_cluster, tmp_path
     stored = b"".join(f.read_bytes() for f in (tmp_path / "remote").rglob("*") if f.is_file())
     assert b"for the vault" not in stored and b"SQLite" not in stored
 
+    # A service manager starts the nodes again, with empty disks.
+    remote, logged = contents(tmp_path / "remote"), len(node.log.read_text())
+    start_nodes(cluster)
+    cluster.advance_until("its backup", lambda: "backup complete" in node.log.read_text()[logged:])
+    cluster.advance(25)
+    assert "until the cluster has a project" in node.log.read_text()[logged:]
+    assert node.status()["archive"] == "withheld"
+    cluster.stop()
+    assert contents(tmp_path / "remote") == remote
     subprocess.run(["bash", "-ec", fetch], check=True)
+
+    # Even if that cluster made copies, it would prune none of the real ones.
+    script = [tmp_path / "offsite", "base"]
+    real = json.loads(subprocess.check_output([*script, "snapshots", "--json"]))[0]["hostname"]
+    for hour in (10, 11):
+        subprocess.run([*script, "-q", "backup", node.path, "--host", real,
+                        "--time", f"2020-01-01 {hour}:00:00"], check=True)
+    subprocess.run([*script, "backup", node.path], check=True)
+    assert subprocess.check_output([*script, "snapshots"]).count(b"2020-01-01") == 2
+    shutil.rmtree(node.data)
+
     configure(node, command=None, archiveCommand=None)
     roundhouse("restore", tmp_path / "disk/fetched", "--until", "latest", "--config", node.path,
                "--force-new-cluster")

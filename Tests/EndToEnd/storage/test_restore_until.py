@@ -5,6 +5,7 @@ import json
 import os
 import pathlib
 import shutil
+from datetime import UTC, datetime
 
 import pytest
 from ad_platform import AdPlatform
@@ -93,7 +94,8 @@ def test_a_retention_mistake_is_undone(archive):
     output = archive.run(target)
     kept, undone = output.split("the restore stops here")
     assert "customers' messages: 3 " in kept and "createdProject" in kept
-    assert "sessionRetentionSeconds" in undone and '-> "7.0"' in undone
+    assert "sessionRetentionSeconds" in undone and "-> 7 seconds" in undone
+    assert "restored projects: 1 restored sessions: 20 " in kept
     assert not archive.node.data.exists()
 
     archive.restore(target, "--rehearsal")
@@ -160,10 +162,12 @@ def test_a_later_backup_tells_what_happened_in_a_gap(archive):
 
 
 def test_damaged_and_missing_segments_are_named(archive):
-    erased = archive.customer()
+    erased, stopped, removed = (archive.customer() for _ in range(3))
     archive.flush()
     lost = archive.customer("In the gap")
     archive.flush()
+    archive.desk.write(stopped, "/stop")
+    unsubscribe(archive, removed)
     erase(archive, erased)
     archive.destroy()
     segments = archive.segments()
@@ -178,7 +182,10 @@ def test_damaged_and_missing_segments_are_named(archive):
         assert f"{middle}: is damaged" in output and f"further than entry {reach}." in output
     middle.unlink()
     output = archive.restore("latest", "--accept-gaps")
-    assert f"entries {reach + 1} to {last_entry(middle)}," in output and "UNKNOWN" in output
+    first, last = reach + 1, last_entry(middle)
+    assert (f"entry {last}," if first == last else f"entries {first} to {last},") in output
+    assert "UNKNOWN" in output
+    assert is_unsubscribed(archive, stopped) and is_unsubscribed(archive, removed)
     wait_erased(archive)
     assert not is_known(archive, erased) and not is_known(archive, lost)
 
@@ -277,6 +284,74 @@ def test_the_histories_before_and_after_a_restore_share_a_directory(archive):
     assert is_unsubscribed(archive, first)
 
 
+def restore_and_back_up(archive, target):
+    known = set(archive.backups())
+    output = archive.restore(target)
+    archive.until("the new history's backup", lambda: set(archive.backups()) - known)
+    return output
+
+
+def test_repeated_restores_keep_every_history(new_cluster, tmp_path):
+    archive = Archive(new_cluster, tmp_path, backup={"keep": 1})
+    erased, returned = archive.customer(), archive.customer()
+    target = archive.moment()
+    erase(archive, erased)
+    unsubscribe(archive, returned)
+    restore_and_back_up(archive, target)
+    unsubscribe(archive, returned, False)
+    archive.customer()
+    between = archive.moment()
+    for _ in range(2):
+        output = restore_and_back_up(archive, target)
+        assert "messages: 1 " in output and "erasures: 1 " in output and "NOT" not in output
+        wait_erased(archive)
+        assert not is_known(archive, erased) and not is_unsubscribed(archive, returned)
+        archive.moment()
+    output = archive.run(between)
+    assert "restored sessions: 3 " in output and "NOT" not in output
+    archive.backups()[1].unlink()
+    output = archive.run(between)
+    assert "EARLIER history" in output and "no usable backup" in output and "missing" not in output
+    archive.node.shim.set_clock(3 * 86_400)
+    archive.until("the old histories expire", lambda: len(archive.backups()) == 1)
+
+
+def test_a_reply_is_sent_once_through_several_restores(archive):
+    user = archive.customer()
+    queue_reply(archive, user)
+    target = archive.moment()
+    restore_and_back_up(archive, target)
+    assert not received(archive, user)
+    assert "uncertain: 0 " in restore_and_back_up(archive, target)
+    archive.until("the reply", lambda: received(archive, user))
+    archive.moment()
+    archive.restore(target)
+    assert_not_sent_again(archive, user, "sent")
+
+
+def test_a_backup_without_segments_knows_nothing_later(archive):
+    archive.destroy()
+    shutil.rmtree(archive.segments()[0].parents[1])
+    output = archive.run("latest", "--force-new-cluster", code=os.EX_IOERR)
+    assert "Nothing is known about later" in output and "messages: 0" not in output
+    assert "is EMPTY" in output and "--accept-gaps" in output
+
+
+@pytest.mark.parametrize("has_backup", [True, False])
+def test_a_cluster_that_started_empty_is_set_aside(archive, has_backup):
+    user = archive.customer()
+    restore_and_back_up(archive, "latest")
+    archive.moment()
+    archive.destroy()
+    if has_backup:
+        configure(archive.node, directory=str(archive.folder / "empty"))
+    start_nodes(archive.cluster)
+    name = "last_success_timestamp_seconds" if has_backup else "failures_total"
+    archive.until("its attempt to back up", lambda: metric(archive.node, f"backup_{name}"))
+    assert "never had a project" in archive.restore("latest")
+    assert is_known(archive, user)
+
+
 def test_a_node_that_joins_a_restored_cluster_archives_the_same_history(archive):
     archive.restore("latest")
     archive.until("the new history's backup", lambda: len(archive.backups()) == 2)
@@ -299,8 +374,10 @@ def test_a_node_that_joins_a_restored_cluster_archives_the_same_history(archive)
 
 def test_another_cluster_of_the_same_name_is_not_mixed_in(archive, new_cluster, tmp_path):
     user = archive.customer()
+    target = archive.moment()
     archive.destroy()
     [own] = archive.backups()
+    wait_until("the target is past", lambda: datetime.now(UTC) > datetime.fromisoformat(target))
     other = Archive(new_cluster, tmp_path / "other")
     other.cluster.advance(archive.cluster.skipped + 2)
     for _ in range(5):
@@ -308,6 +385,7 @@ def test_another_cluster_of_the_same_name_is_not_mixed_in(archive, new_cluster, 
     other.destroy()
     shutil.move(other.folder, archive.folder)
     assert "not of the same history" in archive.run("latest", code=os.EX_IOERR)
+    assert "begin after the target" in archive.run(target)
     assert "leaves out newer files" in archive.restore("latest", own, "--accept-gaps")
     assert is_known(archive, user)
 
@@ -354,7 +432,8 @@ def test_a_target_after_log_time_was_set_back(new_cluster, tmp_path):
 
 
 def test_bad_arguments_change_nothing(archive):
-    assert "empty data directory" in archive.run("latest", code=os.EX_IOERR)
+    assert "empty data directory" in archive.run("latest", "--rehearsal", code=os.EX_IOERR)
+    assert "Nothing was changed" in archive.run("latest")
     archive.destroy()
     for time in ("2026-11-21T10:00:00", "2026-11-21", "yesterday", "entry:x", "7"):
         assert "with its zone" in archive.run(time, code=os.EX_USAGE)

@@ -59,7 +59,7 @@ class Archive:
     def flush(self) -> int:
         """Waits until the running nodes have archived everything, and returns the last entry."""
         index = int(self.cluster.wait_leader().status()["applied"])
-        files = [f"archive-*-node{node.number}.newest" for node in self.cluster.running()]
+        files = [f"archive-*-node{node.number}/.newest" for node in self.cluster.running()]
         self.until("the log is archived", lambda: all(
             any(last_entry(Path(file.read_text())) >= index for file in self.folder.glob(pattern))
             for pattern in files))
