@@ -42,7 +42,7 @@ struct ShorterRetention {
     /// `count` is nil if the node could not count.
     func warning(for project: String, count: Int64?) -> String {
         let loss =
-            count.map { "\(ImportLosses.counted($0, noun)) now" }
+            count.map { ImportLosses.counted($0, noun) }
             ?? "all older \(noun)s, which the node could not count"
         return "warning: \(project) will keep \(noun)s for only \(inWords) (\(setting)); this "
             + "permanently deletes \(loss)"

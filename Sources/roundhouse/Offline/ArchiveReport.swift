@@ -44,14 +44,16 @@ struct ArchiveReport {
             return "Nothing is known about later messages, erasures and unsubscribes."
         }
         let (later, undone) = (replay.later, "UNDONE, as requested")
+        let remark = replay.isIncomplete ? " (incomplete; see the warnings)" : ""
         return """
-            Found after that entry\(replay.isIncomplete ? " (incomplete; see the warnings)" : ""):
+            In the archive after that entry\(remark):
               customers' messages: \(later.customerMessages) (lost; Telegram will not resend them)
               erasures:            \(replay.erasureCount) (\(erases ? "issued again" : undone))
               unsubscribes:        \(later.unsubscribeCount) \
             (\(unsubscribes ? "issued again" : undone))
               sent or uncertain:   \(later.deliveries.withheldMessages.count) of the queued \
             messages (not sent again)
+            Anything after \(replay.endTime.text) is lost too, and cannot be counted.
             """
     }
 

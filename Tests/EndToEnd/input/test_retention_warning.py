@@ -79,7 +79,7 @@ def test_seconds_that_were_meant_as_days_are_named_with_the_evicted_sessions(pro
     done = project.set("sessionRetentionSeconds:=7")
     assert done.stderr == (
         f"roundhouse: warning: {project.desk.bot} will keep sessions for only 7 seconds "
-        "(sessionRetentionSeconds); this permanently deletes 20 sessions now\n")
+        "(sessionRetentionSeconds); this permanently deletes 20 sessions\n")
     assert json.loads(done.stdout)["sessionRetentionSeconds"] == 7
     project.cluster.advance_until("all are deleted", lambda: not project.remaining(sessions))
 
@@ -108,10 +108,10 @@ def test_the_numbers_are_those_that_retention_deletes(project):
     admin.post(f"{kept[0]}/outcomes", {"type": "sale", "amount": "5", "currency": "USD"})
 
     warning = project.set("clickRetentionDays:=1").stderr
-    assert "clicks for only 1 day " in warning and "deletes 1 click now" in warning
+    assert "clicks for only 1 day " in warning and "deletes 1 click" in warning
     assert "older than 66 hours" in project.import_period(66 * HOUR, code=os.EX_DATAERR).stderr
     warning = project.import_period(66 * HOUR, "--allow-data-loss").stderr
-    assert "only 66 hours" in warning and "deletes 2 sessions now" in warning
+    assert "only 66 hours" in warning and "deletes 2 sessions" in warning
     project.cluster.advance_until("two are deleted", lambda: not project.remaining(deleted))
     assert project.remaining(kept) == kept
 
