@@ -203,8 +203,9 @@ def test_the_assistant_survives_errors_and_keeps_private_text_from_the_model(new
 
 
 def test_customers(reader):
-    with reader.page("guides/customers.md") as page:
-        (reader.directory / "customers.csv").write_text(page.blocks.pop(0).text)
+    [file] = code_blocks(DOCS / "guides" / "customers.md")
+    (reader.directory / "customers.csv").write_text(file.text)
+    with reader.page("reference/customers.md") as page:
         preview = page.run_through("--dry-run")
     for part in ("new tag: VIP", "new tag: Workshop", "new field: city (text)", "5.84E+08",
                  "4 rows: 3 new customers, 0 existing, 1 rejected"):
