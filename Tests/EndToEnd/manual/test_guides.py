@@ -282,8 +282,8 @@ def test_bot_program(reader):
         wait_answered()
 
 
-def test_troubleshooting(reader):
-    with reader.page("guides/troubleshooting.md") as page:
+def test_diagnosis(reader):
+    with reader.page("operating/diagnosis.md") as page:
         assert "problem" not in page.run_through("checkup")
         reader.ana.put("/api/v1/me/presence", {"away": True})
         session = reader.customer_writes(DANIEL, "Daniel", "Is anyone there?")
