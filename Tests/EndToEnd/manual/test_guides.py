@@ -19,6 +19,7 @@ from manual_pages import DOCS, code_blocks
 from manual_reader import BOT, BOT_TOKEN, MARTA, Page, new_reader
 
 DANIEL = 5550002
+LINKS_REFERENCE = "reference/links-and-revenue.md"
 
 
 @pytest.fixture
@@ -37,7 +38,8 @@ def test_every_guide_with_code_blocks_has_a_test():
 def test_ad_spend(new_desk):
     desk = new_desk(links=["spring"])
     project, link = f"/api/v1/projects/{desk.id}", desk.seeded.links[0]
-    entries, file, rates = (block.text for block in code_blocks(DOCS / "guides" / "ad-spend.md"))
+    [file] = (block.text for block in code_blocks(DOCS / "guides" / "ad-spend.md"))
+    *_, entries, rates = (block.text for block in code_blocks(DOCS / LINKS_REFERENCE))
 
     def amounts():
         items = desk.admin.get(f"{project}/spend", fresh=1)["items"]
@@ -68,7 +70,8 @@ def test_revenue(new_desk):
 
 
 def test_managers(reader):
-    with reader.page("guides/managers.md") as page:
+    with reader.page("reference/cli.md") as page:
+        page.blocks = [block for block in page.blocks if block.language == "sh"]
         page.run_through("hours:=")
         project = reader.project()
         assert (project["mode"], project["balance"]) == ("onlineFirst", "leastLoaded")
@@ -109,7 +112,8 @@ def test_managers(reader):
 
 def test_magic_links(reader):
     Page(reader, "guides/integrations.md").run_through("api() {")
-    with reader.page("guides/magic-links.md") as page:
+    with reader.page(LINKS_REFERENCE) as page:
+        page.blocks = [block for block in page.blocks if block.language == "sh"]
         page.run_through("--code pricing")
         [pool] = reader.admin.get(f"/api/v1/projects/{reader.project()['id']}/pools")["items"]
         assert [member["name"] for member in pool["members"]] == ["Ana"]
