@@ -33,9 +33,11 @@ def open_note(page):
 @contextlib.contextmanager
 def prompt_responses(page):
     """Stops the page's clock, because a response that takes over a second moves no focus."""
+    # An installed fake clock has no prototype to fall back on, so its function is put back.
+    running = page.evaluate_handle("() => performance.now")
     page.evaluate("() => { const now = performance.now(); performance.now = () => now; }")
     yield
-    page.evaluate("delete performance.now")
+    page.evaluate("(running) => { performance.now = running; }", running)
 
 
 def select(field, words):
