@@ -52,6 +52,21 @@ def test_a_conversation_opens_at_the_first_unread_message_or_at_the_end(inbox):
     expect(after_divider).to_be_in_viewport()
 
 
+def test_changes_of_less_than_a_pixel_do_not_add_up(office):
+    chat = Chat(office, "message 0")
+    page = chat.page
+    for text in ("message 1", "message 2", "A line\n" * 60, "message 3"):
+        chat.send(text=text)
+    expect(message(page, 3)).to_be_in_viewport()
+    message(page, 2).evaluate("node => node.closest('li').scrollIntoView()")
+    top = page.evaluate(TOP_OF, "message 2")
+    assert page.evaluate("document.documentElement.scrollHeight - innerHeight") == 0
+    for step in range(1, 9):
+        message(page, 0).evaluate(
+            "(node, size) => { node.closest('li').style.paddingBottom = size + 'px'; }", 0.4 * step)
+        assert page.evaluate(TOP_OF, "message 2") == pytest.approx(top, abs=1)
+
+
 def test_late_files_and_other_changes_move_nothing(office):
     chat = Chat(office, "message 0")
     page = chat.page

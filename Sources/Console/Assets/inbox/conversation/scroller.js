@@ -13,6 +13,8 @@ const ANCHORS = 3;
 export function openScroller(scroll, log, onMoved) {
     let isAtEnd = true;
     let lastTop = 0;
+    /** The fraction of a pixel that the last correction could not scroll. */
+    let remainder = 0;
     /** Visible rows, with their distance from the start of the content: [{ key, node, top }]. */
     let anchors = [];
 
@@ -53,7 +55,7 @@ export function openScroller(scroll, log, onMoved) {
     function moveTo(top) {
         // Setting the position would interrupt a smooth scroll.
         if (Math.abs(top - scroll.scrollTop) >= 1) scroll.scrollTop = top;
-        lastTop = scroll.scrollTop;
+        [lastTop, remainder] = [scroll.scrollTop, 0];
         isAtEnd = lastPosition() - lastTop <= AT_END;
         anchors = visibleRows()
             .map((node) => ({ key: node.dataset.row, node, top: anchorTop(node) }));
@@ -61,7 +63,10 @@ export function openScroller(scroll, log, onMoved) {
 
     /** Undoes the effect of layout changes, and keeps the `distance` that the agent scrolled. */
     function restore(distance) {
-        moveTo(isAtEnd && distance > -1 ? lastPosition() : lastTop + distance + drift());
+        if (isAtEnd && distance > -1) return moveTo(lastPosition());
+        const wanted = lastTop + (distance || remainder) + drift();
+        moveTo(wanted);
+        if (Math.abs(wanted - lastTop) < 1) remainder = wanted - lastTop;
     }
 
     function settle() {
