@@ -1,7 +1,7 @@
 import Wire
 
 // Finds the columns that say who opted out. Known words adopt a column, but its shape is enough
-// for a warning, so that an unknown word is never passed over in silence.
+// for a warning, so that an unknown word is never silently skipped.
 extension CustomerColumns {
     /// `chosen` are the columns of a person's mapping. A column can fill a field and mark opt-outs.
     mutating func findOptOuts(in table: ImportTable, chosen: Set<Int>) throws(Problem) {

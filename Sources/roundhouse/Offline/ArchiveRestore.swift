@@ -62,7 +62,7 @@ struct ArchiveRestore {
         return 0
     }
 
-    /// The members at the target. The IDs that were given out later stay used.
+    /// The members at the target. Node IDs that were assigned later stay reserved.
     private func members(_ replay: ArchiveReplay) throws -> Configuration {
         guard let members = replay.restored.meta.members?.configuration else {
             throw Backup.withoutMembers(replay.base.path)
