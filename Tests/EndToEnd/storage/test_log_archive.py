@@ -112,10 +112,12 @@ def test_the_archive_is_behind_until_its_base_is_copied(new_cluster, tmp_path):
 
 
 def test_a_hung_command_delays_no_segment_and_is_repeated(new_cluster, tmp_path):
-    command = ["sh", "-c", '[ -e "$1" ] || sleep 600; cp -r "$0" "$1"', "{directory}",
-               str(tmp_path / "copy")]
+    command = ["sh", "-c", '[ -e "$1" ] || { touch "$2"; sleep 600; }; cp -r "$0" "$1"',
+               "{directory}", str(tmp_path / "copy"), str(tmp_path / "hung")]
     archive = Archive(new_cluster, tmp_path / "backups", backup={
         "archiveCommand": command, "archiveCommandTimeoutSeconds": 30})
+    archive.until("the command hangs", (tmp_path / "hung").exists)
+    archive.customer()
     index = archive.flush()
     assert metric(archive.node, SUCCESS) == 0
     (tmp_path / "copy").mkdir()
