@@ -133,10 +133,21 @@ extension Command {
 }
 
 extension RoutingState {
-    /// A program would never get this update. The ingress repeats it as a `ProgramCommand`.
+    /// The ingress did not know yet of the project's program or latest menu. It repeats the update.
     func refusal(ofPlain update: InboundUpdate) -> Refusal? {
-        hasProgram(update.project) && lifecycle(of: .project(update.project)) == .active
-            ? .wrongState : nil
+        (hasProgram(update.project) || hasOutdatedReading(update))
+            && lifecycle(of: .project(update.project)) == .active ? .wrongState : nil
+    }
+
+    /// Whether a message beyond the flood limit is taken, because it brings a person.
+    func floodLimitSpares(_ arrival: Arrival, after session: Session) -> Bool {
+        level >= .sixth && session.chatKind == .bot && !isWithPerson(session.chat)
+            && leadsToPerson(arrival, after: session)
+    }
+
+    /// The flood limit has kept a message from a program, which therefore cannot obey a `/stop`.
+    mutating func didLimitMessage(_ update: InboundUpdate, in chat: Chat) {
+        if level >= .sixth, let request = update.stop { _ = unsubscribe(chat, on: request) }
     }
 
     /// Whether an update has an effect although it opens no session and its customer has none.
@@ -204,7 +215,7 @@ extension RoutingState {
     }
 
     mutating func willRecord(_ arrival: Arrival, in session: inout Session, _ slot: Int) {
-        noteDeletable(arrival.message, in: &session, slot)
+        if !arrival.isEdit { noteDeletable(arrival.message, in: &session, slot) }
         if session.hasBroadcastMark || arrival.choice != nil || arrival.repliedButton != nil {
             noteBroadcastAnswer(arrival, in: &session)
         }
@@ -407,6 +418,11 @@ extension RoutingState {
     /// Whether the bot takes the place of the welcome message.
     func botGreets(_ project: ProjectID) -> Bool { hasMenu(project) }
 
+    /// Whether the bot reads a chat's edits even without a conversation.
+    func botGetsEdits(in chat: Chat) -> Bool {
+        hasProgram(chat.project) && !chat.user.isOfConnectedChat
+    }
+
     /// After how long a silent conversation with the bot ends; 0 without a bot.
     func botIdleSeconds(in slot: Int) -> Int64 {
         if rooms[slot].project.settings.botProgram.enabled {
@@ -428,7 +444,8 @@ extension RoutingState {
         if rooms[slot].project.settings.botProgram.enabled {
             return openForBot(arrival, chat, after: previous, in: slot)
         }
-        guard let start = menuStart(for: arrival, in: chat.project, isNew: isNew) else {
+        guard !arrival.isEdit, let start = menuStart(for: arrival, in: chat.project, isNew: isNew)
+        else {
             return nil
         }
         return openInMenu(arrival, at: start, chat, after: previous, in: slot)

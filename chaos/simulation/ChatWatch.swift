@@ -196,7 +196,7 @@ struct ChatWatch {
         let isBlocked = isBlocked(post, customer, state)
         guard let stored, let session = state.session(stored.session) else {
             if isBlocked { counts[.blockedMessage, default: 0] += 1 }
-            // An edit opens nothing, and a deletion can name a message that is stored nowhere.
+            // A deletion can name a message that is stored nowhere.
             let hasSession = state.latestSession(project: customer.project, user: customer.user)
             if isBlocked || post.act == .delete || (post.act == .edit && hasSession == nil) {
                 return nil
@@ -240,9 +240,9 @@ struct ChatWatch {
     private static func records(_ item: HistoryItem.What, _ post: ClientChats.Post) -> Bool {
         let number = MessageNumber.stored(post.messageID, inChat: post.siteID)
         return switch item {
-        // An edit with a mention can open a session.
+        // An edit can open a session.
         case .inbound(let message):
-            (post.act == .write || post.hasMention) && message.messageID == number
+            post.act != .delete && message.messageID == number
         case .edited(let message): post.act == .edit && message.messageID == number
         case .staff(let message):
             message.isEdit == (post.act == .edit) && message.messageID == number

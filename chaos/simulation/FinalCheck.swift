@@ -79,7 +79,10 @@ struct FinalCheck {
         try history.checkRatings()
         var seen: [Int64: Int] = [:]
         for item in history {
-            if case .inbound(let message) = item.what { seen[message.messageID, default: 0] += 1 }
+            // An edit that nobody would see is stored as a message with the same ID.
+            if case .inbound(let message) = item.what, message.text != Workload.correction {
+                seen[message.messageID, default: 0] += 1
+            }
         }
         for (id, sent) in workload.sent {
             guard case .message(let message) = sent.update.content else { continue }

@@ -119,6 +119,7 @@ struct RequestWatch {
         }
         if outcome == .refused(.customerWrote) { counts.races += 1 }
         if let update { noteOtherAnswer(in: update) }
+        if case .done = outcome, let inbound = command.inboundUpdate { try checkEdit(inbound) }
         var request: Int64?
         if let update, case .message(let message) = update.content, isRequest(message, in: update) {
             let isQueued = applied.rows.contains { $0.table == .programUpdate && $0.value != nil }
@@ -155,6 +156,21 @@ struct RequestWatch {
         }
         let controls = [Workload.keyword, Workload.skipLabel, Workload.backLabel]
         return update.payment == nil && !(message.kind == "text" && controls.contains(message.text))
+    }
+
+    /// From level 6, an edit that no bot follows is in an open session or notifies an agent.
+    private func checkEdit(_ update: InboundUpdate) throws(Violation) {
+        let routing = state.routing
+        guard routing.level >= .sixth, case .edit(let message) = update.content,
+            message.extras.addressing != .aside, !isDiscarded(update, of: message.user),
+            !routing.isFromBarredAuthor(update),
+            message.user.isOfConnectedChat || !routing.hasProgram(update.project)
+        else { return }
+        if let session = latestSession(in: Chat(project: update.project, user: message.user)) {
+            if session.state != .completed || session.hadOnlyBotConversation { return }
+            if let agent = session.lastOwner, routing.canSee(agent, session.id) { return }
+        }
+        throw Violation("nobody sees the edit of customer \(message.user)")
     }
 
     private mutating func noteOtherAnswer(in update: InboundUpdate) {

@@ -34,7 +34,7 @@ extension Workload {
     }
 
     /// Submits an update in the form that a node's ingress would choose, and again if the project's
-    /// setting has changed meanwhile.
+    /// program or menu has changed meanwhile.
     func receive(
         _ update: InboundUpdate, retries: Int = 3,
         _ completion: @escaping (Answer) -> Void = { _ in }
@@ -44,9 +44,11 @@ extension Workload {
         if cluster.oracle.menu != nil, isPrivate {
             update.reading = view?.state.menuReading(of: update)
         }
-        guard cluster.oracle.program != nil else { return try submit(.update(update), completion) }
+        guard cluster.oracle.program != nil || (cluster.oracle.menu != nil && isPrivate) else {
+            return try submit(.update(update), completion)
+        }
         // Each `view` is another node's, but one node receives the update.
-        if let state = view?.state,
+        if cluster.oracle.program != nil, let state = view?.state,
             state.project(update.project)?.settings.botProgram.enabled == true
         {
             if case .callback = update.content, state.level >= .fifth {
@@ -121,7 +123,8 @@ extension Workload {
             content = .message(message("", kind: cluster.chance.pick(kinds)))
         case 5, 6:
             let id = cluster.chance.number(nextUpdate - 200...nextUpdate)
-            guard case .message(let earlier)? = sent[id]?.update.content else { return }
+            guard case .message(var earlier)? = sent[id]?.update.content else { return }
+            earlier.text = Self.correction
             content = .edit(earlier)
         case 7, 8:
             content = .unsupported(

@@ -255,11 +255,14 @@ final class Workload {
         try receive(newUpdate(project, .message(message)))
     }
 
+    /// The text of an edit.
+    static let correction: Text = "corrected"
+
     /// A customer edits a message, which makes an answered session unanswered.
     func edit(in chat: Chat) throws {
         // The clients of accounts and groups edit their own messages.
         guard !chat.user.isOfConnectedChat else { return }
-        let message = InboundMessage(user: chat.user, name: "", messageID: 1, text: "corrected")
+        let message = InboundMessage(user: chat.user, name: "", messageID: 1, text: Self.correction)
         try receive(newUpdate(chat.project, .edit(message)))
     }
 

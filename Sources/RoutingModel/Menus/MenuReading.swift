@@ -28,6 +28,17 @@ public struct MenuReading: Hashable, Sendable {
     public var answers: [Menu.Answer]
     /// Nil if the message was read by the rules of level 4. `InboundUpdate` encodes it.
     package var details: Details?
+    /// The version of the menu that the ingress knew; 0 below level 6.
+    package var version: Int64 = 0
+    /// Whether the message may be about a broadcast, and not about the open question (level 6).
+    package var mayBeOffTopic = false
+
+    /// The fields of level 6, which `InboundUpdate` encodes.
+    static let extras = ExtraFields<MenuReading>([
+        .init(1, \.version, default: 0), .init(2, \.mayBeOffTopic, default: false),
+    ])
+
+    var needsSixthLevel: Bool { version != 0 || mayBeOffTopic }
 
     /// A reading of these parts.
     public init(command: Text = "", answers: [Menu.Answer] = []) {

@@ -6,7 +6,7 @@ package struct Arrival {
     package let verdict: Verdict?
     /// Telegram's number of the update.
     package let update: Int64
-    /// Whether it reports a payment to a bot program, or takes the chat from one to a person.
+    /// Whether it reports a payment to a bot program, or takes the chat to a person.
     package let skipsFloodLimit: Bool
     /// What it means to the project's menu.
     package let reading: MenuReading?
@@ -18,6 +18,10 @@ package struct Arrival {
     package var repliedButton: Text?
     /// The `/stop` that it begins with.
     package var stop: StopReceipt?
+    /// Whether it is an edit that counts as a new message. Its ID can be older than others.
+    package var isEdit = false
+    /// Whether the flood limit has spared it because it leads to a person.
+    package var isBeyondLimit = false
 
     package init(
         message: InboundMessage, verdict: Verdict?, update: Int64, skipsFloodLimit: Bool,

@@ -5,6 +5,8 @@ extension InboundUpdate: Coded {
     private static let readingTag: UInt8 = 14
     /// The same for a `reading` and its `details`.
     private static let detailedReadingTag: UInt8 = 171
+    /// The same for `MenuReading.extras`, which come after their `reading`.
+    private static let readingExtrasTag: UInt8 = 164
     /// The same for a `payment`, which comes after a `reading`.
     private static let paymentTag: UInt8 = 36
     /// The same for a `presser`, which comes after a `payment`.
@@ -21,6 +23,10 @@ extension InboundUpdate: Coded {
             writer.u8(reading.details == nil ? Self.readingTag : Self.detailedReadingTag)
             writer.put(reading)
             if let details = reading.details { writer.put(details) }
+            if reading.needsSixthLevel {
+                writer.u8(Self.readingExtrasTag)
+                MenuReading.extras.encode(reading, into: &writer)
+            }
         }
         if let payment {
             writer.u8(Self.paymentTag)
@@ -96,6 +102,13 @@ extension InboundUpdate: Coded {
                 reading?.details = try MenuReading.Details(from: &reader)
             }
             tag = try reader.u8()
+            if tag == Self.readingExtrasTag {
+                try MenuReading.extras.decode(into: &reading!, from: &reader)
+                guard reading!.needsSixthLevel else {
+                    throw WireError(.badValue("reading"), offset: start)
+                }
+                tag = try reader.u8()
+            }
         }
         var payment: TelegramPayment?
         if tag == Self.paymentTag {

@@ -25,7 +25,7 @@ public struct InboundUpdate: Hashable, Sendable {
     public enum Content: Hashable, Sendable {
         /// A message of a customer.
         indirect case message(InboundMessage)
-        /// A customer changed a message; never opens a session.
+        /// A customer changed a message. From level 6, it opens a session if nobody would see it.
         indirect case edit(InboundMessage)
         /// The customer blocked (true) or unblocked the bot.
         case blocked(TelegramID, Bool)
@@ -91,6 +91,7 @@ extension InboundUpdate {
     package var level: FeatureLevel {
         let extras = extras
         if extras?.context?.needsSixthLevel == true { return .sixth }
+        if reading?.needsSixthLevel == true { return .sixth }
         if presser != nil || repliedButton != nil || stop != nil { return .fifth }
         if case .staff(let message, _, _) = content {
             return message.extras.context?.needsSixthLevel == true ? .sixth : .fifth
@@ -121,7 +122,7 @@ extension InboundUpdate {
         }
     }
 
-    /// Whether the update can open a session. Other updates can only join one.
+    /// Whether the update can open a session. For an edit, that depends on the state.
     public var mayOpenSession: Bool {
         if case .callback(_, let data) = content {
             let feature = ButtonPress(data: data)?.feature

@@ -8,7 +8,8 @@ public struct MessageContext: Hashable, Sendable {
         case unchecked = 0
         /// It mentions the bot or a colleague, or replies to one.
         case toTeam = 1
-        /// Clients or colleagues talk among themselves. It opens and answers nothing.
+        /// Clients or colleagues talk among themselves, or an edit in any chat is taken for a
+        /// reaction. It opens and answers nothing.
         case aside = 2
     }
 

@@ -109,9 +109,9 @@ extension InboundUpdate {
             case .message where verdict?.action == .block: .unsupported(kind: "")
             case .message(let message): .message(message.forJournal(keepsID: reading != nil))
             case .blocked: content
-            // A correction makes an answered session unanswered.
+            // A correction makes an answered session unanswered, or opens one.
             case .edit(let message) where message.isCorrection && verdict?.action != .block:
-                .edit(message.editForJournal(keepsID: reading != nil))
+                .edit(message.forJournal(keepsID: reading != nil))
             // The data of a menu or rating button has only numbers.
             case .callback(let user, let data) where ButtonPress(data: data) != nil:
                 .callback(user: user, data: ButtonPress(data: data)!.forJournal.data)
@@ -129,13 +129,6 @@ extension InboundUpdate {
 }
 
 extension InboundMessage {
-    /// An edit that addresses the team can open a session, as a message does.
-    fileprivate func editForJournal(keepsID: Bool) -> InboundMessage {
-        guard extras.addressing == .unchecked else { return forJournal(keepsID: keepsID) }
-        return InboundMessage(
-            user: user, name: "", messageID: keepsID ? messageID : 0, kind: "", text: "")
-    }
-
     /// The kind only shows whether the message can be an answer.
     fileprivate var staffForJournal: InboundMessage {
         var message = forJournal(keepsID: false)

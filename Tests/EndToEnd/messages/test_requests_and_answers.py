@@ -107,6 +107,20 @@ def test_an_edit_with_unchanged_content_changes_nothing(desk, kind):
     assert changes("Two", file_id="b", file_unique_id="v")
 
 
+def test_an_edit_that_nobody_would_see_is_a_request(desk):
+    group, client = client_group(desk, approve=False), new_person(desk)
+    number = group.write(client, "Two chairs")
+    group.approve()
+    for text in ("Three chairs", "Four chairs"):
+        post(desk, group, client, "edited_message", text="Got a reaction", date=1)
+        assert group.session() is None or group.session()["state"] == "completed"
+        group.edit(number, text)
+        session = group.session()
+        assert session["unansweredSince"] and messages(desk, session)[-1]["text"] == text
+        group.write(colleague(desk), "Noted")
+        complete(desk, group.session())
+
+
 def test_another_bot_in_a_business_chat_neither_asks_nor_answers(desk):
     account, client = business_account(desk), new_person(desk)
     account.customer_writes(client, "Any news?")

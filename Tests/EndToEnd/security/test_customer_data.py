@@ -457,7 +457,7 @@ DISCARDED = {
     "blocked by a rule": lambda c, m: c.sends(text=f"casino {m}", sender={"first_name": m}),
     "blocked caption": lambda c, m: c.sends(caption="casino", document={"file_id": m}),
     "blocked in a session": blocked_in_session,
-    "edit": lambda c, m: c.sends("edited_message", text=m),
+    "edit": lambda c, m: c.sends("edited_message", text=m, date=1),
     "button": lambda c, m: c.presses(m),
     "bot blocked": lambda c, m: c.blocks_bot(m),
     "group message": lambda c, m: c.sends(text=m, chat={"id": -5, "type": "group"}),

@@ -135,6 +135,22 @@ extension Mailing {
         #expect(m.unsubscriber(3) == .customer && m.unsubscriber(4) == .customer)
     }
 
+    @Test func `A stop beyond the flood limit unsubscribes although a program has the chat`() {
+        var m = Mailing { $0.messagesPerMinute = 1 }
+        m.world.change(m.project) { $0.botProgram.enabled = true }
+        m.write("Hello", 9)
+        m.write("/stop", 9)
+        #expect(m.unsubscriber(9) == .customer && m.confirmations(9) == 0)
+    }
+
+    @Test func `A stop that is edited into a request reaches a person`() throws {
+        var m = Mailing()
+        m.write("/stop", 9)
+        m.world.ingest(.edit(m.world.message(9, "Refund me")), in: m.project)
+        #expect(m.session(9).state == .unassigned && m.session(9).last?.text == "Refund me")
+        try m.checkRestart()
+    }
+
     @Test func `Each quick change of mind is confirmed`() {
         var m = Mailing()
         for _ in 1...2 {

@@ -15,7 +15,9 @@ import Wire
         }
     }
 
-    @Test func `An answer to a broadcast is not stored as the answer to a question`() throws {
+    @Test(arguments: [false, true])
+    func `An answer to a broadcast is not stored as the answer to a question`(isSplit: Bool) throws
+    {
         var shop = Self.form(endingAt: "hours")
         let (project, user) = (shop.project, shop.chat.user)
         shop.write()
@@ -34,10 +36,12 @@ import Wire
         #expect(ButtonPress(data: unsubscribe)?.feature == .subscription)
 
         shop.write("I want two")
+        if isSplit { shop.writeAtOnce("in blue") }
         #expect(shop.step == "name" && shop.answers.isEmpty)
         shop.write("Ada")
         shop.deliver()
         shop.reply("3", toMessageWith: unsubscribe)
+        if isSplit { shop.writeAtOnce("4") }
         #expect(shop.step == "number" && shop.answers == ["Ada"])
         shop.write("42")
         #expect(shop.session.owner == shop.ana)
@@ -259,7 +263,7 @@ import Wire
         #expect(waiting.state == .unassigned)
         shop.world.done(.complete(waiting.id, by: chief, version: waiting.version))
         _ = shop.world.update(shop.project, .edit(shop.world.message(7, "Please call me")))
-        #expect(shop.session.state == .unassigned && shop.causes.last == .freeText)
+        #expect(shop.session.state == .unassigned && shop.session.last?.text == "Please call me")
         try shop.world.checkRestart()
     }
 
@@ -361,6 +365,45 @@ import Wire
         if isOfMenu { _ = shop.press(person) } else { shop.pressProgramsButton() }
         #expect(shop.items.last == .callback(data: BotButton.agent))
         #expect(shop.world.apply(.ifSeen(complete)) == .refused(.customerWrote))
+    }
+
+    @Test(arguments: ["command", "press", "old press", "answer"], [false, true])
+    func `The flood limit spares the way to a person, once`(way: String, isClosed: Bool) throws {
+        var shop = MenuShop { $0.commands[0].step = "person" }
+        shop.world.change(shop.project) { $0.messagesPerMinute = way == "answer" ? 3 : 2 }
+        if isClosed { shop.close() }
+        shop.write()
+        let person = shop.data("Person")
+        shop.tap("Orders")
+        switch way {
+        case "command": shop.write("/hours")
+        case "old press": #expect(shop.press(person) == .accepted)
+        default: shop.tap("number")
+        }
+        if way == "answer" { shop.write("17") }
+        #expect(shop.items.contains(.flooded))
+        #expect(shop.world.state.isWithPerson(shop.chat) && shop.session.pool == shop.pool)
+        let count = shop.items.count
+        shop.writeAtOnce("/hours")
+        #expect(shop.items.count == count)
+        try shop.world.checkRestart()
+    }
+
+    @Test(arguments: [false, true])
+    func `A message that was read before a publication is read again`(hadMenu: Bool) throws {
+        var shop = MenuShop()
+        if !hadMenu { shop.world.done(.menu(.unpublish(shop.project, by: nil))) }
+        var update = InboundUpdate(
+            project: shop.project, updateID: 900, content: .message(shop.world.message(7, "/help")))
+        update.reading = shop.world.state.menuReading(of: update)
+        shop.publish { $0.commands = [.init(command: "help", description: "Help", step: "person")] }
+        for form in [update, update.forJournal] {
+            #expect(shop.world.apply(.update(form)) == .refused(.wrongState))
+        }
+        update.reading = shop.world.state.menuReading(of: update)
+        #expect(try InboundUpdate(alone: update.encodedAlone()) == update && update.level == .sixth)
+        shop.world.done(.update(update))
+        #expect(shop.causes == [.menu])
     }
 
     @Test func `Presses count towards the flood limit`() {

@@ -353,6 +353,40 @@ import Wire
         #expect(shop.world.state.isWithPerson(shop.chat) == hasLeft)
     }
 
+    @Test(arguments: ["no session", "completed", "limited"])
+    func `The agent's session has the edit that asked for them`(before: String) throws {
+        var shop = Shop { $0.messagesPerMinute = 1 }
+        if before == "completed" {
+            shop.write("/agent")
+            shop.world.done(.complete(shop.id, by: shop.ana, version: shop.session.version))
+        } else if before == "limited" {
+            shop.write()
+            _ = shop.edit(1)
+        }
+        var message = shop.world.message(7, "/agent refund")
+        message.messageID = 1
+        let isForBot = shop.send(.edit(message))
+        #expect(!isForBot && shop.session.state == .assigned)
+        #expect(shop.session.last?.text == "/agent refund")
+        try shop.world.checkRestart()
+    }
+
+    @Test(arguments: [FeatureLevel.fifth, .sixth])
+    func `From level 6, an edit whose agent has left reaches a colleague without a bot`(
+        level: FeatureLevel
+    ) throws {
+        var world = World()
+        world.done(.raiseLevel(to: level))
+        var shop = Shop(in: world) { $0.botProgram.enabled = false }
+        shop.write()
+        shop.world.done(.complete(shop.id, by: shop.ana, version: shop.session.version))
+        let staying = Member(agent: shop.ben, permissions: .reply)
+        shop.world.done(.setMembers(shop.project, by: nil, [staying]))
+        _ = shop.edit(1)
+        #expect(shop.world.state.isWithPerson(shop.chat) == (level == .sixth))
+        try shop.world.checkRestart()
+    }
+
     @Test func `A late message during a handover exposes no later one`() {
         var shop = Shop()
         shop.write("/agent")

@@ -60,7 +60,7 @@ import Wire
             world.updateID += 1
             var update = InboundUpdate(project: project, updateID: world.updateID, content: content)
             world.state.detachOvertakenPrompt(from: &update)
-            guard world.state.hasProgram(project) else { return .update(update) }
+            guard world.state.hasProgram(project) else { return .update(world.withReading(update)) }
             let copy = ProgramUpdate(
                 kind: "message", role: .message, lane: 7, user: TelegramID(7), fields: [1])
             let isMessage = if case .message = content { true } else { false }

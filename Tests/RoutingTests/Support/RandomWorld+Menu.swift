@@ -192,6 +192,16 @@ extension Samples {
         return .update(update)
     }
 
+    /// An update with the reading of level 6.
+    static var versionedReading: Command {
+        var update = InboundUpdate(
+            project: ProjectID(1), updateID: 7, content: .unsupported(kind: ""))
+        update.reading = MenuReading()
+        update.reading?.version = 3
+        update.reading?.mayBeOffTopic = true
+        return .update(update)
+    }
+
     /// A draft with the parts of level 5.
     static var menuWithChoices: Command {
         var button = Menu.Button("", step: "b")

@@ -360,6 +360,7 @@ struct RandomWorld {
             project: project, updateID: Int64(dice.roll(1...1500)),
             content: isNewest ? withMore(content) : content)
         update.payment = payment(in: content)
+        update = world.withReading(update)
         return hasBots ? forBot(update) : .update(update)
     }
 

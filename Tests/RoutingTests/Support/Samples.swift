@@ -136,7 +136,7 @@ enum Samples {
             zonesAndBots,
             [.undelivered(.dismiss(OutboxID(160), by: AgentID(2)))],
             seenConditions, adSpend,
-            [.profile(.purge([SessionID(40)])), menuAnswer, menuWithChoices],
+            [.profile(.purge([SessionID(40)])), menuAnswer, versionedReading, menuWithChoices],
             customerImport, customerActions, staffAccounts,
             formattedTexts, authoredUpdates,
             companySignIn,

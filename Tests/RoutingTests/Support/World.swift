@@ -208,13 +208,9 @@ struct World {
         language: Text = "de"
     ) -> SessionID {
         updateID += 1
-        return SessionID(
-            done(
-                .update(
-                    InboundUpdate(
-                        project: project, updateID: updateID,
-                        content: .message(
-                            message(user, text, start: start, language: language))))))
+        let message = message(user, text, start: start, language: language)
+        let update = InboundUpdate(project: project, updateID: updateID, content: .message(message))
+        return SessionID(done(.update(withReading(update))))
     }
 
     // MARK: Links and pools
@@ -262,8 +258,15 @@ struct World {
 
     mutating func update(_ project: ProjectID, _ content: InboundUpdate.Content) -> Outcome {
         updateID += 1
-        return apply(
-            .update(InboundUpdate(project: project, updateID: updateID, content: content)))
+        let update = InboundUpdate(project: project, updateID: updateID, content: content)
+        return apply(.update(withReading(update)))
+    }
+
+    /// Adds the reading without which a project with a menu refuses a message.
+    func withReading(_ update: InboundUpdate) -> InboundUpdate {
+        var update = update
+        if state.hasOutdatedReading(update) { update.reading = state.menuReading(of: update) }
+        return update
     }
 
     // MARK: Looking

@@ -40,24 +40,4 @@ extension RoutingState {
         store(session)
         return .done(id: session.id.rawValue)
     }
-
-    /// Takes an edit in such a group while no session is open; nil for any other edit. One that
-    /// addresses the team is a request, because a client may add a mention that they forgot.
-    mutating func editOutsideSession(
-        _ message: InboundMessage, of update: InboundUpdate, in slot: Int
-    ) -> Outcome? {
-        guard message.extras.addressing != .unchecked, message.isCorrection,
-            let chat = update.chat, !isWithPerson(chat)
-        else { return nil }
-        guard message.extras.addressing == .aside else {
-            var arrival = Arrival(
-                message: message, verdict: update.verdict, update: update.updateID,
-                skipsFloodLimit: false, reading: nil)
-            return .done(id: receive(&arrival, in: slot).rawValue)
-        }
-        let item = HistoryItem.Edited(
-            messageID: message.messageID, text: message.text, kind: message.kind,
-            fileID: message.fileID, extras: message.extras)
-        return note(.edited(item), update.verdict, message.user, message.extras, in: slot)
-    }
 }

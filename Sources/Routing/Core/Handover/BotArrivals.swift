@@ -30,7 +30,9 @@ extension RoutingState {
         let isContinued = previous.map { mayReopen($0, arrival.touch, in: slot) } ?? false
         var session = beginWithBot(
             chat, after: previous, isContinued: isContinued, touch: arrival.touch, in: slot)
-        if previous?.withholdsAllEdits == true { session.withhold(before: arrival.message) }
+        if previous?.withholdsAllEdits == true, !arrival.isEdit {
+            session.withhold(before: arrival.message)
+        }
         if session.flood == Flood() { _ = isFlooding(&session, arrival.message.extras, in: slot) }
         if session.historyCount == 0 { session.language = arrival.message.language }
         if let touch = arrival.touch { apply(touch, arrival.message, to: &session) }

@@ -5,7 +5,7 @@ extension RoutingState {
         guard let chat = update.chat else { return false }
         return lifecycle(of: .project(update.project)) != .active
             || (chat.user.isOfConnectedChat && isFromBarredAuthor(update))
-            || (!update.mayOpenSession && !worksWithoutSession(update)
+            || (!update.mayOpenSession && !worksWithoutSession(update) && !isEditedRequest(update)
                 && latestSession(project: chat.project, user: chat.user) == nil)
     }
 

@@ -3,7 +3,9 @@ import Wire
 // What customers do: write, press Start, edit, press buttons, block the bot.
 extension RoutingState {
     /// A Telegram update. Seen twice, it is applied once.
-    mutating func receive(_ update: InboundUpdate, skipsFloodLimit: Bool = false) -> Outcome {
+    mutating func receive(
+        _ update: InboundUpdate, skipsFloodLimit: Bool = false, asks: HandoverCause? = nil
+    ) -> Outcome {
         guard let slot = roomSlots[update.project] else { return .refused(.notFound) }
         if let refusal = rooms[slot].project.lifecycle.refusal { return .refused(refusal) }
         if level >= .fifth, let chat = update.chat, let refusal = refusal(ofCustomer: chat) {
@@ -36,8 +38,8 @@ extension RoutingState {
             if let verdict = update.verdict, verdict.action == .block {
                 return note(nil, verdict, message.user, in: slot)
             }
-            return editOutsideSession(message, of: update, in: slot)
-                ?? edit(message, of: update, in: slot)
+            return editOutsideSession(message, of: update, asks: asks, in: slot)
+                ?? edit(message, of: update, skipsFloodLimit: skipsFloodLimit, in: slot)
         case .callback(let user, let data):
             if let presser = update.presser { learn(presser, as: user, in: slot) }
             if level >= .fourth, let press = ButtonPress(data: data) {
@@ -97,7 +99,8 @@ extension RoutingState {
                 ?? open(arrival, chat, after: nil, in: slot)
         }
         if !arrival.skipsFloodLimit, isFlooding(&session, arrival.message.extras, in: slot) {
-            return id
+            guard !isBarred, floodLimitSpares(arrival, after: session) else { return id }
+            arrival.isBeyondLimit = true
         }
         if isBarred {
             take(arrival, opening: .none, nil, into: &session)
@@ -292,7 +295,9 @@ extension RoutingState {
             if session.language != message.language, level >= .second { session.fixLanguage() }
             session.language = message.language
         }
-        if session.chatKind == .business { session.deletedMessages.noteMessage(message.messageID) }
+        if session.chatKind == .business, !arrival.isEdit {
+            session.deletedMessages.noteMessage(message.messageID)
+        }
         session.unreachable = nil
         let slot = roomSlots[session.project]!
         resumeReply(&session, in: slot)
@@ -305,7 +310,9 @@ extension RoutingState {
         session.last = Session.Preview(of: message, verdict, at: now.time, level: level)
         if level >= .fourth { session.lastKey = message.messageID }
         // Once there is a boundary, it must also advance while the bot is switched off.
-        if session.withheldThrough != 0, session.state != .bot {
+        if session.withheldThrough != 0, session.state != .bot,
+            !(arrival.isEdit && session.withholdsAllEdits)
+        {
             session.withhold(through: message.messageID)
         }
         session.topic = message.extras.topic
@@ -334,7 +341,7 @@ extension RoutingState {
     /// A customer's change of a message joins their latest session, where somebody reads it. A
     /// place that moves changes its message every few seconds: one item has but the newest.
     private mutating func edit(
-        _ message: InboundMessage, of update: InboundUpdate, in slot: Int
+        _ message: InboundMessage, of update: InboundUpdate, skipsFloodLimit: Bool, in slot: Int
     ) -> Outcome {
         let verdict = update.verdict
         var edited = HistoryItem.Edited(messageID: message.messageID, text: message.text)
@@ -345,7 +352,8 @@ extension RoutingState {
         edited.fileID = message.fileID
         edited.extras = message.extras
         if level >= .fourth, message.isCorrection {
-            let (outcome, isKept) = correct(message, edited, of: update, in: slot)
+            let (outcome, isKept) = correct(
+                message, edited, of: update, skipsFloodLimit: skipsFloodLimit, in: slot)
             var arrival = Arrival(
                 message: message, verdict: verdict, update: update.updateID, skipsFloodLimit: false,
                 reading: update.reading)
@@ -379,14 +387,16 @@ extension RoutingState {
     /// A customer's edit of a text or file, which an agent must see.
     private mutating func correct(
         _ message: InboundMessage, _ edited: HistoryItem.Edited, of update: InboundUpdate,
-        in slot: Int
+        skipsFloodLimit: Bool, in slot: Int
     ) -> (Outcome, isKept: Bool) {
         let verdict = update.verdict
         let chat = Chat(project: rooms[slot].project.id, user: message.user)
         guard let id = latest[chat], var session = sessions[id] else {
             return (.done(id: 0), false)
         }
-        let isKept = !isFloodingAside(&session, message.extras, in: slot)
+        let isKept =
+            (skipsFloodLimit && level >= .sixth)
+            || !isFloodingAside(&session, message.extras, in: slot)
         // An edit beyond the flood limit still ends the answer: a replay cannot repeat the limit.
         noteWriting(in: &session)
         guard isKept || session.isAnswered || session.answer != nil else {

@@ -17,7 +17,13 @@ extension RoutingState {
             return judge(reply, &run, &session)
         }
         if let question = receipt.messageID {
-            guard reply.messageID <= question else { return judge(reply, &run, &session) }
+            guard reply.messageID <= question else {
+                // More may follow on the other subject, so only the repeated question counts.
+                if arrival.reading?.mayBeOffTopic == true, !reply.isValid {
+                    run.place.receipt = QuestionReceipt()
+                }
+                return judge(reply, &run, &session)
+            }
             if !run.mayBeSecondTap(reply) { run.place.hasUnreadMessage = true }
         } else if run.waitsForConfirmation(reply) {
             run.place.receipt?.held = receipt.held.suffix(QuestionReceipt.mostHeld - 1) + [reply]

@@ -19,6 +19,7 @@ extension RoutingState {
             if last.type != .text, edit.reading?.details?.hasFile == false { return }
         }
         // Nobody is notified of the edit if the session ended while it waited, or its agent left.
+        // From level 6, such an edit has become a message instead.
         let lacksAgent =
             hasMenu(chat.project) && session.state == .completed && !session.isBotOnly
             && !lastAgentCanSee(session)

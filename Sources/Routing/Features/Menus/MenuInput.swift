@@ -35,6 +35,14 @@ extension RoutingState {
         return MenuStart(step: menu.start, via: .start)
     }
 
+    /// The same in a session, where a keyword can also be the answer to a question.
+    func menuRestart(by arrival: Arrival, in session: Session, isNew: Bool) -> MenuStart? {
+        guard let start = menuStart(for: arrival, in: session.project, isNew: isNew),
+            start.via != .keyword || menuRun(of: session)?.expects(arrival.reading) != true
+        else { return nil }
+        return start
+    }
+
     /// A message of a customer without an open session begins a conversation in the menu.
     mutating func openInMenu(
         _ arrival: Arrival, at start: MenuStart, _ chat: Chat, after previous: Session?,
@@ -70,6 +78,7 @@ extension RoutingState {
             if level >= .fifth { run.place.hasUnreadMessage = true }
         }
         run.place.album = arrival?.message.extras.album ?? ""
+        run.isBeyondLimit = arrival?.isBeyondLimit == true
         enter(start.step, via: start.via, text: start.text, &run, &session)
     }
 
@@ -94,15 +103,15 @@ extension RoutingState {
         {
             return
         }
-        if let start = menuStart(
-            for: arrival, in: session.project, isNew: session.menuPlace == nil),
-            start.via != .keyword || menuRun(of: session)?.expects(arrival.reading) != true
-        {
+        if let start = menuRestart(by: arrival, in: session, isNew: session.menuPlace == nil) {
             return begin(at: start, arrival, &session, in: slot)
         }
         if arrival.choice != nil { return handOverFromMenu(&session, .button) }
         guard var run = menuRun(of: session) else {
             return handOverFromMenu(&session, session.menuPlace == nil ? .freeText : .disabled)
+        }
+        if arrival.isBeyondLimit, let to = run.comingHandover {
+            return route(&session, to: to, cause: .freeText)
         }
         run.place.album = album
         if arrival.hasWords { run.place.hasAsked = true }

@@ -22,7 +22,12 @@ extension RoutingState {
         }
         if var run = menuRun(of: session) {
             guard let move = run.move(for: press.choice) else { return .outdated }
-            if level >= .fifth, isFlooding(&session, MessageExtras(), in: slot) { return .limited }
+            if level >= .fifth, isFlooding(&session, MessageExtras(), in: slot) {
+                guard level >= .sixth, run.menu.handover(from: move.step) != nil else {
+                    return .limited
+                }
+                run.isBeyondLimit = true
+            }
             noteActivity(in: &session, slot)
             make(move, by: press, &run, &session)
         } else {
@@ -60,15 +65,16 @@ extension RoutingState {
         // A program has the conversations that ask for no person.
         if hasProgram(chat.project), way?.isHandover == false { return .outdated }
         var known = known
-        if known != nil, isFlooding(&known!, MessageExtras(), in: slot) { return .limited }
+        let isBeyondLimit = known != nil && isFlooding(&known!, MessageExtras(), in: slot)
+        if isBeyondLimit, level < .sixth || !stored.leadsToPerson(way) { return .limited }
         var session = sessionInMenu(of: chat, known, presser, in: slot)
         if let way, stored.isEnabled {
             var run = newRun(of: way.version, for: session, in: slot)
-            run.place.path = way.path
+            (run.place.path, run.isBeyondLimit) = (way.path, isBeyondLimit)
             make(way.move, by: press, &run, &session)
         } else if stored.isEnabled, !published.start.isEmpty {
             var run = newRun(of: stored.version, for: session, in: slot)
-            run.place.press = press
+            (run.place.press, run.isBeyondLimit) = (press, isBeyondLimit)
             enter(published.start, via: .start, &run, &session)
         } else {
             if case .handover(let to)? = way?.target.action {
@@ -124,6 +130,13 @@ private struct ButtonWay {
 }
 
 extension ProjectMenu {
+    /// Whether an old button leads to a person. `way` is nil if the menu has lost the button.
+    fileprivate func leadsToPerson(_ way: ButtonWay?) -> Bool {
+        guard isEnabled, let menu = versions[way?.version ?? version] else { return true }
+        let step = way?.target.id ?? menu.start
+        return step.isEmpty || menu.handover(from: step) != nil
+    }
+
     /// Finds a button in the conversation's version, or else in the latest. A modified client can
     /// send any keys, so they must name a button of the menu, or for Back a step on the path.
     fileprivate func way(of choice: Int64, keys: [Int64], from place: MenuPlace?) -> ButtonWay? {

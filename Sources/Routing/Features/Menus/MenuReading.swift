@@ -4,6 +4,20 @@ extension RoutingState {
     /// The value for `InboundUpdate.reading`; nil unless it is a message to a project with a menu
     /// or, from level 5, an edit of one.
     public func menuReading(of update: InboundUpdate) -> MenuReading? {
+        var reading = readingOfContent(update)
+        if level >= .sixth { reading?.version = menu(of: update.project).version }
+        return reading
+    }
+
+    /// Whether the ingress read a message before it knew the menu's present commands and keywords.
+    func hasOutdatedReading(_ update: InboundUpdate) -> Bool {
+        guard hasMenu(update.project), level >= .sixth, case .message(let message) = update.content,
+            !message.user.isOfConnectedChat, update.verdict?.action != .block
+        else { return false }
+        return (update.reading?.version ?? 0) < menu(of: update.project).version
+    }
+
+    private func readingOfContent(_ update: InboundUpdate) -> MenuReading? {
         guard update.verdict?.action != .block, let menu = activeMenu(of: update.project),
             let settings = project(update.project)?.settings
         else { return nil }
@@ -22,9 +36,11 @@ extension RoutingState {
                     reading.answers = []
                     reading.details?.textSteps = []
                     reading.details?.isAmbiguous = false
+                    reading.mayBeOffTopic = level >= .sixth
                 } else if latest[chat].flatMap({ sessions[$0] })?.isStepOvertaken == true {
                     // Any text would be valid, including one that is about the broadcast.
                     reading.answers.removeAll { $0 == .text }
+                    reading.mayBeOffTopic = level >= .sixth
                 }
                 // A text that moderation withholds is for a person.
                 if message.kind == "text", update.verdict?.action != .confirm {

@@ -5,6 +5,8 @@ struct MenuRun {
     let menu: Menu
     var place: MenuPlace
     let slot: Int
+    /// Whether the customer exceeds the flood limit, and so goes straight to their handover.
+    var isBeyondLimit = false
 
     /// Where a button leads.
     struct Move {
@@ -147,6 +149,7 @@ extension RoutingState {
         _ id: Text, via: MenuVisit.Via, text: Text = "", field: Text = "", _ run: inout MenuRun,
         _ session: inout Session
     ) {
+        let id = run.isBeyondLimit ? run.menu.handover(from: id)?.id ?? id : id
         let position = UInt32(run.menu.index(of: id)!)
         let earlier = run.place.path.firstIndex(of: position)
         run.place.path = run.place.path.prefix(earlier ?? .max) + [position]
@@ -161,7 +164,7 @@ extension RoutingState {
         case .buttons, .question: ask(&run, &session)
         case .handover(let to):
             // A path takes each branch once, so that it ends with a person even at night.
-            if !to.whenClosed.isEmpty, earlier == nil,
+            if !to.whenClosed.isEmpty, earlier == nil, !run.isBeyondLimit,
                 openTimes(of: session.project)?.isOpen(at: now.time) == false
             {
                 if level >= .fifth { (run.place.requested, run.place.hasAsked) = (to, true) }

@@ -12,6 +12,12 @@ extension RoutingState {
             guard level >= .fifth || message.kind == "text" else { return nil }
             return rooms[slot].project.settings.hasHandoverCommand(message) ? .command : nil
         case .edit(let message):
+            if isEditedRequest(update),
+                latestSession(project: update.project, user: message.user) == nil
+            {
+                return rooms[slot].project.settings.hasHandoverCommand(message)
+                    ? .command : .freeText
+            }
             guard level >= .fifth, message.isCorrection, let chat = update.chat,
                 let id = latestSession(project: chat.project, user: chat.user),
                 let session = sessions[id], !isWithPerson(chat)

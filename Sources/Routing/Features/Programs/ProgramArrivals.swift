@@ -17,7 +17,7 @@ extension RoutingState {
         }
         let skipsFloodLimit =
             update.paymentKind != nil || (asks == .command && commandBeginsHandover(update))
-        let outcome = receive(update, skipsFloodLimit: skipsFloodLimit)
+        let outcome = receive(update, skipsFloodLimit: skipsFloodLimit, asks: asks)
         let withheld = BotReceipt(outcome: outcome, isForBot: false)
         if level >= .fifth, outcome.isDone, asks == .button, let chat = update.chat {
             if isWithPerson(chat) {
@@ -56,7 +56,10 @@ extension RoutingState {
         case .message:
             let limit = rooms[slot].project.settings.messagesPerMinute
             let isFlooded = limit > 0 && session?.flood.count ?? 0 > limit
-            guard !isFlooded || skipsFloodLimit else { return withheld }
+            guard !isFlooded || skipsFloodLimit else {
+                didLimitMessage(update, in: chat)
+                return withheld
+            }
             isForBot = true
         case .edit(let message):
             isForBot =

@@ -5,9 +5,6 @@ import Wire
 /// Converts an update of an approved account or group into the content of a command, and decides
 /// whether a client or the team wrote it.
 struct ChatConversion {
-    /// How long Telegram lets a member edit a message. A later edit stands for a reaction.
-    private static let editableSeconds: Int64 = 48 * 3_600
-
     let chat: ConnectedChat
     let state: RoutingState
     let now: LogTime
@@ -16,6 +13,14 @@ struct ChatConversion {
     func isRecorded(_ message: ChatMessage) -> Bool {
         guard case .written = message.content else { return false }
         return !(message.isFromBusinessBot && isFromOwner(message))
+    }
+
+    /// Whether an update is a client's edit that would open their first session.
+    func isEditedRequest(_ update: ChatUpdate) -> Bool {
+        guard state.level >= .sixth, !update.isOldEdit(at: now),
+            case .edit(let message)? = content(of: update, for: TelegramID(0), topicName: "")
+        else { return false }
+        return message.isCorrection && message.extras.addressing != .aside
     }
 
     /// The content for the customer number `user`; nil if no history gets the update.
@@ -44,11 +49,6 @@ struct ChatConversion {
                 }
             }
             context.addressing = addressing(of: message, by: staff)
-            if context.addressing == .toTeam, isEdit,
-                written.date < now.milliseconds / 1000 - Self.editableSeconds
-            {
-                context.addressing = .aside
-            }
             context.repliedAuthor = message.repliedSender
             if state.isBarred(TelegramID(message.repliedSender), of: chat.project) {
                 context.repliedText = ""

@@ -10,8 +10,10 @@ import Wire
 final class EditCheck {
     /// What is known about an update when its turn has come.
     enum Finding {
-        /// It is no edit, it changes something, or its message was not found.
+        /// It is no edit, it changes something, or the history could not be read.
         case news
+        /// The history does not have the edit's message.
+        case noOriginal
         /// `isForProgram` is false if a bot program must not see it.
         case unchanged(isForProgram: Bool)
         /// Telegram must deliver it again.
@@ -76,17 +78,16 @@ final class EditCheck {
                 for _ in lanes[chat] ?? [] { finish(.failed(answer), in: chat) }
                 return proceed(in: chat)
             }
-            readSession(having: edit, in: chat) { [self] session in
-                guard let session else { return finishChange(in: chat) }
-                let isForProgram = passesToProgram(session, isBlocked: isBlocked)
-                finish(.unchanged(isForProgram: isForProgram), in: chat)
+            search(for: edit, isBlocked: isBlocked, in: chat) { [self] finding in
+                guard case .unchanged = finding else { return finishChange(finding, in: chat) }
+                finish(finding, in: chat)
                 proceed(in: chat)
             }
         }
     }
 
     /// With a program, `handoverCause` needs the latest session, which may be evicted by now.
-    private func finishChange(in chat: Chat) {
+    private func finishChange(_ finding: Finding, in chat: Chat) {
         let loan = node.makeLoan()
         loan.borrow { [node] in
             guard !chat.user.isOfConnectedChat, node.state.hasProgram(chat.project),
@@ -95,7 +96,7 @@ final class EditCheck {
             return [id]
         } completion: { [self] isRead in
             withExtendedLifetime(loan) {
-                finish(isRead ? .news : .failed(.refused(.overloaded)), in: chat)
+                finish(isRead ? finding : .failed(.refused(.overloaded)), in: chat)
             }
             proceed(in: chat)
         }
@@ -108,27 +109,30 @@ final class EditCheck {
                 && !node.state.isBarred(session.user, of: session.project))
     }
 
-    /// Completes with the customer's latest session if their history has the message as it is in
-    /// the edit. After any failure the edit counts as a change, so that no correction is lost.
-    private func readSession(
-        having edit: InboundMessage, in chat: Chat, completion: @escaping (Session?) -> Void
+    /// Compares an edit with the customer's history. After any failure the edit counts as a change,
+    /// so that no correction is lost.
+    private func search(
+        for edit: InboundMessage, isBlocked: Bool, in chat: Chat,
+        completion: @escaping (Finding) -> Void
     ) {
         guard let id = node.state.latestSession(project: chat.project, user: chat.user) else {
-            return completion(nil)
+            return completion(.noOriginal)
         }
         let (reader, loop) = (services.stores.reader, services.loop)
-        services.stores.awaitState(through: node.appliedIndex, on: loop) { [services] isWritten in
-            guard isWritten else { return completion(nil) }
-            let isStarted = services.workers.queries.submit(on: loop) { () -> Session? in
+        services.stores.awaitState(through: node.appliedIndex, on: loop) { [self] isWritten in
+            guard isWritten else { return completion(.news) }
+            let isStarted = services.workers.queries.submit(on: loop) {
+                () -> (Session, HistoryItem.Edited?)? in
                 // The scrub reports damaged rows.
-                guard let session = try? reader.storedSession(id),
-                    let stored = try? reader.newestVersion(of: edit.messageID, from: session)
-                else { return nil }
-                return edit.hasContent(of: stored) ? session : nil
-            } completion: {
-                completion($0)
+                guard let session = try? reader.storedSession(id) else { return nil }
+                return try? (session, reader.newestVersion(of: edit.messageID, from: session))
+            } completion: { [self] found in
+                guard let (session, stored) = found else { return completion(.news) }
+                guard let stored else { return completion(.noOriginal) }
+                guard edit.hasContent(of: stored) else { return completion(.news) }
+                completion(.unchanged(isForProgram: passesToProgram(session, isBlocked: isBlocked)))
             }
-            if !isStarted { completion(nil) }
+            if !isStarted { completion(.news) }
         }
     }
 }

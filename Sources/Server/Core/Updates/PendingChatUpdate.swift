@@ -61,7 +61,8 @@ struct PendingChatUpdate {
         let conversion = ChatConversion(chat: chat, state: state, now: now)
         guard let user = state.customer(at: chat.id, person: place.person, topic: place.topic)
         else {
-            guard case .message(let message, isEdit: false) = content,
+            guard case .message(let message, let isEdit) = content,
+                !isEdit || conversion.isEditedRequest(content),
                 conversion.isRecorded(message) || !message.announcedTopicName.isEmpty
             else { return .ignore(isServed: true) }
             return .submit(

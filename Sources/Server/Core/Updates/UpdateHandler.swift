@@ -156,6 +156,7 @@ final class UpdateHandler {
         let sequel = hasProgram ? Sequel(besideProgram: update) : Sequel(of: update)
         submit(
             inbound, forProgram: hasProgram || asksForPerson ? (body, presser(in: update)) : nil,
+            isOldEdit: update.isOldEdit(at: node.logTime),
             completion: settle(
                 inbound, body: body, isTruncated: update.isTruncated, sequel, from: source))
     }
@@ -214,6 +215,7 @@ final class UpdateHandler {
             let hasProgram = hasProgram(project)
             submit(
                 inbound, forProgram: hasProgram ? (body, nil) : nil,
+                isOldEdit: content.isOldEdit(at: node.logTime),
                 mayBeDiscarded: state.discards(inbound),
                 completion: settle(
                     inbound, body: body, isTruncated: isTruncated, hasProgram ? nil : sequel,
@@ -246,6 +248,13 @@ final class UpdateHandler {
                 // Telegram keeps the update, and delivers it if the project is restored in time.
                 finish(source, Self.unavailable("the project is being archived"))
             case .applied(_, .refused(.wrongState)):
+                if chat?.user.isOfConnectedChat == false, state.hasMenu(project),
+                    let update = try? Update.decode(body)
+                {
+                    // This node has now applied the publication that the message has followed.
+                    projectChanged(project)
+                    return receive(update, body: body, of: project, from: source)
+                }
                 // The next attempt includes the program's copy, or finds the chat's new status.
                 finish(source, Self.unavailable("the project's bot program or chats have changed"))
             case .applied(_, .refused(let refusal)):
@@ -293,14 +302,19 @@ final class UpdateHandler {
     /// Submits an update in its chat's order. An edit that changes nothing reaches no session.
     private func submit(
         _ update: InboundUpdate, forProgram raw: (body: [UInt8], presser: Presser?)?,
-        mayBeDiscarded: Bool = false, completion: @escaping (Answer) -> Void
+        isOldEdit: @autoclosure () -> Bool, mayBeDiscarded: Bool = false,
+        completion: @escaping (Answer) -> Void
     ) {
         guard editCheck.concerns(update) else {
             return submitNow(update, forProgram: raw, mayBeDiscarded, completion: completion)
         }
+        let isOld = node.level >= .sixth && isOldEdit()
         editCheck.examine(update) { [self] finding in
             switch finding {
-            case .news: submitNow(update, forProgram: raw, mayBeDiscarded, completion: completion)
+            case .noOriginal where isOld:
+                submitNow(update.asAside, forProgram: raw, mayBeDiscarded, completion: completion)
+            case .news, .noOriginal:
+                submitNow(update, forProgram: raw, mayBeDiscarded, completion: completion)
             case .failed(let answer): completion(answer)
             case .unchanged(let isForProgram):
                 let empty = InboundUpdate(
