@@ -10104,6 +10104,7 @@ components:
               this item has its own `delivery`.
             - `edited`: The customer or `staff` edited a message. The item has the new content and is added to the customer's
               latest session. A live location has one such item, which is overwritten with each new position.
+              From feature level 6, an edit that no agent or bot would see opens a session and is a `message` instead.
             - `reaction`: The customer set or removed a reaction on the message in `of`. `text` is a summary. The item is
               added to the customer's latest session and never opens or reopens one.
             - `messagesDeleted`: Either side of a Business chat deleted the messages in `numbers`, which can belong to
@@ -12416,7 +12417,7 @@ components:
         - `customer.updated`: A customer's profile changed. `session` is their latest session, `tags` has the customer's
           tags, and `changedFields` the keys of the fields that changed.
         - `message.received`: A customer's message was stored. Edits, reactions, button presses and the messages of a
-          customer whom the team has blocked do not trigger this event.
+          customer whom the team has blocked do not trigger this event, except for an edit that is stored as a message.
         - `message.sent`: Telegram accepted a message of an agent, the project or the bot program. Edits and deletions
           do not trigger this event.
         - `message.failed`: A reply, notice or automatic message failed or became uncertain. `message.sent` follows if
