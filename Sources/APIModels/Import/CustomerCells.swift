@@ -15,25 +15,20 @@ enum CustomerCells {
         "faux", "falso", "não", "onwaar", "fałsz", "yanlış", "yanliş", "хибність", "ні", "falskt",
         "usann", "falsk", "epätosi", "hamis", "nepravda", "salah", "hayır", "いいえ", "거짓",
     ]
-    private static let languageNames: [String: Text] = {
-        let lists = [
-            "ar arabic العربية 阿拉伯语", "de german deutsch 德语", "en english 英语 英文",
-            "es spanish español 西班牙语", "fa persian فارسی 波斯语", "fr french français 法语",
-            "hi hindi हिन्दी 印地语", "id indonesian 印尼语", "it italian italiano 意大利语",
-            "ja japanese 日本語 日语", "ko korean 한국어 韩语", "pl polish polski 波兰语",
-            "pt portuguese português 葡萄牙语", "ru russian русский 俄语", "th thai ไทย 泰语",
-            "tr turkish türkçe 土耳其语", "uk ukrainian українська 乌克兰语", "uz uzbek 乌兹别克语",
-            "vi vietnamese 越南语", "zh chinese 中文 汉语", "zh-hans 简体中文", "zh-hant 繁體中文 繁体中文",
-        ].map { $0.split(separator: " ").map(String.init) }
-        return Dictionary(
-            uniqueKeysWithValues: lists.flatMap { list in
-                list.dropFirst().map { ($0, Text(list[0])) }
-            })
-    }()
-
     private static let missing: Set<String> = [
         "", "null", "\\n", "#n/a", "n/a", "-", "--", "–", "—", "none", "nan", "nat", "<na>",
     ]
+
+    /// A cell without what keeps it from being calculated: the apostrophe of `'=1`, or the formula
+    /// around `="0049"`.
+    static func content(_ cell: String) -> String {
+        let bytes = cell.utf8
+        guard bytes.starts(with: "=\"".utf8), bytes.count > 2, bytes.last == UInt8(ascii: "\"")
+        else { return CSV.unguarded(cell) }
+        let parts = String(decoding: bytes.dropFirst(2).dropLast(), as: UTF8.self)
+            .split(separator: "\"\"", omittingEmptySubsequences: false)
+        return parts.contains { $0.contains("\"") } ? cell : parts.joined(separator: "\"").unpadded
+    }
 
     /// Whether a cell that should have a date or a yes or no has a program's word for no value.
     static func isMissing(_ cell: String) -> Bool {
@@ -105,7 +100,7 @@ enum CustomerCells {
     /// A code in lower case, from a code or the name of a common language.
     static func language(_ cell: String) throws(RowFault) -> Text {
         let (name, dash) = (cell.lowercased(), UInt8(ascii: "-"))
-        if let code = languageNames[name] { return code }
+        if let code = LanguageCodes.bySynonym[name] { return code }
         let code = name.utf8.map { $0 == UInt8(ascii: "_") ? dash : $0 }
         let main = code.prefix { $0 != dash }
         guard (2...3).contains(main.count), !main.contains(where: \.isDigit), Text(code).isLanguage

@@ -167,7 +167,7 @@ package struct CustomerFile: Sendable {
         users.append(customer.user)
         lines.append(line)
         preview.valid += 1
-        for column in reader.formulaErrors(in: record) { warn(.formulaError, record, column) }
+        for (doubt, column) in reader.doubts(about: row, in: record) { warn(doubt, record, column) }
         if let column = reader.idColumn, !table.isCustomerExport, !customer.user.isOfConnectedChat,
             !CustomerColumns.plausibleIDs.contains(customer.user.rawValue)
         {

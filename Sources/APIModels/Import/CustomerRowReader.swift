@@ -27,7 +27,10 @@ struct CustomerRowReader: Sendable {
     }
 
     /// What databases and spreadsheets write for a missing value.
-    private static let nulls: Set<String> = ["NULL", "null", "\\N", "#N/A"]
+    private static let nulls: Set<String> = ["NULL", "null", "\\N", "#N/A", "NaN", "NaT", "<NA>"]
+    /// What programs write for one. In a name, text or choice, it is kept with a warning.
+    private static let nullWords: Set<String> = ["None", "nan", "nil", "undefined"]
+    private static let longestNull = 9
     /// What people write for one. In a name, text or choice, it may be meant.
     private static let dashes: Set<String> = ["-", "--", "–", "—", "N/A", "n/a"]
 
@@ -74,7 +77,7 @@ struct CustomerRowReader: Sendable {
             activity?.note(record)
             for place in splitNumbers.indices { splitNumbers[place].note(record, places: 2) }
             for (column, place) in surveyed {
-                formats[place].note(CSV.unguarded(record[column]), of: fields[place])
+                formats[place].note(CustomerCells.content(record[column]), of: fields[place])
             }
         }
     }
@@ -92,9 +95,18 @@ struct CustomerRowReader: Sendable {
         }
     }
 
-    /// The imported columns in which a row has a spreadsheet's error.
-    func formulaErrors(in record: CSVReader.Record) -> [Int] {
-        targets.compactMap { CustomerCells.isFormulaError(record[$0.column]) ? $0.column : nil }
+    /// The cells of a valid row that are imported as written, but may mean something else.
+    func doubts(about row: Row, in record: CSVReader.Record) -> [(Doubt, column: Int)] {
+        targets.compactMap { column, target -> (Doubt, column: Int)? in
+            let (cell, language) = (record[column], row.customer.language)
+            if CustomerCells.isFormulaError(cell) { return (.formulaError, column) }
+            guard !isExport else { return nil }
+            if target == .part(.language), !language.isEmpty, !LanguageCodes.isKnown(language) {
+                return (.unknownLanguage, column)
+            }
+            let isNullWord = cell.utf8.count <= Self.longestNull && Self.nullWords.contains(cell)
+            return isNullWord && !isBlank(cell, in: target) ? (.possiblyEmpty, column) : nil
+        }
     }
 
     /// Reads a row. Only a valid one adds to `words`.
@@ -102,7 +114,7 @@ struct CustomerRowReader: Sendable {
         var (row, words) = (Row(customer: ImportedCustomer(user: user)), words)
         var name = Name()
         for (column, target) in targets {
-            let cell = CSV.unguarded(record[column])
+            let cell = CustomerCells.content(record[column])
             guard !isBlank(cell, in: target) else { continue }
             do throws(RowFault) {
                 switch target {
@@ -124,13 +136,16 @@ struct CustomerRowReader: Sendable {
     }
 
     private func isBlank(_ cell: String, in target: CustomerColumns.Target) -> Bool {
-        if cell.isEmpty || isExport || cell.utf8.count > 4 { return cell.isEmpty }
+        if cell.isEmpty || isExport || cell.utf8.count > Self.longestNull { return cell.isEmpty }
         let isFreeText =
             switch target {
             case .ignore: true
             case .part(let part): part == .name || part == .firstName
             case .field(let place): fields[place].kind == .text || fields[place].kind == .choice
             }
+        if Self.nullWords.contains(cell) {
+            return !isFreeText && (target != .part(.tags) || existingTags.place(of: cell) == nil)
+        }
         return Self.nulls.contains(cell) || (!isFreeText && Self.dashes.contains(cell))
     }
 
@@ -148,7 +163,7 @@ struct CustomerRowReader: Sendable {
             let isStored = isExport && Text(cell).isLanguage && !cell.contains(where: \.isUppercase)
             row.customer.language = isStored ? Text(cell) : try CustomerCells.language(cell)
         case .tags:
-            for tag in tagNames(in: cell) {
+            for tag in try tagNames(in: cell) {
                 let place = try words.tags.add(tag, limit: ProfileLimits.tags, full: .tooManyTags)
                 if !row.tags.contains(place) { row.tags.append(place) }
             }
@@ -165,12 +180,12 @@ struct CustomerRowReader: Sendable {
     }
 
     /// A tag that the project already has is not split, even if its name contains a separator.
-    private func tagNames(in cell: String) -> [String] {
+    private func tagNames(in cell: String) throws(RowFault) -> [String] {
         if isExport { return TagList.names(in: cell, isExport: true) }
         if existingTags.place(of: cell) != nil { return [cell] }
         let listed = TagList.names(in: cell, isExport: true)
-        return listed.allSatisfy { existingTags.place(of: $0) != nil }
-            ? listed : TagList.names(in: cell, isExport: false)
+        if listed.allSatisfy({ existingTags.place(of: $0) != nil }) { return listed }
+        return try TagList.names(inArray: cell) ?? TagList.names(in: cell, isExport: false)
     }
 
     private mutating func value(_ cell: String, ofField place: Int, _ words: inout Words)

@@ -40,6 +40,8 @@ enum Doubt: String, Encodable, Sendable {
     case emptyOptIn = "empty_opt_in"
     case fieldOptsOut = "field_opts_out"
     case formulaError = "formula_error"
+    case possiblyEmpty = "possibly_empty"
+    case unknownLanguage = "unknown_language"
     case otherAmountColumn = "other_amount_column"
     case otherLink = "other_link"
 
@@ -99,6 +101,11 @@ enum Doubt: String, Encodable, Sendable {
             "fills a field, and also unsubscribes customers. Check what its values mean."
         case .formulaError:
             "is a formula's error, and is imported as text. Correct the spreadsheet."
+        case .possiblyEmpty:
+            "may stand for no value, but is imported as text. If it does, empty these cells."
+        case .unknownLanguage:
+            "is not a known language, so the customer gets the default texts. Use a code such as "
+                + "en or pt-BR."
         case .otherAmountColumn: "may be the spend, but another column was used. Check the mapping."
         case .otherLink:
             "names a link, but is remembered as the campaign of another. Check its link."

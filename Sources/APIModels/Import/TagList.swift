@@ -1,4 +1,5 @@
 import Base
+import Wire
 
 /// Several tags in one cell of a table.
 package enum TagList {
@@ -22,6 +23,39 @@ package enum TagList {
         }
         return cell.unicodeScalars.split(separator: ",").map { String($0).unpadded }
             .filter { !$0.isEmpty }
+    }
+
+    /// The names in an array as JSON, Python or PostgreSQL writes it; nil if the cell is none.
+    static func names(inArray cell: String) throws(RowFault) -> [String]? {
+        guard ["[]", "{}"].contains("\(cell.prefix(1))\(cell.suffix(1))") else { return nil }
+        // The other notations are no JSON, and are read below.
+        if let elements = (try? JSONValue.parse(Array(cell.utf8)))?.elements {
+            let names = elements.compactMap { $0.string ?? $0.int.map { "\($0)" } }
+            guard names.count == elements.count(where: { !$0.isNull }) else { throw .invalidName }
+            return names.map(\.unpadded).filter { !$0.isEmpty }
+        }
+        var (names, name) = ([String](), "")
+        var (quote, isEscaped, followsQuote) = (Unicode.Scalar?.none, false, false)
+        for scalar in cell.unicodeScalars.dropFirst().dropLast() {
+            if isEscaped || (quote != nil && scalar != quote) {
+                isEscaped = !isEscaped && scalar == "\\"
+                if !isEscaped { name.unicodeScalars.append(scalar) }
+            } else if scalar == quote || separators.contains(scalar) {
+                names.append(name)
+                (name, followsQuote, quote) = ("", quote != nil, nil)
+            } else if name.isEmpty, scalar == "\"" || scalar == "'" {
+                quote = scalar
+            } else if scalar == "]" || scalar == "}" {
+                // Each name has its own brackets, as in `[A], [B]`.
+                return nil
+            } else if scalar != " " || !name.isEmpty {
+                // A dictionary or a nested list has more than names.
+                guard !followsQuote, scalar != "[", scalar != "{" else { throw .invalidName }
+                name.unicodeScalars.append(scalar)
+            }
+        }
+        guard quote == nil else { throw .invalidName }
+        return (names + [name]).map(\.unpadded).filter { !$0.isEmpty }
     }
 
     private static func needsQuotes(_ names: [String]) -> Bool {

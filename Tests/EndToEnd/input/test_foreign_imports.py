@@ -153,22 +153,27 @@ def test_the_command_takes_opt_out_values_and_only_reports_warnings(shop, tmp_pa
 
 
 @pytest.mark.parametrize(("text", "first", "warnings"), [
-    ("ID,Name,Telegram\n1,None,584123456\n2,Bo,700418226", IDS[0], ["guessed_column"]),
-    ("id,name,platform_id\n65f1c0ffee,None,584123456", IDS[0], ["guessed_column"]),
-    ("ID,Name,Telegram\n584123456,None,@ana", IDS[0], []),
-    ("ID,Name,Telegram\n918273645,None,584123456", "918273645", ["other_id_column"]),
-    ("ID,Name,Phone\n1,None,584123456", "1", ["other_id_column", "implausible_id"]),
-    ("ID,Name,external_id\n4512335,None,584123456", "4512335", ["other_id_column"]),
-    ("ID,Name,ID пользователя Telegram\n4512335,None,584123456", "4512335", ["other_id_column"]),
-    ("ID,Name,Telegram ID\n4512335,None,584123456", IDS[0], []),
-    ("Name,ID\nNone,584123456\nBo,700418226\nTotal,1284541682", IDS[0], ["possible_total"]),
-    ("ID,Name\n100001,None\n100002,#REF!", "100001", ["implausible_id", "formula_error"]),
-    ("ID,Name\n79161234567,None", "79161234567", ["implausible_id"]),
+    ("ID,Name,Telegram\n1,Ana,584123456\n2,Bo,700418226", IDS[0], ["guessed_column"]),
+    ("id,name,platform_id\n65f1c0ffee,Ana,584123456", IDS[0], ["guessed_column"]),
+    ("ID,Name,Telegram\n584123456,Ana,@ana", IDS[0], []),
+    ("ID,Name,Telegram\n918273645,Ana,584123456", "918273645", ["other_id_column"]),
+    ("ID,Name,Phone\n1,Ana,584123456", "1", ["other_id_column", "implausible_id"]),
+    ("ID,Name,external_id\n4512335,Ana,584123456", "4512335", ["other_id_column"]),
+    ("ID,Name,ID пользователя Telegram\n4512335,Ana,584123456", "4512335", ["other_id_column"]),
+    ("ID,Name,Telegram ID\n4512335,Ana,584123456", IDS[0], []),
+    ("Name,ID\nAna,584123456\nBo,700418226\nTotal,1284541682", IDS[0], ["possible_total"]),
+    ("ID,Name\n100001,Ana\n100002,#REF!", "100001", ["implausible_id", "formula_error"]),
+    ("ID,Name\n79161234567,Ana", "79161234567", ["implausible_id"]),
 ])
 def test_ids_are_judged_by_their_values(shared, text, first, warnings):
     preview = shared.send("customers", text, preview=1)
     row = preview["sample"][0]
-    assert (row["telegramId"], row["name"], codes(preview)) == (first, "None", warnings)
+    assert (row["telegramId"], row["name"], codes(preview)) == (first, "Ana", warnings)
+
+
+def test_a_name_that_may_mean_no_value_is_kept_with_a_warning(shared):
+    preview = shared.send("customers", "ID,Name\n584123456,None", preview=1)
+    assert (preview["sample"][0]["name"], codes(preview)) == ("None", ["possibly_empty"])
 
 
 def test_last_activity_decides_the_filter_and_only_moves_forward(shop):

@@ -64,6 +64,37 @@ import Wire
         }
     }
 
+    @Test func readsTheNotationsOfPrograms() throws {
+        let texts = [#"="0049""#, #"="a""b""#, #"="""#, #"="a"&"b""#, "NaN", "<NA>"]
+        #expect(try column("city", texts) == ["0049", "a\"b", "", texts[3], "", ""])
+        #expect(try column("spent", ["None", "nan", #"="12""#]) == ["", "", "12"])
+        let file = try read(
+            "id,first_name,last_name,username,language,tags,city\n"
+                + "584123456,Ana,None,None,nan,None,None")
+        let ana = try #require(customers(file).first)
+        #expect([ana.name, ana.username, ana.language] == ["Ana", "", ""] && ana.tags.isEmpty)
+        #expect(ana.values.map(\.text) == ["None"])
+        #expect(file.preview.warnings.map(\.code) == [.possiblyEmpty])
+    }
+
+    @Test(
+        arguments: [
+            (#"["a","b, c","\u4e2d",7,null]"#, ["a", "b, c", "中", "7"]), ("[]", []), ("{}", []),
+            (#"['a', "b's", 'c\'d']"#, ["a", "b's", "c'd"]), ("['a' 'b']", ["a", "b"]),
+            (#"{a,"b c",d}"#, ["a", "b c", "d"]), ("[A], [B]", ["[A]", "[B]"]),
+            (#"[{"name":"a"}]"#, nil), ("[{'name': 'a'}]", nil), (#"{"a":1}"#, nil),
+        ] as [(String, [String]?)])
+    func readsAnArrayOfTags(_ cell: String, _ tags: [String]?) throws {
+        #expect(try read("id\ttags\n584123456\t\(cell)").preview.sample.first?.tags == tags)
+    }
+
+    @Test func correctsOrQuestionsOtherLanguageCodes() throws {
+        let file = try read("id,language\n584123456,CN\n584123457,eng\n584123458,fil\n584123459,cz")
+        #expect(customers(file).map(\.language) == ["zh", "en", "fil", "cz"])
+        #expect(file.preview.warnings.map(\.code) == [.unknownLanguage])
+        #expect(file.preview.warnings.map(\.value) == ["cz"])
+    }
+
     @Test(arguments: [
         "telegramId,name,username,language,tags,unsubscribed,spent,born,plan\n"
             + "584123456,Zoë Li,zoe,pt-br,\"VIP, new\",true,1234.5,1990-03-25,Pro\n",
