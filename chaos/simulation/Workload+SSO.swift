@@ -52,6 +52,8 @@ extension Workload {
             let cookie = Text(state.signIns(of: id).first?.tokenHash ?? [])
             try submit(.security(.revokeSignIn(id, tokenHash: cookie, by: agents[0])))
         case 15:
+            let cookies = state.signIns(of: id).suffix(1).map { Text($0.tokenHash) }
+            try submit(.security(.useSignIns(tokenHashes: cookies)))
             try submit(.security(.recordFailures(node: 1, count: 5, logins: "", addresses: "a")))
         case 16:
             try submit(.security(.recordMember(4, index: id.rawValue, before: "", after: "voter")))

@@ -15,6 +15,10 @@ package final class LiveHub {
     enum Limits {
         /// How often all leases are renewed, in one entry.
         static let renewal: Duration = .seconds(10)
+        /// How often the sign-in of an open console is reported as used.
+        static let signInUseMilliseconds: Int64 = 600_000
+        /// The most sign-ins in one report. The next renewal reports the rest.
+        static let signInsPerReport = 500
     }
 
     private unowned let node: Node
@@ -192,6 +196,7 @@ package final class LiveHub {
 
     private func renew(_ list: [LiveConsole], holding ticket: Quota.Ticket? = nil) {
         guard !list.isEmpty else { return }
+        reportSignIns(of: list, holding: ticket)
         let leases = list.map { console in
             var lease = Lease(
                 connection: console.number, agent: console.caller.agent,
@@ -209,6 +214,20 @@ package final class LiveHub {
                 node: node.configuration.node.rawValue, incarnation: node.incarnation, leases)
         ) { _ in
             // Without a leader nothing expires either; the next renewal comes in ten seconds.
+            withExtendedLifetime(ticket) {}
+        }
+    }
+
+    /// Keeps the sign-ins of these consoles from expiring as unused.
+    private func reportSignIns(of list: [LiveConsole], holding ticket: Quota.Ticket?) {
+        guard node.state.level >= .sixth else { return }
+        let due = node.logTime.adding(milliseconds: -Limits.signInUseMilliseconds)
+        let hashes = list.compactMap { node.state.signIn(tokenHash: $0.caller.tokenHash) }
+            .filter { $0.lastUsed <= due }.prefix(Limits.signInsPerReport)
+            .map { Text($0.tokenHash) }
+        guard !hashes.isEmpty else { return }
+        node.submit(.security(.useSignIns(tokenHashes: hashes))) { _ in
+            // The next renewal repeats a report that failed.
             withExtendedLifetime(ticket) {}
         }
     }

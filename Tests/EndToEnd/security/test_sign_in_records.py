@@ -5,6 +5,7 @@ from company import PASSWORD, Company, is_signed_in
 from company_sign_in import API
 from driver.authenticator import Authenticator
 from driver.waiting import free_ports, wait_until
+from driver.websocket import LiveFeed
 from held_levels import NEWEST, outcome, start_at
 from node_control import lead, next_leader
 from node_log import logged
@@ -29,6 +30,22 @@ def records(company, act):
 
 def accept_invitation(company, browser):
     browser.post(f"{API}/sign-in/link", {"token": company.invite(browser), "password": PASSWORD})
+
+
+def test_a_console_extends_only_its_own_sign_in(company):
+    ana = company.local()
+    assert company.try_password(ana.login) == 200
+
+    def ends():
+        return {each["current"]: each["expiresAt"] for each in ana.all_items(f"{API}/me/sign-ins")}
+
+    before = ends()
+    company.cluster.advance(660, step=660)
+    feed = LiveFeed(ana)
+    wait_until("its sign-in is extended", lambda: ends()[True] > before[True])
+    feed.close()
+    wait_until("she is offline", lambda: company.account(ana)["presence"] == "offline")
+    assert ends()[False] == before[False]
 
 
 def test_sign_ins_are_recorded_with_their_method_and_address(company):

@@ -161,6 +161,24 @@ import Wire
         #expect(world.state.signIn(tokenHash: hash) == nil)
     }
 
+    @Test(arguments: [false, true])
+    func `A console does not keep another browser signed in`(closes: Bool) throws {
+        var world = World.newest
+        let ana = world.agent("ana")
+        let hashes = (1...3).map { [UInt8](repeating: $0, count: 32) }
+        for hash in hashes {
+            world.done(
+                .signIn(ana, tokenHash: hash, idleMilliseconds: 1000, absoluteMilliseconds: 9000))
+        }
+        world.page(ana, isVisible: true)
+        world.pass(milliseconds: 500)
+        world.done(.security(.useSignIns(tokenHashes: [Text(hashes[1]), Text(hashes[2]), "gone"])))
+        if closes { world.hide(ana) }
+        world.pass(milliseconds: 900)
+        #expect(world.state.signIns(of: ana).map(\.tokenHash) == [hashes[1], hashes[2]])
+        #expect(try world.rebuilt() == world.state)
+    }
+
     @Test func `A page that renews without news changes nothing but its lease`() {
         var (world, ana, _) = desk()
         world.show(ana)

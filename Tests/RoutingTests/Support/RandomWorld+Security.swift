@@ -24,6 +24,7 @@ extension RandomWorld {
                 .revokeSignIn(agent, tokenHash: cookie, by: agents[0]),
                 .recordFailures(node: 1, count: 5, logins: "", addresses: "a"),
                 .recordMember(4, index: 1, before: "", after: "learner"),
+                .useSignIns(tokenHashes: [cookie, hash]),
             ])
         case 9: command = .endSignIn(agent, tokenHash: cookie)
         default: command = .endOtherSignIns(agent, tokenHash: cookie)

@@ -337,6 +337,7 @@ enum Samples {
             .revokeSignIn(ana, tokenHash: "b", by: AgentID(1)),
             .recordFailures(node: 1, count: 5, logins: "l", addresses: "a"),
             .recordMember(4, index: 9, before: "learner", after: "voter"),
+            .useSignIns(tokenHashes: ["b"]),
         ]
         return commands.map { .security($0) }
     }()

@@ -229,7 +229,9 @@ extension RoutingState {
         let desk = deskSlots[agent]!
         let hash = desks[desk].signIns.first { signIns[$0]!.id == id }!
         var signIn = signIns[hash]!
-        if !desks[desk].connections.isEmpty, now.time < signIn.endsAt {
+        if !desks[desk].connections.isEmpty, now.time < signIn.endsAt,
+            consoleSignIns(of: desk).contains(hash)
+        {
             signIn.lastUsed = now.time
             keep(signIn)
         } else {
@@ -237,12 +239,22 @@ extension RoutingState {
         }
     }
 
-    /// An agent's last console closed: until now their sign-ins were in use.
-    mutating func noteUse(by desk: Int) {
-        for hash in desks[desk].signIns {
-            signIns[hash]!.lastUsed = now.time
-            keep(signIns[hash]!)
+    /// The sign-ins that an agent's leases keep alive. A lease names no sign-in, but from level 6
+    /// nodes report those of their consoles, so an abandoned one is never the most recently used.
+    func consoleSignIns(of desk: Int) -> [Text] {
+        let all = desks[desk].signIns
+        guard level >= .sixth else { return all }
+        return all.max { signIns[$0]!.lastUsed < signIns[$1]!.lastUsed }.map { [$0] } ?? []
+    }
+
+    /// Restarts the idle time of those of these sign-ins that still exist.
+    @discardableResult mutating func noteUse(of hashes: [Text]) -> Outcome {
+        for hash in hashes {
+            guard var signIn = signIns[hash] else { continue }
+            signIn.lastUsed = now.time
+            keep(signIn)
         }
+        return .done(id: 0)
     }
 
     mutating func keep(_ signIn: SignIn) {

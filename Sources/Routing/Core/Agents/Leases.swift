@@ -108,7 +108,9 @@ extension RoutingState {
         draft.connections.note(key)
         let desk = deskSlots[connection.agent]!
         changePresence(of: desk) { $0.desks[desk].connections.removeAll { $0 == key } }
-        if level >= .second, desks[desk].connections.isEmpty { noteUse(by: desk) }
+        if level >= .second, desks[desk].connections.isEmpty {
+            noteUse(of: consoleSignIns(of: desk))
+        }
         followUnconfirmed(of: connection.agent)
     }
 

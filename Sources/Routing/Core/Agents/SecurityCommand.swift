@@ -28,6 +28,8 @@ public enum SecurityCommand: Hashable, Sendable {
     case recordFailures(node: UInt64, count: UInt64, logins: Text, addresses: Text)
     /// Adds the change of cluster membership in the log entry `index` to the audit log, once.
     case recordMember(UInt64, index: Int64, before: Text, after: Text)
+    /// A node reports that these sign-ins have an open console.
+    case useSignIns(tokenHashes: [Text])
 }
 
 extension Command {
@@ -53,7 +55,7 @@ extension SecurityCommand: CommandFamily {
         case .tryCode(let id, _): CommandTraits(.third, by: id)
         case .revokeSignIn(let id, _, let by):
             CommandTraits(.sixth, by: by, audit: (.endedSignIns, .agent(id)))
-        case .recordFailures: CommandTraits(.sixth)
+        case .recordFailures, .useSignIns: CommandTraits(.sixth)
         case .recordMember: CommandTraits(.sixth, isIdempotent: true)
         }
     }
@@ -76,6 +78,8 @@ extension SecurityCommand: CommandFamily {
             .security(.endOtherSignIns(id, tokenHash: Text(hash.utf8.maskedHash)))
         case .revokeSignIn(let id, let hash, let by):
             .security(.revokeSignIn(id, tokenHash: Text(hash.utf8.maskedHash), by: by))
+        case .useSignIns(let hashes):
+            .security(.useSignIns(tokenHashes: hashes.map { Text($0.utf8.maskedHash) }))
         case .replaceRecoveryCodes, .tryCode, .useRecoveryCode, .recordFailures, .recordMember:
             .advance
         }
@@ -101,6 +105,7 @@ extension SecurityCommand: CommandFamily {
             state.auditFailures(node: node, count: count, logins, addresses)
         case .recordMember(let node, let index, let before, let after):
             state.auditMember(node, at: index, before, after)
+        case .useSignIns(let hashes): state.noteUse(of: hashes)
         }
     }
 
@@ -119,6 +124,7 @@ extension SecurityCommand: CommandFamily {
         case revokeSignIn = 9
         case recordFailures = 10
         case recordMember = 11
+        case useSignIns = 12
     }
 
     func encode(into writer: inout ByteWriter) {
@@ -140,6 +146,7 @@ extension SecurityCommand: CommandFamily {
             put(.recordFailures, node, count, logins, addresses)
         case .recordMember(let node, let index, let before, let after):
             put(.recordMember, node, index, before, after)
+        case .useSignIns(let hashes): put(.useSignIns, hashes)
         }
     }
 
@@ -165,6 +172,7 @@ extension SecurityCommand: CommandFamily {
         case .recordMember:
             self = .recordMember(
                 try r.take(), index: try r.take(), before: try r.take(), after: try r.take())
+        case .useSignIns: self = .useSignIns(tokenHashes: try r.take())
         }
     }
 }
