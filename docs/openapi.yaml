@@ -41,7 +41,8 @@ paths:
       summary: Sign in
       description: >-
         Checks the password and sets the sign-in cookie. The sign-in is valid on every node. It expires after 12 hours
-        without use, and after 7 days at the latest. An open console counts as a use of all its account's sign-ins.
+        without an open console that uses it, and after 7 days at the latest. Below feature level 6, any open console of
+        the account counts.
         If the password is correct and the account uses two-factor sign-in,
         a request without `code` fails with 403 `code_required`. While passwords are off, only emergency administrators
         can sign in here, and every failed sign-in gets 401 `sso_required`.
@@ -8693,7 +8694,7 @@ components:
               createdAt: {$ref: '#/components/schemas/Time'}
               expiresAt:
                 $ref: '#/components/schemas/Time'
-                description: An open console of the account extends it, up to 7 days after `createdAt`.
+                description: An open console that uses the sign-in extends it, up to 7 days after `createdAt`.
               userAgent: {type: [string, 'null'], description: Up to 256 bytes. Null if created below feature level 3.}
               address: {type: [string, 'null'], description: The IP address at sign-in. Null like `userAgent`.}
         next: {$ref: '#/components/schemas/Next'}
@@ -12307,6 +12308,14 @@ components:
         isActive: {type: boolean}
         hasTwoFactor: {type: boolean, description: Whether the account uses two-factor sign-in. Only for administrators.}
         sso: {$ref: '#/components/schemas/AgentSSO'}
+        formerSso:
+          description: A link that is kept while company sign-in is off or has another issuer. Only for administrators.
+          type: object
+          required: [issuer, subject, label]
+          properties:
+            issuer: {type: string}
+            subject: {type: string}
+            label: {type: string}
         isTokenManaged:
           type: boolean
           description: >-

@@ -58,6 +58,8 @@ package enum API {
         var etag: String?
         /// Absent unless the account is linked and an administrator asks.
         var sso: SSOLink?
+        /// The same for a link to a provider that is not in use.
+        var formerSso: FormerSSOLink?
     }
     /// `GET /api/v1/me`.
     package struct Me: Encodable {

@@ -141,6 +141,18 @@ extension API {
         }
     }
 
+    /// An account's link to a provider that is not in use.
+    struct FormerSSOLink: Encodable {
+        var issuer: String
+        var subject: String
+        var label: String
+
+        init(_ identity: SSOIdentity) {
+            (issuer, subject) = (identity.person.issuer.string, identity.person.subject.string)
+            label = identity.label.string
+        }
+    }
+
     /// How the caller can sign in.
     struct OwnSSO: Encodable {
         var name: String

@@ -49,7 +49,9 @@ extension RoutingState {
             onlineSeconds: level < .second ? nil : agent.onlineMilliseconds(at: time) / 1000,
             etag: etag(of: Setting(.agent, of: agent.id)),
             sso: self.agent(viewer)?.isAdmin == true
-                ? ssoIdentity(of: agent.id).map(API.SSOLink.init) : nil)
+                ? ssoIdentity(of: agent.id).map(API.SSOLink.init) : nil,
+            formerSso: self.agent(viewer)?.isAdmin == true
+                ? formerSSOIdentity(of: agent.id).map(API.FormerSSOLink.init) : nil)
     }
 
     /// Who is signed in. The caller fills in the projects, which may be many and large.

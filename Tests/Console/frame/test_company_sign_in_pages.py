@@ -176,6 +176,19 @@ def set_up_with_rule(office, provider):
         {"value": "support", "project": office.project, "permissions": ["reply"]}])
 
 
+def test_a_link_to_a_former_provider_is_shown_and_can_be_removed(office, provider):
+    set_up_with_rule(office, provider)
+    Browser(provider, office.url).enter(provider.add("ana", groups=["support"]))
+    with Provider("ES256") as other:
+        set_up(office.cluster, other)
+        page = office.desk_of_admin(at="#/admin/agents")
+        row = page.get_by_role("row", name="Linked to ana@acme.example at a former provider")
+        expect(row).to_contain_text("No password")
+        press(page, "More actions for Ana", "Unlink company account", "Unlink")
+        expect(page.get_by_text("Ana was unlinked")).to_be_visible()
+        expect(row).to_have_count(0)
+
+
 def expect_fresh_sign_in(page):
     expect(page).to_have_title("Acme")
     assert query_of(page.url)["prompt"] == "login"

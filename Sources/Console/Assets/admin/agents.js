@@ -5,7 +5,7 @@ import { actionsFor, edit } from './agents/actions.js';
 import { invite } from './agents/invite.js';
 import { again, empty, pageHead, parameter, pill, setParameters } from './page.js';
 import { policyCard, twoFactorMark } from './security/policy.js';
-import { companyCard, companyMark } from './sso/agents.js';
+import { companyCard, companyMark, formerCompanyMark } from './sso/agents.js';
 import { field, select } from '../lib/dialog.js';
 import { face, h, icon, loadStyles, reconcile, setText } from '../lib/dom.js';
 import { duration, number } from '../lib/format.js';
@@ -145,7 +145,7 @@ function viewOf(agent, projects) {
     return {
         id, name, login, isAdmin, status: statusOf(agent), isDeleted: agent.status === 'deleted',
         hasTwoFactor: agent.hasTwoFactor, isTokenManaged: agent.isTokenManaged,
-        sso: state.me.sso && agent.sso,
+        sso: state.me.sso && agent.sso, formerSso: agent.formerSso,
         projects: new Intl.ListFormat(locale, { style: 'narrow' }).format(projects),
         open: [openSessions, openLimit].filter((each, at) => each || !at).map(number).join(' / '),
         rate: newPerMinute ? number(newPerMinute) : t('agents.noLimit'),
@@ -159,6 +159,7 @@ function row(view, { onEdit, onMore }) {
     return h('tr',
         h('td', h('div.agents-who', face(name, view.id), h('div', name, h('p.hint', login),
             view.hasTwoFactor && twoFactorMark(), view.sso && companyMark(view.sso, view.login),
+            view.formerSso && formerCompanyMark(view.formerSso),
             view.isAdmin && view.isTokenManaged && h('p.hint', t('agents.tokenManaged'))))),
         h('td', pill(...view.status)),
         h('td.agents-wide', view.projects || h('span.hint', t('agents.noProject'))),

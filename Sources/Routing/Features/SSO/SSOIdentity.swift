@@ -79,6 +79,11 @@ extension RoutingState {
         return identity
     }
 
+    /// The link that an account keeps while company sign-in is off or has another issuer.
+    public func formerSSOIdentity(of agent: AgentID) -> SSOIdentity? {
+        ssoIdentity(of: agent) == nil ? features.sso.identities[agent] : nil
+    }
+
     /// The links to the present provider, by account ID.
     public var ssoIdentities: [(agent: AgentID, identity: SSOIdentity)] {
         features.sso.identities.keys.sorted().compactMap { id in

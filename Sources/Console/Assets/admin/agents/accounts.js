@@ -71,8 +71,8 @@ export function statusOf(agent) {
     if (isOnPhone(agent)) return [t('status.onPhone'), 'warn'];
     if (agent.presence === 'offline') {
         if (!isInvited(agent)) return [t('status.offline'), 'plain'];
-        const isNew = !agent.onlineSeconds;
-        return [isNew ? t('agents.status.invited') : t('agents.status.reset'), 'warn'];
+        const isNew = !agent.onlineSeconds && !agent.formerSso;
+        return [isNew ? t('agents.status.invited') : t('agents.status.noPassword'), 'warn'];
     }
     if (agent.presence === 'away') return [t('status.away'), 'warn'];
     if (agent.presence === 'hidden') return [t('status.hidden'), 'warn'];

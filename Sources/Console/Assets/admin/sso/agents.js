@@ -32,6 +32,10 @@ export function companyMark({ label, subject, status }, login) {
     ];
 }
 
+/** Marks a link that would count again if its provider were set up. */
+export const formerCompanyMark = ({ label, subject, issuer }) => (
+    h('p.hint', { title: issuer }, t('agents.sso.former', { label: label || subject })));
+
 async function unlink(agent, done) {
     const { name } = agent;
     if (!await ask(t('agents.sso.unlinkTitle', { name }), t('agents.sso.unlinkText'),
@@ -42,7 +46,8 @@ async function unlink(agent, done) {
 }
 
 /** The entries for an account's menu. */
-export const companyActions = (agent) => (agent.sso ? [[t('agents.sso.unlink'), unlink]] : []);
+export const companyActions = (agent) => (
+    agent.sso || agent.formerSso ? [[t('agents.sso.unlink'), unlink]] : []);
 
 /** The card that leads to the set-up. Hidden below feature level 5. */
 export function companyCard() {
