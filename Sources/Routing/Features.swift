@@ -338,10 +338,13 @@ extension RoutingState {
     }
 
     /// An erasure has redacted some items of a session that stays.
-    mutating func didRedact(_ ordinals: Set<Int64>, in session: Session) {
+    mutating func didRedact(_ ordinals: Set<Int64>, in session: inout Session) {
         removeHookContent(ofItems: ordinals, in: session)
         dropTranslationClaims(on: ordinals, in: session)
+        dropDetectedLanguage(of: &session)
     }
+
+    func willChangeLanguage(of session: inout Session) { dropDetectedLanguage(of: &session) }
 
     mutating func didCompleteForErasure(_ chat: Chat) { eraseHandoverUpdates(of: chat) }
 

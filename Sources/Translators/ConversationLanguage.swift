@@ -62,6 +62,23 @@ package enum ConversationLanguage {
             ["de", "nl", "af"], ["cs", "sk"], ["hr", "bs", "sl", "sr"], ["tr", "az"],
         ]
 
+    private static let inOtherScripts: Set<String> = [
+        "am", "bn", "el", "gu", "he", "hy", "ka", "km", "kn", "lo", "ml", "my", "pa", "si", "ta",
+        "te", "th",
+    ]
+    private static let inSeveralScripts: Set<String> = ["kk", "ku", "sr", "uz"]
+
+    /// Whether a text's script allows for the language that a service has detected.
+    package static func isPlausible(_ detected: Text, for text: Text) -> Bool {
+        let vote = Vote(text, detected: detected)
+        guard !inSeveralScripts.contains(vote.language) else { return true }
+        let shared = languagesByScript.first { $0.value.contains(vote.language) }?.key
+        guard let script = inOtherScripts.contains(vote.language) ? .other : shared else {
+            return vote.script == .latin
+        }
+        return CodePoint.safe(text.string).contains { $0.isLetter && Script($0.scalar) == script }
+    }
+
     /// The language of a conversation with these votes, oldest first; nil if there is no evidence.
     /// It has the app's script and region if it is the app's language.
     package static func decide(_ votes: [Vote], app tag: Text) -> Text? {

@@ -33,6 +33,16 @@ import Wire
         #expect(language(app: "de", ["en see https://shop.example/a/very/long/address"]) == "de")
     }
 
+    @Test(
+        arguments: [
+            ("en", "Где мой iPhone?", false), ("zh", "¿Dónde está?", false), ("en", "שלום", false),
+            ("ru", "где iPhone Pro Max case", true), ("he", "שלום", true), ("uz", "Салом", true),
+            ("en", "My name is 李明", true),
+        ] as [(Text, Text, Bool)])
+    func aDetectionMustFitTheScript(_ detected: Text, _ text: Text, _ fits: Bool) {
+        #expect(ConversationLanguage.isPlausible(detected, for: text) == fits)
+    }
+
     @Test func punctuationAndEmojiAddLittleWeight() {
         for filler in ["!", "👍"] {
             let greeting = "it hello" + String(repeating: filler, count: 30)

@@ -22,7 +22,8 @@ import Wire
             "$5", "US$ 20", "€1.299,00", "1 000 000 ₽", "12.5 USDT", "USD 50", "20%", "-15", "5k",
             "100万", "3千万", "٥٠٠", "５００", "4711-22", "ORD-2024/17", "ЗК-12345", "№77", "B7", "10:30",
             "`WELCOME`", "``git log``", "```\nmake all\n```", "+12025550100", "[1]", "【 2 】", tron,
-            "１２，０００",
+            "１２，０００", "20 DOT", "0.5 MATIC", "+971 50 123 4567", "+33 6 12 34 56 78",
+            "(030) 1234 5678", "+7 (916) 123-45-67", "138 0013 8000", "9123 4567",
             "0xdAC17F958D2ee523a2206206994597C13D831ec7",
             "DE89 3704 0044 0532 0130 00", "GB29 NWBK 6016 1331 9268 19", "4111 1111 1111 1111",
             "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4",
@@ -42,7 +43,7 @@ import Wire
         "Prose and small numbers reach the service",
         arguments: [
             "In 2 days, e.g. on the 3rd at 5pm", "yes and/or no", "Hallo.Wie geht es?",
-            "a 30-day trial",
+            "a 30-day trial", "I WAITED 20 DAYS", "It is 2 DAYS LATE",
             "<b>bold</b> & [note]", "two\nlines", "我要2个", "I don`t know, it`s late", "a ` b\nc ` d",
         ])
     func leavesProse(_ text: String) { #expect(MaskedText(Text(text)).plain == text) }
@@ -84,6 +85,13 @@ import Wire
         #expect(MaskedText("4111 1111 1111 1111 2 times").plain == "[1] 2 times")
         #expect(MaskedText("In 2024 1500 came").plain == "In [1] [2] came")
         #expect(MaskedText("To BE68 5390 0754 7034 ASAP").plain == "To [1] ASAP")
+    }
+
+    @Test func aPhoneNumberEndsBeforeOtherNumbers() {
+        #expect(MaskedText("Call 030 1234 5678 2 times").plain == "Call [1] 2 times")
+        #expect(MaskedText("Send 030 1234 5678 20 USD").plain == "Send [1] [2]")
+        #expect(MaskedText("Call 030 1234 5678 10:30").plain == "Call [1] [2]")
+        #expect(MaskedText("Order 12345 20 days ago").plain == "Order [1] 20 days ago")
     }
 
     @Test func restoresReorderedAndRewrittenPlaceholders() throws {

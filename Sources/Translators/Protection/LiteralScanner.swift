@@ -12,6 +12,8 @@ struct LiteralScanner {
     private static let maxPlaceholderDigits = 5
     private static let minWalletLength = 26
     private static let maxAccountGroups = 9
+    private static let maxPhoneGroups = 7
+    private static let phoneDigits = 7...15
     private static let currencyCodes: Set<String> = Set(
         """
         AED ARS AUD BDT BNB BRL BTC CAD CHF CNY COP CZK DKK EGP ETH EUR GBP HKD HUF IDR ILS INR \
@@ -20,6 +22,12 @@ struct LiteralScanner {
         """.split(separator: " ").map(String.init))
 
     private let text: [CodePoint]
+    /// Whether a word in capitals stands out from the others.
+    private let hasOtherLetters: Bool
+
+    private init(text: [CodePoint]) {
+        (self.text, hasOtherLetters) = (text, text.contains { $0.isLetter && !$0.isUppercase })
+    }
 
     static func literals(in text: [CodePoint], keeping phrases: KeptPhrases) -> [Literal] {
         let scanner = LiteralScanner(text: text)
@@ -57,7 +65,10 @@ struct LiteralScanner {
             url(at: start) ?? mailAddress(at: start) ?? bareLink(at: start) ?? wallet(at: start)
             ?? name(at: start)
         if let address { return (.address, address) }
-        return accountNumber(at: start).map { (.number, $0) } ?? number(at: start)
+        if let end = accountNumber(at: start) { return (.number, end) }
+        let number = number(at: start)
+        guard let end = phoneNumber(at: start), end > number?.end ?? 0 else { return number }
+        return (.number, end)
     }
 
     // MARK: Reading
@@ -226,6 +237,32 @@ struct LiteralScanner {
         return found.flatMap { self[$0].isOne(of: ".,:/-") && self[$0 + 1].isDigit ? nil : $0 }
     }
 
+    /// A phone number in groups, such as `+33 6 12 34 56 78` or `(030) 1234 5678`.
+    private func phoneNumber(at start: Int) -> Int? {
+        var (index, digits, found) = (text[start] == "+" ? start + 1 : start, 0, Int?.none)
+        for groups in 1...Self.maxPhoneGroups {
+            let first = self[index] == "(" ? index + 1 : index
+            let last = end(from: first, limit: Self.phoneDigits.upperBound, while: \.isDigit)
+            let length = last - first
+            guard length > 0, first == index || self[last] == ")" else { break }
+            // A year or an order number can stand before another number.
+            let isYear = length == 4 && ["19", "20"].contains(string(first..<first + 2))
+            if first == start, isYear || length > 5 { break }
+            let stop = first == index ? last : last + 1
+            let next = self[stop].isOne(of: " \u{a0}-") ? stop + 1 : stop
+            let startsOtherNumber =
+                self[last].isWordPart || (self[last].isOne(of: ".,:/") && self[last + 1].isDigit)
+                || self[next] == "%" || currency(at: next) != nil
+            guard !startsOtherNumber else { break }
+            digits += length
+            if Self.phoneDigits.contains(digits), first == index, length >= (groups > 2 ? 2 : 3) {
+                found = stop
+            }
+            index = next
+        }
+        return found
+    }
+
     /// A code with its sign, currency and multiplier.
     private func number(at start: Int) -> (Literal.Kind, end: Int)? {
         var first = start
@@ -243,9 +280,8 @@ struct LiteralScanner {
         var stop = end(from: last, limit: 2) { $0.isOne(of: "十百千万萬亿億천만억") }
         let unit = self[stop].isOne(of: " \u{a0}\u{202f}") ? stop + 1 : stop
         // In "2 $50 vouchers", the currency belongs to the next number.
-        if let end = self[unit] == "%" ? unit + 1 : currency(at: unit), !self[end].isDigit {
-            stop = end
-        }
+        let unitEnd = self[unit] == "%" ? unit + 1 : currency(at: unit) ?? ticker(at: unit)
+        if let unitEnd, !self[unitEnd].isDigit { stop = unitEnd }
         // "2nd" and "5pm" are words; "5k" and "B7" are not.
         let digits = end(from: start, limit: 3, while: \.isDigit)
         let suffix = text[digits..<stop]
@@ -266,6 +302,18 @@ struct LiteralScanner {
             return nil
         }
         return Self.currencyCodes.contains(string(start..<letters)) ? letters : nil
+    }
+
+    /// A single short word in capitals, which after a number is a unit, as in `20 DOT`.
+    private func ticker(at start: Int) -> Int? {
+        let stop = end(from: start, limit: 5) { $0.isASCII && $0.isUppercase }
+        guard hasOtherLetters, stop - start >= 3, !self[stop].isWordPart else { return nil }
+        let next = self[stop + 1]
+        let continues =
+            self[stop] == " "
+            ? next.isUppercase && !self[stop + 2].isLowercase
+            : self[stop].isOne(of: "-_/@:.") && (next.isWordPart || next == "/")
+        return continues ? nil : stop
     }
 
     /// Words joined by punctuation, one of which has a digit: `1,299.00`, `ORD-2024/17`, `B7`.

@@ -28,5 +28,6 @@ def test_the_preview_and_the_chosen_language_move_to_another_node(new_office, st
     expect(language).to_have_value("de")
     expect(page.get_by_role("button", name="Complete", exact=True)).to_be_enabled()
     reply_box(page).press("Enter")
-    expect(page.locator(".message.ours:not(.pending) .translated")).to_have_text("Glad to help!")
+    expect(page.locator(".message.ours:not(.pending) .text").last).to_have_text("Sehr gern!")
+    expect(page.locator(".message.ours .translated")).to_have_count(0)
     wait_until("the reply arrives", lambda: office.chat(user)[-1]["text"] == "Sehr gern!")

@@ -198,8 +198,9 @@ def test_a_reply_is_checked_before_it_is_sent_and_keeps_both_texts(inbox, fake):
     page.reload()
     expect(preview(page)).to_have_value(f"{REPLY_DE} Moment.")
     expect(page.locator(".belief")).to_have_text("Online")
+    preview(page).fill(REPLY_DE)
     chat.field.press("Enter")
-    assert chat.received(1)[0]["text"] == f"{REPLY_DE} Moment."
+    assert chat.received(1)[0]["text"] == REPLY_DE
     expect(ours.locator(".delivery")).to_have_text("Sent")
     expect(ours.locator(".translated")).to_have_text(REPLY)
     ours.get_by_text("Translated for the customer").click()
@@ -251,6 +252,38 @@ def test_a_reply_is_checked_before_it_is_sent_and_keeps_both_texts(inbox, fake):
         expect(warning).to_contain_text(lost)
     check_both_themes(page, "translation-reply")
     chat.received(2)
+
+
+def test_a_corrected_translation_is_shown_and_edited_as_it_was_sent(inbox, fake):
+    chat = german_chat(inbox, fake)
+    page, ours = chat.page, chat.page.locator(".message.ours:not(.pending)").last
+    corrected = "Wir erstatten $40"
+    send(page, "We refund $50")
+    preview(page).fill(corrected)
+    chat.field.press("Enter")
+    assert chat.received(1)[0]["text"] == corrected
+    expect(ours.locator(".delivery")).to_have_text("Sent")
+    expect(ours.get_by_text(corrected)).to_be_visible()
+    expect(ours).not_to_contain_text("$50")
+    chat.field.press("ArrowUp")
+    expect(page.get_by_role("dialog").locator("rich-text")).to_have_js_property("value", corrected)
+
+
+def test_a_message_in_another_script_is_not_taken_for_the_agents_language(inbox, fake):
+    chat = german_chat(inbox, fake)
+    last, dialog = chat.page.locator(".log .message").last, chat.page.get_by_role("dialog")
+    fake.fault(detect="en", text=THANKS)
+    chat.send(text="Рады помочь!")
+    expect(last.locator(".translated")).to_have_text(THANKS)
+
+    fake.fault(detect="en")
+    chat.send(text="Посылка до сих пор не пришла")
+    expect(last).to_contain_text("The service returned the text unchanged.")
+    last.hover()
+    button(last, "Translate again").click()
+    dialog.get_by_label("Language of the message").select_option("ru")
+    button(dialog, "Translate").click()
+    expect(last).to_contain_text("Translated from Russian")
 
 
 def test_nothing_is_sent_untranslated_without_the_agents_choice(inbox, fake):

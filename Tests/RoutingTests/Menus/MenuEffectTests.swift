@@ -55,6 +55,15 @@ import Wire
         try shop.world.checkRestart()
     }
 
+    @Test func `Choosing a language discards the detected reply language`() throws {
+        var shop = shop()
+        let id = shop.session.id
+        shop.world.done(.translation(.detectLanguage("en", of: id)))
+        shop.tap("中文")
+        #expect(shop.session.spokenLanguage == "zh" && shop.session.replyLanguage == nil)
+        try shop.world.checkRestart()
+    }
+
     @Test func `The language outlasts Telegram's, a handover's and the session`() throws {
         var shop = shop()
         shop.publish { menu in

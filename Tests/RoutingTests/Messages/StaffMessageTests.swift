@@ -169,7 +169,7 @@ import Wire
         #expect(team.staff(2) == .refused(.wrongState) && team.staffItems.count == 1)
     }
 
-    @Test func `A group keeps its language, and its preview names the author`() {
+    @Test func `A group's session has its opener's language, and its preview names the author`() {
         var team = Team(.group) { $0.reopenMilliseconds = 0 }
         team.write(1, language: "de")
         team.write(2, by: Self.maria, language: "fr")
@@ -178,7 +178,10 @@ import Wire
         let first = team.id
         team.complete()
         team.write(3, language: "es")
-        #expect(team.id != first && team.session.spokenLanguage == "de")
+        #expect(team.id != first && team.session.spokenLanguage == "es")
+        team.complete()
+        team.write(4)
+        #expect(team.session.spokenLanguage == "es", "the opener's language is unknown")
     }
 
     @Test func `A flooding author is limited, however many others write`() throws {

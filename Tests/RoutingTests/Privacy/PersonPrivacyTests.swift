@@ -259,6 +259,16 @@ import Wire
         #expect(outcome == .refused(.wrongState))
     }
 
+    @Test func `A redaction discards the detected reply language`() throws {
+        var shop = Shop()
+        let session = shop.group(Self.ada, "geheim")!
+        shop.world.done(.translation(.detectLanguage("de", of: session)))
+        shop.erase(person)
+        shop.world.forgetErased()
+        let kept = try #require(shop.world.state.session(session))
+        #expect(kept.replyLanguage == nil)
+    }
+
     @Test func `A person's erasure finishes only after their Business chats`() throws {
         var shop = Shop()
         let first = shop.business(Self.ada, "secret")

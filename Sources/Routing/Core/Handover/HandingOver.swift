@@ -80,7 +80,7 @@ extension RoutingState {
         if let pool = request.pool {
             (session.pool, session.prefer, session.routingTag) = (pool, MemberRule(), nil)
         }
-        if !request.language.isEmpty { session.fixedLanguage = request.language }
+        if !request.language.isEmpty { setLanguage(request.language, of: &session) }
         let added = addTags(request.tags, to: session)
         route(&session, Handover(request.cause, tags: added, note: request.note), in: slot)
     }

@@ -130,7 +130,7 @@ extension RoutingState {
         }
         // It may repeat what the person wrote.
         session.suggestion = nil
-        didRedact(Set(items.map(\.ordinal)), in: session)
+        didRedact(Set(items.map(\.ordinal)), in: &session)
         writeErasure(place)
         store(session)
         return .done(id: target.rawValue)

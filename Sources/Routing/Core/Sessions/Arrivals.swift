@@ -170,7 +170,9 @@ extension RoutingState {
         if let previous {
             session.flood = previous.flood
             if previous.chatKind != .bot { session.chatKind = previous.chatKind }
-            if previous.chatKind == .group, !previous.language.isEmpty {
+            if previous.chatKind == .group, !previous.language.isEmpty,
+                level < .sixth || session.language.isEmpty
+            {
                 session.language = previous.language
             }
             session.hasStaleContactButton = previous.hasStaleContactButton
@@ -240,11 +242,11 @@ extension RoutingState {
         // It was fixed when the session opened: a later link that names none leaves it. No link of
         // the first level names one. The customer's own choice outranks a link.
         let takesLanguage = session.chosenLanguage.isEmpty
-        if takesLanguage, !link.language.isEmpty { session.fixedLanguage = link.language }
+        if takesLanguage, !link.language.isEmpty { setLanguage(link.language, of: &session) }
         guard case .click(_, _, _, let language, let pool, let clicked) = message.start else {
             return
         }
-        if takesLanguage, !language.isEmpty { session.fixedLanguage = language }
+        if takesLanguage, !language.isEmpty { setLanguage(language, of: &session) }
         // What held at the click, if there still is such a pool.
         if let pool, poolRooms[pool].map({ rooms[$0].project.id }) == session.project {
             session.pool = pool
@@ -253,6 +255,12 @@ extension RoutingState {
             // None held, or it is gone: the whole project then.
             session.pool = nil
         }
+    }
+
+    /// Sets the language that a link, a menu or the bot program gives a session.
+    func setLanguage(_ language: Text, of session: inout Session) {
+        if language != session.spokenLanguage { willChangeLanguage(of: &session) }
+        session.fixedLanguage = language
     }
 
     /// A waiting session's customer came by a link: it is for the link's pool from here on, at the
@@ -290,7 +298,7 @@ extension RoutingState {
         session.name = message.name
         session.username = message.username
         session.isImported = false
-        // A group keeps the language of the client who wrote first.
+        // A group's session keeps the language with which it opened.
         if session.chatKind != .group {
             if session.language != message.language, level >= .second { session.fixLanguage() }
             session.language = message.language

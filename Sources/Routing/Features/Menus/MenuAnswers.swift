@@ -66,7 +66,10 @@ extension RoutingState {
 
     /// Stores what a button sets, which is an answer too (level 5). The caller stores the session.
     mutating func apply(_ effect: Menu.Effect, to session: inout Session) {
-        if !effect.language.isEmpty { session.choose(language: effect.language) }
+        if !effect.language.isEmpty {
+            setLanguage(effect.language, of: &session)
+            session.chosenLanguage = effect.language
+        }
         storeChoice(tag: effect.tag, value: effect.value, inField: effect.field, of: &session)
     }
 

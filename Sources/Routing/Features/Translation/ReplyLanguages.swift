@@ -18,6 +18,13 @@ extension RoutingState {
         return changeReplyLanguage(of: session) { $0.chosen = choice }
     }
 
+    /// Discards a detection whose evidence has changed. Nodes then derive it from the history.
+    func dropDetectedLanguage(of session: inout Session) {
+        guard level >= .sixth else { return }
+        session.replyLanguage?.detected = ""
+        if session.replyLanguage == ReplyLanguage() { session.replyLanguage = nil }
+    }
+
     private mutating func changeReplyLanguage(
         of old: Session, _ change: (inout ReplyLanguage) -> Void
     ) -> Outcome {

@@ -201,6 +201,12 @@ final class HistoryTranslation: ContextUser {
         var item = TranslationItem(
             of: message.ordinal, writtenAt: message.item.at, language: target)
         item.sourceLanguage = Text(translated.sourceLanguage ?? "")
+        // An impossible detection must not pass the message off as one that the agent can read.
+        if source == nil, item.hasSource(among: languages),
+            !ConversationLanguage.isPlausible(item.sourceLanguage, for: message.source.text)
+        {
+            item.sourceLanguage = ""
+        }
         guard !item.hasSource(among: [target]) else { return item }
         (item.text, item.changed) = (translated.text, translated.changed)
         return item

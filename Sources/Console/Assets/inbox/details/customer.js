@@ -43,7 +43,7 @@ export function customerCards(redraw) {
             profile: {
                 key: 'customer', part: () => profile(each, context?.utm),
                 stamp: JSON.stringify([each.customer, each.chat, each.source, context?.utm,
-                    project(each.project).name, mayChangeSubscription(each)]),
+                    each.spokenLanguage, project(each.project).name, mayChangeSubscription(each)]),
             },
             earlier: (hasFailed || context?.earlier.length > 0) && {
                 key: 'earlier', stamp: JSON.stringify(context),
@@ -59,7 +59,8 @@ export function customerCards(redraw) {
 }
 
 function profile(each, utm) {
-    const { id, name, username, language, firstSource, isBarred, unreachable } = each.customer;
+    const { id, name, username, firstSource, isBarred, unreachable } = each.customer;
+    const language = each.spokenLanguage;
     const isConnected = isConnectedChat(each);
     const { kind, telegramId = !isConnected && id } = each.customer;
     const fact = (label, value) => value && h('div', h('dt', label), h('dd', value));

@@ -4,7 +4,7 @@ import { field, formDialog, select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { languageName } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
-import { languageCode, languageOptions } from '../../lib/languages.js';
+import { languageCode, languageOptions, readLanguages } from '../../lib/languages.js';
 import { inform } from '../../lib/notice.js';
 import { alertsAbout } from '../../state/alerts.js';
 import { state, talk } from '../../state/store.js';
@@ -20,7 +20,7 @@ export function translateButton(translatable) {
     return h('button.quiet.translate-message', {
         type: 'button', disabled: isLoading || !isEnabled,
         // Another detection would give the same language, so the agent names it.
-        onclick: () => (sourceLanguage
+        onclick: () => (sourceLanguage || isTranslated
             ? askForSource(translatable, sourceLanguage) : translate(translatable)),
     }, isLoading ? t('translation.again.loading') : label);
 }
@@ -41,9 +41,9 @@ async function translate(translatable, source) {
 
 function askForSource(translatable, sourceLanguage) {
     const assumed = languageCode(sourceLanguage);
-    const likely = automaticLanguage(talk(state.route.id)) ?? assumed;
-    const menu = select(languageOptions(likely, assumed), likely);
-    const hint = t('translation.again.assumed', { language: languageName(assumed) });
+    const likely = automaticLanguage(talk(state.route.id)) ?? assumed ?? readLanguages()[0];
+    const menu = select(languageOptions(likely, assumed ?? likely), likely);
+    const hint = assumed && t('translation.again.assumed', { language: languageName(assumed) });
     formDialog(t('translation.again.title'), field(t('translation.again.source'), menu, hint), {
         verb: t('translation.translate'),
         submit: () => { translate(translatable, menu.value); },

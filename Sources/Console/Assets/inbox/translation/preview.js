@@ -48,11 +48,15 @@ export const isPreviewOf = ({ source, code = [] }, words) => source === sourceOf
 /** Numbers and emoji alone need no translation. */
 export const hasLetters = ({ text }) => /\p{L}/u.test(text);
 
-/** The message for a preview of `words`: { text, entities, original }. */
-function messageOf({ source, sourceLanguage, text }, words) {
+/**
+ * The message for a preview of `words`: { text, entities, original }. A corrected translation has
+ * no original, because the draft may no longer say what the customer receives.
+ */
+function messageOf({ source, sourceLanguage, text, uncorrected = text }, words) {
     const sent = trimmed(withCodeOf(words, text));
     const language = languageCode(sourceLanguage) ?? readLanguages()[0];
-    return { ...sent, original: sent.text === source ? undefined : { text: source, language } };
+    const isTranslation = sent.text !== source && text.trim() === uncorrected.trim();
+    return { ...sent, original: isTranslation ? { text: source, language } : undefined };
 }
 
 /**
@@ -62,6 +66,7 @@ function messageOf({ source, sourceLanguage, text }, words) {
  */
 async function translate(holder, request) {
     const loading = { ...request, state: 'loading' };
+    delete loading.uncorrected;
     const { id, source, language, sourceLanguage, code } = request;
     holder.preview = loading;
     changed();
@@ -108,7 +113,7 @@ export function openPreview({ submit, untranslated }) {
         }
         const back = backTranslation(holder, preview.id ?? state.route.id);
         const oninput = ({ target }) => {
-            holder.preview = { ...preview, text: target.value };
+            holder.preview = { uncorrected: preview.text, ...preview, text: target.value };
             keys.set(holder.preview, keys.get(preview));
             changed();
             back.clear();

@@ -21,7 +21,7 @@ const RETRY_PAUSE = 5_000;
 
 /** The choices that are on their way to the node, as { value } by session ID. */
 const saving = new Map();
-/** For conversations whose session stores no language: { through, language, isKnown }. */
+/** For conversations whose session stores no language: { evidence, language, isKnown }. */
 const requested = new WeakMap();
 
 // Below feature level 5, a session cannot store a choice, so the browser does.
@@ -62,18 +62,23 @@ export async function chooseLanguage(id, value) {
     changed();
 }
 
-/** Has the node derive the language of translations that were stored below feature level 5. */
+/** Has the node derive the language from the translations, if the session does not store it. */
 function requestDetection(one) {
-    const through = itemsOf(one).findLast((item) => item.translation?.sourceLanguage)?.ordinal;
+    const votes = itemsOf(one).filter((item) => item.translation?.sourceLanguage);
+    if (!votes.length) {
+        requested.delete(one);
+        return undefined;
+    }
+    const evidence = `${votes.length} ${votes.at(-1).ordinal} ${session(one.id)?.spokenLanguage}`;
     const before = requested.get(one);
-    if (!through || before?.through === through || isTranslating(one)) return before;
-    const request = { through, language: before?.language, isKnown: false };
+    if (before?.evidence === evidence || isTranslating(one)) return before;
+    const request = { evidence, language: before?.language, isKnown: false };
     requested.set(one, request);
     get(`/sessions/${one.id}/translations/language`).then(({ data }) => {
         Object.assign(request, { language: data.detected, isKnown: true });
         changed();
     }, () => setTimeout(() => {
-        request.through = null;
+        request.evidence = null;
         changed();
     }, RETRY_PAUSE));
     return request;
