@@ -9205,7 +9205,9 @@ components:
       required: [detected, chosen]
       properties:
         detected:
-          description: The customer's language, judged by all translated messages and by `spokenLanguage`.
+          description: >-
+            The customer's language, judged by all translated messages and by `spokenLanguage`. In a session, it becomes
+            null when `spokenLanguage` changes or a group's member is erased, until the next translation.
           type: [string, 'null']
         chosen: {type: [string, 'null'], description: "An agent's choice: a language tag, or `off` for no translation."}
     ReplyLanguageChange:

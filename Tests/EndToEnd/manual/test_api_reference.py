@@ -206,7 +206,8 @@ def statuses_in_sources():
     """The HTTP statuses with which the source uses each error code."""
     found = defaultdict(set)
     for path in (ROOT / "Sources").rglob("*.swift"):
-        pattern = r'\b(?:Problem|self\.init(?=\(\s*[45]\d\d,))\(((?:[^"()]|\([^()]*\))*)"(\w+)",\s*"'
+        call = r'\b(?:Problem|self\.init(?=\(\s*[45]\d\d,))'
+        pattern = call + r'\(((?:[^"()]|\([^()]*\))*)"(\w+)",\s*"'
         for status, code in re.findall(pattern, path.read_text()):
             found[code] |= set(re.findall(r"\b[45]\d\d\b", status))
     errors = (ROOT / "Sources/HTTP/HTTPError.swift").read_text()
