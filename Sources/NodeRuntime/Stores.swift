@@ -119,7 +119,8 @@ package final class Stores: Sendable {
         reports = ReportStore(path: found.directory.reportsPath, identity: found.identity)
         reportIndexer = ReportIndexer(
             store: reports, reader: reported, applied: found.state.applied.index.rawValue,
-            saturation: saturation, onFailure: { error in relay.reportsFailed(error) })
+            saturation: saturation, onBuild: { relay.buildsReports(isFinished: $0) },
+            onFailure: { error in relay.reportsFailed(error) })
         var limits = StateWriter.Limits()
         limits.maxPendingRows = settings.stateRows
         limits.checkpointPages -= limits.checkpointStagger * Int(node.rawValue % 3)
@@ -203,6 +204,12 @@ final class StorageRelay: @unchecked Sendable {  // `node` is touched on the loo
     }
     /// search.db can't be read or written; it is tried again, or made anew.
     func searchFailed(_ error: StorageError) { indexingFailed("search index error", error) }
+    /// Reports are incomplete between these two lines of the log.
+    func buildsReports(isFinished: Bool) {
+        loop.post {
+            self.node?.log.info(isFinished ? "report index built" : "building report index")
+        }
+    }
     /// Indexing for reports failed and will be retried.
     func reportsFailed(_ error: StorageError) { indexingFailed("report index error", error) }
     /// A corrupt row of state.db would block an indexer until the next scrub.

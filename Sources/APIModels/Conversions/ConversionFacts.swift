@@ -94,15 +94,31 @@ extension ConversionFacts {
         package let clicks: [Click]
 
         package init(sessions: [Session], clicks: [Click]) {
-            (self.sessions, self.clicks) = (sessions, clicks)
+            (self.sessions, self.clicks) = (sessions, clicks.map(\.withoutPlaceholders))
+        }
+
+        /// Chooses among the clicks of a session's customer, whose `sessions` are up to date.
+        fileprivate func chooser(
+            for session: Session, among sessions: [Session], kinds: [ClickTracking.Kind],
+            in state: RoutingState, at now: LogTime
+        ) -> ConversionClicks {
+            let journey = CustomerJourney(
+                sessions.filter { $0.user == session.user && !state.isForgotten($0) },
+                state.outcomeTypes(of: session.project))
+            return ConversionClicks(in: journey, kinds: kinds) { touch in
+                let row = clicks.first { $0.key == touch.key }
+                return state.reportableClick(of: touch, in: session.id, stored: row, at: now)
+            }
         }
     }
 
     /// Collects the facts from the current state and the stored rows. `kinds` are the click IDs
-    /// that the destination uses. Returns nil while a click has not arrived.
+    /// that the destination uses. `others` has the rows of each other customer with the same click
+    /// ID. Returns nil while a click has not arrived.
     package init?(
         _ conversion: Conversion, to destination: ConversionDestination,
-        kinds: [ClickTracking.Kind], _ stored: Stored, in state: RoutingState, at now: LogTime
+        kinds: [ClickTracking.Kind], _ stored: Stored, others: [Stored], in state: RoutingState,
+        at now: LogTime
     ) throws(ConversionSkip) {
         self.init(
             name: "test", eventID: conversion.eventID, at: conversion.datedAt ?? conversion.at,
@@ -116,14 +132,11 @@ extension ConversionFacts {
         guard !state.isForgotten(session) else { throw .withheld(.erased) }
         let (settings, types) = (destination.settings, state.outcomeTypes(of: session.project))
         let sessions = stored.sessions.map { state.session($0.id) ?? $0 }
-        let journey = CustomerJourney(
-            sessions.filter { $0.user == session.user && !state.isForgotten($0) }, types)
-        let clicks = ConversionClicks(in: journey, kinds: kinds) { touch in
-            let row = stored.clicks.first { $0.key == touch.key }
-            return state.reportableClick(of: touch, in: session.id, stored: row, at: now)
-        }
+        let clicks = stored.chooser(for: session, among: sessions, kinds: kinds, in: state, at: now)
         let outcome = subject.outcome.flatMap(session.outcome)
-        let order = outcome.map(journey.order)
+        let order = outcome.map {
+            settings.sendsNetAmounts ? clicks.order(of: $0) : clicks.journey.order(of: $0)
+        }
         let found =
             order.flatMap { settings.sendsNetAmounts ? clicks.click(of: $0) : nil }
             ?? outcome.map { clicks.click(of: $0) } ?? clicks.click(of: conversion)
@@ -150,7 +163,13 @@ extension ConversionFacts {
         }
         if settings.sendsNetAmounts {
             orderNet = NetRevenue(of: order.map { [$0] } ?? [], settings, types)
-            clickNet = NetRevenue(of: clicks.orders(of: click), settings, types)
+            let theirs = others.flatMap { other -> [CustomerJourney.Order] in
+                let sessions = other.sessions.map { state.session($0.id) ?? $0 }
+                guard let latest = sessions.first else { return [] }
+                return other.chooser(for: latest, among: sessions, kinds: kinds, in: state, at: now)
+                    .orders(of: click)
+            }
+            clickNet = NetRevenue(of: theirs + clicks.orders(of: click), settings, types)
             isRepeat = conversion.isRepeat && outcome != nil
         }
         // A click is dated by the clock of the node that answered it.

@@ -101,6 +101,11 @@ package struct PostbackTemplate {
     /// Whether it has a placeholder that follows refunds and corrections.
     package var usesNetAmounts: Bool { parts.contains(where: \.placeholder.isOfNet) }
 
+    /// Whether it sends the sum of all orders with a tracker's click ID.
+    package var sumsByClickID: Bool {
+        clickIDKinds.contains(.custom) && parts.contains(where: \.placeholder.isOfClickNet)
+    }
+
     /// The feature level from which every leader knows its placeholders.
     package var level: FeatureLevel {
         usesNetAmounts || parts.contains { $0.placeholder == .orderID } ? .fifth : .fourth

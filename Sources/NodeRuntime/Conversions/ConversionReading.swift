@@ -19,17 +19,29 @@ struct ConversionReading: Sendable {
     init(_ subject: Conversion.Subject?, in state: RoutingState) {
         touch = subject?.touch
         guard let subject, let own = state.session(subject.session) else { return }
-        firstUnread = state.latestSession(project: own.project, user: own.user)
+        takeSessions(of: own.user, in: own.project, state)
+        let transaction = subject.outcome.flatMap(own.outcome)?.transactionID ?? ""
+        let holders = [own.id] + state.sessions(withTransaction: transaction, in: own.project)
+        held = holders.compactMap(state.session)
+        related = holders.filter(state.isEvicted)
+    }
+
+    /// For another customer with the conversion's click ID.
+    init(customer user: TelegramID, of project: ProjectID, in state: RoutingState) {
+        touch = nil
+        takeSessions(of: user, in: project, state)
+    }
+
+    private mutating func takeSessions(
+        of user: TelegramID, in project: ProjectID, _ state: RoutingState
+    ) {
+        firstUnread = state.latestSession(project: project, user: user)
         while known.count < CustomerJourney.maxSessions,
             let session = firstUnread.flatMap(state.session)
         {
             known.append(session)
             firstUnread = session.previous
         }
-        let transaction = subject.outcome.flatMap(own.outcome)?.transactionID ?? ""
-        let holders = [own.id] + state.sessions(withTransaction: transaction, in: own.project)
-        held = holders.compactMap(state.session)
-        related = holders.filter(state.isEvicted)
     }
 
     func read(_ reader: StateReader) throws(StorageError) -> ConversionFacts.Stored {

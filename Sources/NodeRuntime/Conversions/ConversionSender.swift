@@ -18,6 +18,13 @@ struct ConversionSender: Destination {
         static let clickPause: Duration = .milliseconds(250)
     }
 
+    /// The result of reading a conversion's rows.
+    private enum Step {
+        case send(OutgoingRequest)
+        case awaitClick
+        case findOthers(SharedClickID)
+    }
+
     unowned let node: any StoreContext
     let traits = DestinationTraits(
         label: DeliveryMetrics.conversions, failureMessage: "conversion delivery failed",
@@ -58,23 +65,38 @@ struct ConversionSender: Destination {
         prepare(key, sequence, reads: Limits.clickReads, completion)
     }
 
+    /// `others` are the other customers with the click ID, once they were looked for.
     private func prepare(
-        _ key: DeliveryKey, _ sequence: Int64, reads: Int, _ completion: @escaping Prepared
+        _ key: DeliveryKey, _ sequence: Int64, reads: Int, others: [ConversionReading]? = nil,
+        _ completion: @escaping Prepared
     ) {
         let reading = ConversionReading(conversion(key, sequence)?.subject, in: node.state)
         let reader = node.stores.reader
-        let started = node.workers.queries.attempt(on: node.loop) { () throws(StorageError) in
-            try reading.read(reader)
+        let started = node.workers.queries.attempt(on: node.loop) {
+            () throws(StorageError) -> [ConversionFacts.Stored] in
+            var rows = [try reading.read(reader)]
+            for other in others ?? [] { rows.append(try other.read(reader)) }
+            return rows
         } completion: { stored in
             guard !node.isStopping else { return }
             do throws(RequestFailure) {
                 guard case .success(let rows) = stored else {
                     throw RequestFailure("the leader could not read the click from state.db")
                 }
-                if let request = try request(key, sequence, rows) {
-                    return completion(.success(request))
+                let theirs = others == nil ? nil : Array(rows.dropFirst())
+                switch try step(key, sequence, rows[0], others: theirs) {
+                case .send(let request): return completion(.success(request))
+                case .findOthers(let id):
+                    return id.findOthers(on: node) { found in
+                        guard let found else {
+                            return completion(
+                                .failure(RequestFailure("the leader's report index is not ready")))
+                        }
+                        prepare(key, sequence, reads: reads, others: found, completion)
+                    }
+                case .awaitClick:
+                    guard reads > 1 else { throw RequestFailure("the click is not replicated yet") }
                 }
-                guard reads > 1 else { throw RequestFailure("the click is not replicated yet") }
             } catch {
                 return completion(.failure(error))
             }
@@ -84,10 +106,10 @@ struct ConversionSender: Destination {
         if !started { completion(.failure(RequestFailure("the leader's query queue is full"))) }
     }
 
-    /// Nil while the click has not arrived.
-    private func request(_ key: DeliveryKey, _ sequence: Int64, _ stored: ConversionFacts.Stored)
-        throws(RequestFailure) -> OutgoingRequest?
-    {
+    private func step(
+        _ key: DeliveryKey, _ sequence: Int64, _ stored: ConversionFacts.Stored,
+        others: [ConversionFacts.Stored]?
+    ) throws(RequestFailure) -> Step {
         guard let conversion = conversion(key, sequence),
             let destination = node.state.conversionDestination(key.destination)
         else { throw RequestFailure("the destination was disabled") }
@@ -102,8 +124,14 @@ struct ConversionSender: Destination {
             guard
                 let facts = try ConversionFacts(
                     conversion, to: destination, kinds: template?.clickIDKinds ?? [.fbclid], stored,
-                    in: node.state, at: now)
-            else { return nil }
+                    others: others ?? [], in: node.state, at: now)
+            else { return .awaitClick }
+            if others == nil, template?.sumsByClickID == true, !facts.tracking[.custom].isEmpty,
+                let session = conversion.subject.flatMap({ node.state.session($0.session) })
+            {
+                return .findOthers(
+                    SharedClickID(facts.tracking[.custom], of: conversion, in: session))
+            }
             if settings.kind == .meta, let meta = ServiceURL(node.configuration.hooks.metaURL) {
                 request = OutgoingRequest(
                     .post, meta, target: "\(meta.path)/\(settings.pixelID)/events",
@@ -118,7 +146,7 @@ struct ConversionSender: Destination {
         }
         guard var request else { throw RequestFailure("the URL is not valid; enter it again") }
         request.http.headers.append("User-Agent", "Roundhouse/\(Roundhouse.version)")
-        return request
+        return .send(request)
     }
 
     func interpret(_ response: HTTPResponse, for key: DeliveryKey, sequence: Int64) -> AttemptResult

@@ -58,6 +58,8 @@ package struct ConversionScan: Sendable {
     private var journey: (session: SessionID, value: CustomerJourney)?
     /// The clicks with a Google ID that have reached a person, from one window before `span` on.
     private var reached: Set<ClickKey> = []
+    /// For each outcome's line, the digest of its click ID and name plus its second.
+    private var usedSeconds: Set<UInt64> = []
     private var rowsRead = 0
     private var bytes = 0
 
@@ -208,12 +210,24 @@ package struct ConversionScan: Sendable {
         let subject = Conversion.Subject(
             trigger: trigger, session: session.id, touch: found.touch, outcome: nil)
         // Google refuses a conversion before its click, and the file has whole seconds.
-        let time = time < found.click.at ? found.click.at.adding(milliseconds: 1000) : time
+        var time = time < found.click.at ? found.click.at.adding(milliseconds: 1000) : time
+        if trigger.kind == .outcome { time = freeSecond(from: time, for: found.cells + name.utf8) }
         let line = GoogleConversions.line(
             found.cells, name: name, at: time, amount: amount.flatMap(types.inISOCurrency),
             orderID: orderID ?? subject.eventID)
         lines.append(Line(subject: subject, click: found.click, bytes: line))
         bytes += line.count
+    }
+
+    /// Google takes conversions with the same click ID, name and second for duplicates.
+    private mutating func freeSecond(from time: LogTime, for key: [UInt8]) -> LogTime {
+        var digest = Digest64()
+        digest.absorb(key)
+        var second = time.milliseconds / 1000
+        while !usedSeconds.insert(digest.value &+ UInt64(bitPattern: second)).inserted {
+            second += 1
+        }
+        return LogTime(milliseconds: second * 1000)
     }
 
     /// The first of the customer's own clicks that has an ID for Google, unless an opt-out precedes

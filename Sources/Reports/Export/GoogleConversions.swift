@@ -21,7 +21,7 @@ package enum GoogleConversions {
     /// An ID may begin with a hyphen, so `CSV.cell` would alter it. Instead an ID must consist of
     /// the characters that Google uses, from which no function call or second cell can be made.
     static func cells(of click: Click) -> [UInt8]? {
-        guard let tracking = click.tracking,
+        guard let tracking = click.withoutPlaceholders.tracking,
             let chosen = kinds.first(where: { isPlain(tracking[$0]) })
         else { return nil }
         return kinds.flatMap { ($0 == chosen ? tracking[$0].utf8 : []) + [UInt8(ascii: ",")] }

@@ -7,6 +7,9 @@ public struct EarlierTouches: Hashable, Sendable {
     public var first: Touch
     /// The last before the session.
     public var last: Touch
+    /// Level 6: links that were used before `last` but clicked after it, in the order of their use.
+    /// They take its place when it leaves the attribution window. The session's row encodes them.
+    package var fallbacks: [Touch] = []
 }
 
 extension EarlierTouches: Coded {
@@ -35,8 +38,24 @@ extension Session {
     /// The customer's last link that was clicked at `since` or later. A saved or forwarded Telegram
     /// URL can bring an old click after a newer one.
     package func lastUsedTouch(clickedSince since: LogTime) -> Touch? {
-        let carried: [Touch] = earlier.map { [$0.last] } ?? []
-        return (carried + leadingTouches).last { $0.clickedAt >= since }
+        usedTouches.last { $0.clickedAt >= since }
+    }
+
+    /// The links that can be the customer's last one, in the order of their use.
+    private var usedTouches: [Touch] {
+        guard let earlier else { return leadingTouches }
+        return earlier.fallbacks + [earlier.last] + leadingTouches
+    }
+
+    /// The `EarlierTouches.fallbacks` of a next session that inherits `last`.
+    package func fallbacks(for last: Touch) -> [Touch] {
+        var found: [Touch] = []
+        for var touch in usedTouches.reversed()
+        where touch.clickedAt > (found.last ?? last).clickedAt {
+            touch.isPending = false
+            found.append(touch)
+        }
+        return found.suffix(Touch.limit).reversed()
     }
 
     /// The touches that may be the first of their token: what counts a start, on its link and in

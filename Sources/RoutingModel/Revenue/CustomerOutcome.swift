@@ -96,6 +96,8 @@ public struct CustomerOutcome: Hashable, Sendable {
     /// Level 6: what corrections have replaced, oldest first. A tracker keeps an order under the
     /// click for which it was first reported.
     package var formerBases: [ConversionBasis] = []
+    /// Level 6: a correction has changed it from the sale of an order into another kind.
+    package var isFormerSale = false
 
     package init(
         id: OutcomeID, at: LogTime, source: Source, type: UInt32, kind: OutcomeType.Kind,
@@ -120,12 +122,15 @@ public struct CustomerOutcome: Hashable, Sendable {
         original ?? Original(type: type, kind: kind, amount: amount)
     }
 
+    /// Whether a tracker may know it as a sale.
+    package var wasEverSale: Bool { kind == .sale || asRecorded.kind == .sale || isFormerSale }
+
     /// The form for history items and events, which then hold no customer data.
     package var withoutTransaction: CustomerOutcome {
         var outcome = self
         (outcome.transactionID, outcome.original) = ("", nil)
         (outcome.isNamedByTransaction, outcome.refundID, outcome.revision) = (false, "", 0)
-        (outcome.reportMarks, outcome.formerBases) = ([], [])
+        (outcome.reportMarks, outcome.formerBases, outcome.isFormerSale) = ([], [], false)
         return outcome
     }
 }
@@ -150,6 +155,7 @@ extension CustomerOutcome: Coded {
         .init(8, \.refundID, default: ""), .init(9, \.revision, default: 0),
         .init(12, \.reportMarks, default: []), .init(13, \.attributionMilliseconds),
         .init(14, \.dating), .init(15, \.formerBases, default: []),
+        .init(16, \.isFormerSale, default: false),
     ])
 
     package func encode(into writer: inout ByteWriter) {

@@ -28,6 +28,9 @@ extension CustomerOutcome {
     /// Whether it is a refund of an order, and so has no credit but that of the order's sale.
     package var followsSale: Bool { kind == .refund && !transactionID.isEmpty }
 
+    /// Whether it is such a refund, and no sale has given it any credit.
+    package var awaitsCredit: Bool { followsSale && credit == OutcomeCredit() }
+
     package var basis: ConversionBasis {
         ConversionBasis(time: happenedAt, touch: credit.lastTouch)
     }

@@ -118,6 +118,7 @@ extension Session {
         static let noteChanged = Extras(rawValue: 1 << 32)
         static let changedAt = Extras(rawValue: 1 << 33)
         static let suggestion = Extras(rawValue: 1 << 34)
+        static let fallbackTouches = Extras(rawValue: 1 << 45)
         static let awaitsColleague = Extras(rawValue: 1 << 35)
         static let agentTrail = Extras(rawValue: 1 << 36)
         static let importedActiveAt = Extras(rawValue: 1 << 38)
@@ -158,6 +159,7 @@ extension Session {
         if case .some = undelivered { extras.insert(.undelivered) }
         if writtenIndex != 0 { extras.insert(.writtenIndex) }
         if reportedClickAt != nil { extras.insert(.reportedClickAt) }
+        if earlier?.fallbacks.isEmpty == false { extras.insert(.fallbackTouches) }
         if noteChangedIndex != 0 { extras.insert(.noteChanged) }
         if changedAt != nil { extras.insert(.changedAt) }
         if case .some = suggestion { extras.insert(.suggestion) }
@@ -197,6 +199,7 @@ extension Session {
         if chatKind != .bot { encodeConnectedChat(into: &writer) }
         if noteChangedIndex != 0 { writer.put(noteChangedIndex) }
         if let suggestion { writer.put(suggestion) }
+        if extras.contains(.fallbackTouches), let earlier { writer.put(earlier.fallbacks) }
         if !packedAgents.isEmpty { writer.text(Text(packedAgents)) }
         if let importedActiveAt { writer.put(importedActiveAt) }
     }
@@ -250,6 +253,7 @@ extension Session {
         if found.contains(.connectedChat) { try takeConnectedChat(from: &reader) }
         if found.contains(.noteChanged) { noteChangedIndex = try reader.zigzag() }
         if found.contains(.suggestion) { suggestion = try Suggestion(from: &reader) }
+        if found.contains(.fallbackTouches) { earlier?.fallbacks = try [Touch](from: &reader) }
         if found.contains(.agentTrail) { packedAgents = try reader.text().utf8 }
         if found.contains(.importedActiveAt) { importedActiveAt = try LogTime(from: &reader) }
         if found.contains(.changedAt) {

@@ -7,6 +7,7 @@ import pytest
 from clicks import BROWSER
 from desk import Desk, new_user
 from driver.api import request
+from driver.waiting import wait_until
 
 NOW = datetime(2026, 3, 4, 12, 30, tzinfo=UTC)
 
@@ -98,9 +99,12 @@ def test_a_lost_file_is_rebuilt(desk):
     assert files
     for file in files:
         file.unlink()
+    start = node.log.stat().st_size
     node.start()
     node.wait_ready()
     assert figures() == (True, 2, 1)
+    wait_until("the end is logged", lambda: b"report index built" in node.log.read_bytes()[start:])
+    assert node.log.read_bytes()[start:].count(b"building report index") == 1
 
 
 def test_erasure_removes_the_visitor_from_reports_and_from_the_file(desk):

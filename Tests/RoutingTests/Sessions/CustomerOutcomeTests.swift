@@ -145,6 +145,27 @@ import Wire
         }
     }
 
+    @Test(arguments: [FeatureLevel.fifth, .sixth])
+    func `From level 6, nor does one that leaves the window in a later session`(level: FeatureLevel)
+        throws
+    {
+        var shop = Shop(at: level) { $0.reopenMilliseconds = 0 }
+        let (old, ad) = (shop.world.link(shop.project, "old"), shop.world.link(shop.project, "ad"))
+        let saved = shop.world.click(old)
+        shop.world.pass(milliseconds: 20 * Self.day)
+        let recent = shop.world.click(ad)
+        for start in [recent, saved] {
+            shop.complete(shop.world.write(shop.project, user: 1, start: start))
+        }
+        for _ in 0..<2 { shop.complete(shop.world.write(shop.project, user: 1)) }
+        shop.record()
+        shop.world.pass(milliseconds: 15 * Self.day)
+        shop.record()
+        let expected: [LinkID?] = [old, level >= .sixth ? ad : nil]
+        #expect(shop.outcomes.map(\.credit.lastTouch?.link) == expected)
+        try shop.check()
+    }
+
     @Test func `The recorder or a manager corrects, and a retry still succeeds`() throws {
         var shop = Shop()
         let session = shop.world.write(shop.project, user: 1)
@@ -251,6 +272,22 @@ import Wire
         let beyond = shop.outcomes.dropFirst(OutcomeLimits.perSession).map(\.revenueUnits)
         if level == .fifth { #expect(beyond == [5, -5]) } else { #expect(beyond.isEmpty) }
         #expect(shop.record() == .refused(.invalid("too many outcomes")))
+        try shop.check()
+    }
+
+    @Test func `A payment that its session has no room for opens a new one`() throws {
+        var shop = Shop()
+        let id = shop.world.write(shop.project, user: 1)
+        shop.record()
+        var full = try #require(shop.world.state.session(id))
+        full.outcomes = Array(
+            repeating: full.outcomes[0], count: OutcomeLimits.perSessionWithPayments)
+        shop.world.state.sessions.put(full)
+        shop.pay(.paid(.usd(5), chargeID: "A"))
+        let next = try #require(shop.world.state.session(SessionID(shop.world.index)))
+        #expect(next.previous == id && next.state == .assigned)
+        #expect(next.outcomes.map(\.revenueUnits) == [5])
+        #expect(next.outcomes.first?.credit.agent == shop.ana)
         try shop.check()
     }
 

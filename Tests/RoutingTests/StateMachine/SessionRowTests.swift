@@ -42,6 +42,7 @@ import Wire
         session.last?.name(Author(id: 41, name: "Ada"))
         session.last?.messageID = 42
         session.topic = 17
+        session.earlier?.fallbacks = [touch]
         session.reportedClickAt = time(16_000)
         (session.lastKey, session.toldClosedAt, session.targetTimer) = (
             18, 19, .paused(elapsed: 20)

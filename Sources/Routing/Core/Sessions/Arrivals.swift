@@ -190,6 +190,9 @@ extension RoutingState {
                 if level >= .fifth, var last = lastTouchInWindow(of: previous) {
                     last.isPending = false
                     session.earlier?.last = last
+                    if level >= .sixth {
+                        session.earlier?.fallbacks = previous.fallbacks(for: last)
+                    }
                 }
                 session.previous = previous.id
             } else {
@@ -212,7 +215,8 @@ extension RoutingState {
         return session.id
     }
 
-    private mutating func open(
+    /// Opens a new session for the agents.
+    mutating func open(
         _ arrival: Arrival, _ chat: Chat, after previous: Session?, in slot: Int
     ) -> SessionID {
         var session = Session.opened(by: arrival.message, in: chat, at: now)

@@ -80,6 +80,9 @@ public struct Conversion: Hashable, Sendable {
     /// Level 5: the time of a resent event, or the time at which an outcome got its amount.
     public internal(set) var datedAt: LogTime?
 
+    /// The index of the log entry that queued it.
+    public var logIndex: UInt64 { UInt64(clamping: sequence / HookDelivery.perEntry) }
+
     /// Its type.
     public var kind: Kind { subject?.trigger.kind ?? .test }
 

@@ -3,7 +3,8 @@ import Wire
 /// Chooses the click for which one destination gets a customer's conversions: the last one that has
 /// an ID of that platform.
 public struct ConversionClicks {
-    private let journey: CustomerJourney
+    /// The customer's links and outcomes.
+    public let journey: CustomerJourney
     private let kinds: [ClickTracking.Kind]
     private let lookUp: (Touch) -> ReportableClick
 
@@ -36,11 +37,30 @@ public struct ConversionClicks {
     /// The orders that the destination stores under the IDs of a click. A visitor who opens one ad
     /// twice has two clicks with the same ID.
     public func orders(of click: Click) -> [CustomerJourney.Order] {
-        journey.orders.filter { order in
-            guard case .click(let other) = self.click(of: order) else { return false }
-            guard !kinds.isEmpty else { return other.key == click.key }
-            return kinds.allSatisfy { other.tracking?[$0] == click.tracking?[$0] }
-        }
+        journey.orders.flatMap(parts).filter { isStored($0, under: click) }
+    }
+
+    /// The part of an outcome's order that the destination stores under the same click.
+    public func order(of outcome: CustomerOutcome) -> CustomerJourney.Order {
+        let order = journey.order(of: outcome)
+        return parts(of: order).first { $0.outcomes.contains { $0.id == outcome.id } } ?? order
+    }
+
+    /// A lead stays under its own click if the sale after it has another.
+    private func parts(of order: CustomerJourney.Order) -> [CustomerJourney.Order] {
+        let early = order.outcomes.prefix { $0.kind == .lead && !$0.wasEverSale }
+        guard !early.isEmpty, early.count < order.outcomes.count else { return [order] }
+        let leads = CustomerJourney.Order(outcomes: Array(early))
+        guard case .click(let own) = click(of: leads), click(of: order) != .pending,
+            !isStored(order, under: own)
+        else { return [order] }
+        return [leads, .init(outcomes: Array(order.outcomes.dropFirst(early.count)))]
+    }
+
+    private func isStored(_ order: CustomerJourney.Order, under click: Click) -> Bool {
+        guard case .click(let other) = self.click(of: order) else { return false }
+        guard !kinds.isEmpty else { return other.key == click.key }
+        return kinds.allSatisfy { other.tracking?[$0] == click.tracking?[$0] }
     }
 
     /// Without a suitable click, the result is that of the first touch. An opt-out also covers the

@@ -93,7 +93,7 @@ extension RoutingState {
             !new.isReported(as: name, to: destination.id)
         else { return nil }
         // It is queued when its sale comes, and would otherwise risk being sent twice.
-        if level >= .sixth, new.followsSale, new.credit == OutcomeCredit() { return nil }
+        if level >= .sixth, new.awaitsCredit { return nil }
         guard let old, old.type == new.type else { return new }
         if old.happenedAt != new.happenedAt {
             if old.neverHadTouch, !new.neverHadTouch { return new }

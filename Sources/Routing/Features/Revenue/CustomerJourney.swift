@@ -90,7 +90,7 @@ public struct CustomerJourney: Sendable {
     /// decides, as it was before any correction, so that a tracker gets every later change for the
     /// click under which it stores the order.
     func choices(for order: Order) -> [Choice] {
-        let sales = order.outcomes.filter { $0.kind == .sale || $0.asRecorded.kind == .sale }
+        let sales = order.outcomes.filter(\.wasEverSale)
         guard sales.isEmpty else { return sales.flatMap(ownChoices) }
         // The refund's sale is yet to come or was deleted, so its click is unknown. The customer's
         // last click may have nothing to do with it.

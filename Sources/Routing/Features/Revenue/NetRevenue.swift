@@ -1,7 +1,7 @@
 import Wire
 
 /// What some orders are worth to one destination, after refunds and corrections. Only the types of
-/// sales that the destination has chosen count.
+/// sales that the destination has chosen count. As in reports, refunds can make it negative.
 public struct NetRevenue: Sendable {
     /// Keitaro's status for a conversion that no longer counts.
     public static let rejected: Text = "rejected"
@@ -24,26 +24,28 @@ public struct NetRevenue: Sendable {
         var lead: Text?
         var (isSold, isRefunded) = (false, false)
         for order in orders {
-            let hadSale = order.outcomes.contains { [$0.kind, $0.asRecorded.kind].contains(.sale) }
+            let hadSale = order.outcomes.contains(where: \.wasEverSale)
             let sale = order.sale.flatMap(name)
+            // A voided sale still decides whether its refunds count.
+            let isChosen = (order.sale ?? order.outcomes.last { $0.kind == .sale }).map {
+                settings.name(of: $0, types) != nil
+            }
             var own = NetRevenue(types)
             for outcome in order.outcomes where outcome.kind != .lead || outcome.original != nil {
                 guard let currency = outcome.amount?.currency else { continue }
-                let counts = sale != nil || !hadSale
+                let counts = isChosen ?? !outcome.awaitsCredit
                 own.add(counts ? Int128(outcome.revenueUnits) : 0, currency)
             }
-            // A refund without a sale stays negative, because it belongs to an unknown order.
-            for sum in own.sums { add(hadSale ? max(sum.units, 0) : sum.units, sum.currency) }
+            for sum in own.sums { add(sum.units, sum.currency) }
             let hasRefund = order.outcomes.contains { $0.revenueUnits < 0 }
-            if let sale, !hasRefund || own.isPositive { status = sale }
+            if let sale, !hasRefund || !own.isZero { status = sale }
             if !hadSale {
                 lead = order.outcomes.filter { $0.kind == .lead }.compactMap(name).last ?? lead
             }
             (isSold, isRefunded) = (isSold || sale != nil, isRefunded || hasRefund)
         }
-        if isSold, isRefunded, !isPositive {
+        if isSold, isRefunded, isZero {
             status = nil
-            sums = sums.map { ($0.currency, 0) }
         } else if sums.contains(where: { $0.units < 0 }) {
             status = status ?? settings.firstSaleName(types)
         } else {
@@ -53,7 +55,7 @@ public struct NetRevenue: Sendable {
 
     private init(_ types: OutcomeTypes) { self.types = types }
 
-    private var isPositive: Bool { sums.contains { $0.units > 0 } }
+    private var isZero: Bool { sums.allSatisfy { $0.units == 0 } }
 
     private mutating func add(_ units: Int128, _ currency: Currency) {
         if let place = sums.firstIndex(where: { $0.currency == currency }) {

@@ -28,7 +28,8 @@ extension RoutingState {
         credit.firstTouch = then.customersFirstTouch.flatMap { counts($0) ? $0 : nil }
         if isPast {
             let carried = [then.earlier?.first, outcome.credit.lastTouch, then.earlier?.last]
-            let touches: [Touch] = carried.compactMap(\.self) + then.leadingTouches
+            let fallbacks = then.earlier?.fallbacks ?? []
+            let touches: [Touch] = fallbacks + carried.compactMap(\.self) + then.leadingTouches
             credit.lastTouch = touches.filter(counts).reversed().max { $0.startedAt < $1.startedAt }
             credit.broadcast = broadcastPreceding(outcome, since: since, in: chain)
         } else {

@@ -47,12 +47,29 @@ extension RoutingState {
         let chat = Chat(project: rooms[slot].project.id, user: arrival.message.user)
         // The agent who is only assigned because of this message has not made the sale.
         let agent = latest[chat].flatMap { sessions[$0] }?.servingAgent(level: level)
-        let id = receive(&arrival, in: slot)
+        let id = receive(payment: &arrival, of: chat, in: slot)
         if let entry = payment.entry(in: outcomeTypes(of: chat.project)) {
-            // A refusal means that the charge is recorded already, or that the session is full.
+            // A refusal means that the charge is recorded already, or below level 6 that the
+            // session is full.
             _ = add(entry, of: chat, to: sessions[id], source: .telegram, by: nil, paidTo: agent)
         }
         return id
+    }
+
+    /// Takes a payment message. From level 6, a session that has no room for its outcome is
+    /// completed first, and a conversation with agents continues with agents.
+    private mutating func receive(payment arrival: inout Arrival, of chat: Chat, in slot: Int)
+        -> SessionID
+    {
+        if level >= .sixth, var full = latest[chat].flatMap({ sessions[$0] }),
+            full.state != .completed, full.outcomes.count >= OutcomeLimits.perSessionWithPayments
+        {
+            let isWithAgents = full.state != .bot && !isBarred(chat.user, of: chat.project)
+            complete(&full, by: nil, in: slot)
+            store(full)
+            if isWithAgents { return open(arrival, chat, after: sessions[full.id], in: slot) }
+        }
+        return receive(&arrival, in: slot)
     }
 
     /// `agent` had the conversation before a payment message of Telegram arrived.
@@ -182,7 +199,10 @@ extension RoutingState {
         if let refusal = refusal(ofCorrecting: old, to: new, of: session.chat) {
             return .refused(refusal)
         }
-        if !old.transactionID.isEmpty { new.original = old.asRecorded }
+        if !old.transactionID.isEmpty {
+            new.original = old.asRecorded
+            if level >= .sixth, old.kind == .sale, new.kind != .sale { new.isFormerSale = true }
+        }
         recredit(&new, after: old, in: session)
         session.outcomes = session.outcomes.map { $0.id == id ? new : $0 }
         outcomeChanged(from: old, to: new, by: agent, in: &session)

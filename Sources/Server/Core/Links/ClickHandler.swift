@@ -274,7 +274,7 @@ final class ClickHandler {
         guard node.level >= .fourth, StartLink.isValidPayload(Text(value)),
             let (link, suffix) = state.link(startValue: Text(value), in: project, at: node.logTime)
         else { return .text(payload) }
-        let clickID: Text = ClickIDs.isPlaceholder(suffix.utf8) ? "" : suffix
+        let clickID: Text = ClickTracking.isPlaceholder(suffix.utf8) ? "" : suffix
         let visitor = [Text("\(project)"), Text("\(user)")]
         var start = CodeStart(
             link: link.id, value: payload, clickID: clickID, query: Text(link.terms.completed([])),

@@ -1,3 +1,4 @@
+import APIModels
 import HTTP
 import Routing
 import Wire
@@ -8,12 +9,6 @@ enum ClickIDs {
         .map { (name: Array($0.word.utf8), kind: $0) }
     /// The ad platforms' parameters.
     static let names: [Text] = parameters.map { Text($0.name) }
-
-    /// The marks around a placeholder's name, longest first.
-    private static let marks = [("{{", "}}"), ("${", "}"), ("__", "__"), ("{", "}"), ("[", "]")]
-        .map { (open: Array($0.0.utf8), close: Array($0.1.utf8)) }
-    /// More than this between the marks is an ID, such as a GUID in braces.
-    private static let maxName = (bytes: 48, digits: 3)
 
     /// The first usable value of each parameter. A name in another letter case counts unless the
     /// exact name has such a value. `custom` is the project's own parameter, or empty.
@@ -41,27 +36,11 @@ enum ClickIDs {
         return tracking
     }
 
-    /// Whether a whole value is a macro that an ad network failed to replace, such as `{subid}`.
-    static func isPlaceholder(_ value: [UInt8]) -> Bool {
-        guard let first = value.first, !first.isAlphanumeric else { return false }
-        // A redirect can encode the marks a second time.
-        let text = URLEncoding.decode(value)
-        return marks.contains { open, close in
-            guard text.starts(with: open), text.suffix(close.count).elementsEqual(close) else {
-                return false
-            }
-            let name = text.dropFirst(open.count).dropLast(close.count)
-            let digits = name.count(where: \.isDigit)
-            return name.count <= maxName.bytes && digits <= maxName.digits && digits < name.count
-                && name.allSatisfy { $0.isURLSafe || ".: +".utf8.contains($0) }
-        }
-    }
-
     private static func usableID(_ value: ArraySlice<UInt8>) -> Text? {
         // An ID is opaque, so a plus sign stays one.
         let id = URLEncoding.decode(value)
         guard !id.isEmpty, id.count <= ClickTracking.maxBytes, UTF8Form.isValid(id),
-            id.allSatisfy({ $0 >= 0x20 && $0 != 0x7f }), !isPlaceholder(id)
+            id.allSatisfy({ $0 >= 0x20 && $0 != 0x7f }), !ClickTracking.isPlaceholder(id)
         else { return nil }
         return Text(id)
     }

@@ -3,7 +3,7 @@ extension ReportFile {
     static let kinds: [any ReportAggregate.Type] = [
         StatisticsTables.self, LinkTables.self, AssignmentTable.self, RetentionTables.self,
         RatingTables.self,
-        RevenueTable.self,
+        RevenueTable.self, TrackerClicks.self,
         MenuTables.self,
         CustomerTables.self,
     ]

@@ -19,6 +19,8 @@ struct ReportFile: DerivedConnection {
         /// Tables to compare, and the last compared key of the first.
         var tables: ArraySlice<RowTable> = []
         var compared: (major: Int64, minor: Int64) = (.min, .min)
+        /// Whether the file lacked all further rows of a table.
+        var isBuild = false
     }
 
     /// Checksums compared in one step.
@@ -41,6 +43,9 @@ struct ReportFile: DerivedConnection {
     private var isSourceDamaged = false
     let database: Database
     private var sources: ReportSources
+
+    /// Whether the file is being built, or completed after an interruption.
+    var isBuilding: Bool { round?.isBuild == true }
 
     /// Opens or creates the file.
     static func open(
@@ -139,6 +144,7 @@ struct ReportFile: DerivedConnection {
         // Beyond the end of a full page, one side is unknown.
         let end = [wanted, known].filter { $0.count == limit }.compactMap { $0.last?.key }.min()
         if wanted != known {
+            if known.isEmpty { round.isBuild = true }
             let differing = Set(wanted).symmetricDifference(known).map(\.key)
             round.keys = Set(differing).filter { $0 <= end ?? $0 }.sorted()[...]
         }

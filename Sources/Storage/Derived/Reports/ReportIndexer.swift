@@ -22,10 +22,12 @@ public final class ReportIndexer: Sendable {
     private let follower: Follower
 
     /// Starts the thread. `applied` is the applied index of state.db, and every later transaction
-    /// must be passed to `written`. The thread calls `onFailure` and then tries again.
+    /// must be passed to `written`. The thread calls `onFailure` and then tries again. It calls
+    /// `onBuild` when it begins and finishes building the file.
     public init(
         store: ReportStore, reader: StateReader, applied: UInt64, limits: Limits = Limits(),
         saturation: Saturation = Saturation(),
+        onBuild: @escaping @Sendable (_ isFinished: Bool) -> Void = { _ in },
         onFailure: @escaping @Sendable (StorageError) -> Void
     ) {
         changes = ChangedRows(after: applied, limit: limits.changedRows)
@@ -33,7 +35,7 @@ public final class ReportIndexer: Sendable {
         let pace = IndexerPace(interval: limits.rest)
         let work = ReportWork(
             store: store, reader: reader, changes: changes, waiters: waiters, pause: pause,
-            progress: progress, batchRows: limits.batchRows)
+            progress: progress, batchRows: limits.batchRows, build: ReportBuild(onBuild))
         follower = Follower(name: "reports", work, pace, saturation, onFailure: onFailure)
     }
 
@@ -93,6 +95,18 @@ private final class ReportPause: Sendable {
     let emptyAfter = Atomic(UInt64.max)
 }
 
+/// Announces the beginning and the end of a build once each.
+private final class ReportBuild: Sendable {
+    private let isRunning = Atomic(false)
+    private let announce: @Sendable (_ isFinished: Bool) -> Void
+
+    init(_ announce: @escaping @Sendable (Bool) -> Void) { self.announce = announce }
+
+    func note(isRunning new: Bool) {
+        if isRunning.exchange(new, ordering: .relaxed) != new { announce(!new) }
+    }
+}
+
 /// The reports that wait for the indexer.
 private final class ReportWaiters: Sendable {
     private struct Waiting {
@@ -130,6 +144,7 @@ private struct ReportWork: Following {
     let pause: ReportPause
     let progress: IndexProgress
     let batchRows: Int
+    let build: ReportBuild
 
     var isAwaited: Bool { !waiters.isEmpty }
 
@@ -138,7 +153,11 @@ private struct ReportWork: Following {
         if pause.isLowOnSpace.load(ordering: .relaxed), !isPoked, !isAwaited { return 0 }
         do throws(StorageError) {
             let reached = try store.step(changes, reader, rows: batchRows)
-            guard let reached else { return nil }
+            guard let reached else {
+                if try store.isBuilding() { build.note(isRunning: true) }
+                return nil
+            }
+            build.note(isRunning: false)
             progress.index = reached
             waiters.release(through: reached)
             let wanted = pause.emptyAfter.load(ordering: .relaxed)

@@ -23,6 +23,11 @@ public final class ReportStore: Sendable {
         try file.use { (file) throws(StorageError) in file.erased }
     }
 
+    /// See `ReportFile.isBuilding`.
+    func isBuilding() throws(StorageError) -> Bool {
+        try file.use { (file) throws(StorageError) in file.isBuilding }
+    }
+
     /// Queries one aggregate. The file does not change meanwhile.
     func read<Aggregate: ReportAggregate, Value: Sendable>(
         _ kind: Aggregate.Type, _ body: (Aggregate) throws(StorageError) -> Value

@@ -105,6 +105,18 @@ struct OutcomeClaims: Sendable {
         ) { visit($0.integer(0), Self.sums($0.integer(1), 1)) }
     }
 
+    /// The customer whose session a click's token started.
+    func customer(of project: ProjectID, startedBy click: ClickRows.Key) throws(StorageError)
+        -> TelegramID?
+    {
+        try sql.one(
+            "SELECT minor FROM link_claims INDEXED BY link_claims_by_session WHERE subject = ?"
+                + " AND major = ? AND session = (SELECT session FROM link_claims"
+                + " WHERE \(Self.onSubject) ORDER BY rank LIMIT 1)",
+            [Subject.customer.rawValue, project.rawValue, Subject.token.rawValue] + click
+        ) { TelegramID($0.integer(0)) }
+    }
+
     private func count(_ claim: Claim, _ sign: Int64, _ counters: inout LinkCounters) {
         let sums = Self.sums(claim.measures, sign)
         for scope in [claim.link, Self.allLinks] {
