@@ -12739,8 +12739,8 @@ components:
             - `{amount}` (never negative), `{currency}` and `{transaction_id}`.
             - From feature level 5: `{order_id}`, which an order's lead, sale and refunds share; `{status}`,
               `{net_amount}` and `{net_currency}` for the order; and `{click_status}`, `{click_net_amount}` and
-              `{click_net_currency}` for all orders of the click. A status is the `name` of the sale while something
-              remains of it, and `rejected` afterwards.
+              `{click_net_currency}` for all orders of the click. A status is the `name` of the sale, or
+              `rejected` once refunds and corrections leave 0. A net amount can be negative.
             - With `sendContactDetails`: `{email}`, `{phone}` and `{telegram_id}`, not hashed.
         pixelId: {type: string, pattern: '^[0-9]{1,32}$', description: Meta's pixel or dataset ID. Required for `meta`.}
         accessToken:
