@@ -1,5 +1,7 @@
 """Customers go through a menu in the fake Telegram, on real nodes."""
 
+from concurrent.futures import ThreadPoolExecutor
+
 import pytest
 from desk import Desk, new_user
 from driver.api import request
@@ -377,3 +379,29 @@ def test_the_report_outlasts_eviction_erasure_and_a_rebuild_but_not_retention(ne
     desk.admin.put(desk.project, {"sessionRetentionSeconds": 1})
     cluster.advance_until("the open conversations remain", lambda: report(desk) == (
         2, {"main": {"reached": 1}, "faq": {"reached": 1, "handedOver": 1}}))
+
+
+def test_messages_around_a_publication_are_accepted_and_read_with_its_commands(cluster):
+    desk, users = Desk(cluster, cluster.standin, ["Ana"]), []
+    desk.wait_known()
+
+    def write(text):
+        for node in (1, 2, 3):
+            user = new_user()
+            desk.write(user, text, node)
+            users.append(str(user))
+
+    with ThreadPoolExecutor(1) as pool:
+        for version in range(1, 6):
+            meanwhile = pool.submit(write, "/help0")
+            publish(desk.admin, desk.id, {
+                "start": "main",
+                "commands": [{"command": f"help{number}", "description": "Help", "step": "person"}
+                             for number in (0, version)],
+                "steps": [buttons("main", "Hello", ("Person", "person")), handover("person")]})
+            write(f"/help{version}")
+            meanwhile.result()
+    sessions = desk.admin.sessions("all", project=desk.id, fresh=1)
+    assert {each["customer"]["id"]: each["state"] for each in sessions} == dict.fromkeys(
+        users, "unassigned")
+    desk.close()

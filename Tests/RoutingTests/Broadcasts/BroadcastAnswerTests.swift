@@ -22,6 +22,14 @@ import Wire
         try m.checkRestart()
     }
 
+    @Test func `An edit that opens a session is no answer`() {
+        var m = Mailing()
+        m.send()
+        _ = m.world.update(m.project, .edit(m.world.message(1, "Refund me")))
+        #expect(m.session(1).state == .unassigned && m.report.answered == 0)
+        #expect(!m.world.history(m.session(1).id).contains { $0.isBroadcastCopy })
+    }
+
     @Test func `A reply to an earlier broadcast has that one above it`() throws {
         var m = Mailing()
         m.send()

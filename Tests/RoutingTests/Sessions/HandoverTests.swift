@@ -353,6 +353,17 @@ import Wire
         #expect(shop.world.state.isWithPerson(shop.chat) == hasLeft)
     }
 
+    @Test func `An edit that stands for a reaction causes no handover`() throws {
+        var shop = Shop()
+        shop.write()
+        var (message, context) = (shop.world.message(7, "/agent"), MessageContext())
+        context.addressing = .aside
+        message.extras.context = context
+        shop.send(.edit(message))
+        #expect(shop.session.state == .bot)
+        try shop.world.checkRestart()
+    }
+
     @Test(arguments: ["no session", "completed", "limited"])
     func `The agent's session has the edit that asked for them`(before: String) throws {
         var shop = Shop { $0.messagesPerMinute = 1 }

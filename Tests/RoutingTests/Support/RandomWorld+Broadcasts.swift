@@ -69,6 +69,7 @@ extension RandomWorld {
         } else if world.state.level >= .fifth {
             update.presser = .customer(name: "Presser", username: "", language: "pt")
         }
+        update = world.withReading(update)
         return hasBots ? forBot(update) : .update(update)
     }
 }

@@ -45,8 +45,9 @@ extension RandomWorld {
             message.extras.replyTo = prompt.rawValue
             content = .message(message)
         }
-        let update = InboundUpdate(
+        var update = InboundUpdate(
             project: session.project, updateID: 2000 + world.index / 2, content: content)
+        update = world.withReading(update)
         return hasBots ? forBot(update) : .update(update)
     }
 }

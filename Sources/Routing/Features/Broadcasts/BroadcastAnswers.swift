@@ -47,7 +47,7 @@ extension RoutingState {
     /// Counts a customer's first message after a broadcast as its answer, unless it refers to an
     /// earlier one. If this session's history lacks the broadcast's message, it gets a copy first.
     mutating func noteBroadcastAnswer(_ arrival: Arrival, in session: inout Session) {
-        guard arrival.message.start == nil, !arrival.message.isPayment,
+        guard arrival.message.start == nil, !arrival.message.isPayment, !arrival.isEdit,
             arrival.stop?.request != .alone,
             !isBarred(session.user, of: session.project)
         else {

@@ -7,6 +7,8 @@ extension RoutingState {
     /// latest session must be in memory or borrowed.
     public func handoverCause(of update: InboundUpdate) -> HandoverCause? {
         guard let slot = roomSlots[update.project] else { return nil }
+        // Such an edit stands for a reaction.
+        if case .edit(let edit) = update.content, edit.extras.addressing == .aside { return nil }
         switch update.content {
         case .message(let message):
             guard level >= .fifth || message.kind == "text" else { return nil }
