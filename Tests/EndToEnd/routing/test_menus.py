@@ -383,7 +383,6 @@ def test_the_report_outlasts_eviction_erasure_and_a_rebuild_but_not_retention(ne
 
 def test_messages_around_a_publication_are_accepted_and_read_with_its_commands(cluster):
     desk, users = Desk(cluster, cluster.standin, ["Ana"]), []
-    desk.wait_known()
 
     def write(text):
         for node in (1, 2, 3):
@@ -404,4 +403,3 @@ def test_messages_around_a_publication_are_accepted_and_read_with_its_commands(c
     sessions = desk.admin.sessions("all", project=desk.id, fresh=1)
     assert {each["customer"]["id"]: each["state"] for each in sessions} == dict.fromkeys(
         users, "unassigned")
-    desk.close()
