@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from clicks import BROWSER
 from command import admin_json
-from desk import Desk, new_user
+from desk import Desk, new_update_id, new_user
 from driver import telegram
 from driver.api import Api, request
 from driver.waiting import wait_until
@@ -87,11 +87,15 @@ def test_archiving_a_project_completes_its_sessions_and_restoring_resumes(desk, 
     assert code(admin, "POST", f"{path}/webhook", {"url": node[1].url}) == "archived"
     assert code(admin, "POST", f"{V1}/projects",
                 {"name": "Twin", "botUsername": desk.bot}) == "already_exists"
-    desk.write(late := new_user(), "Anybody there?")
+    wait_until("no webhook is left to remove",
+               lambda: not admin.get(f"{path}/webhook")["syncPending"])
+    late = new_user()
+    kept = telegram.message_update(new_update_id(), late, "Anybody there?")
+    assert desk.post_update(kept).status == 503
     assert desk.session_of(late) is None
 
     assert admin.post(f"{path}/restore")["status"] == "active"
-    desk.write(late, "Now?")
+    assert desk.post_update(kept).status == 200
     assert desk.session_of(late)["state"] != "completed"
     assert click(desk).status == 302
     assert {"archivedProject", "restoredProject"} <= set(acts(admin, desk.id))

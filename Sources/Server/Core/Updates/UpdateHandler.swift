@@ -244,9 +244,9 @@ final class UpdateHandler {
                 }
                 // The node that committed the press may have died before it answered.
                 accept(from: source, with: sequel, of: project, .repeated)
-            case .applied(_, .refused) where isBeingArchived(project):
+            case .applied(_, .refused) where isKeptForRestore(project, from: source):
                 // Telegram keeps the update, and delivers it if the project is restored in time.
-                finish(source, Self.unavailable("the project is being archived"))
+                finish(source, Self.unavailable("the project is archived"))
             case .applied(_, .refused(.wrongState)):
                 if chat?.user.isOfConnectedChat == false, state.hasMenu(project),
                     let update = try? Update.decode(body)
@@ -527,9 +527,10 @@ final class UpdateHandler {
         }
     }
 
-    /// Whether the project is archived but its webhook is still registered.
-    private func isBeingArchived(_ id: ProjectID) -> Bool {
-        state.project(id).map { $0.lifecycle == .archived && $0.intake.pendingSync != nil } ?? false
+    /// Whether Telegram is to keep an update. An archived project still gets them if its webhook
+    /// was not removed, as behind a proxy whose URL the cluster does not know.
+    private func isKeptForRestore(_ id: ProjectID, from source: UpdateSource) -> Bool {
+        !source.isParked && state.project(id)?.lifecycle == .archived
     }
 
     private static func unavailable(_ why: String) -> HTTPResponse {
