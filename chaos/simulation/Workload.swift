@@ -545,6 +545,11 @@ final class Workload {
         let reactsFirst = reacts && cluster.chance.happens(permille: 300)
         let chat = Chat(project: message.project, user: message.chat)
         if reactsFirst { try react(in: chat) }
+        if case .retry = result, message.isProjectText, !message.entities.isEmpty, let view,
+            view.state.level >= .sixth
+        {
+            try submit(.sending(.dropFormatting(message.id)))
+        }
         if isReported { try submit(.finishSending(message.id, epoch: epoch, result)) }
         if !isReported, result.isSent { unreported.append((message.id, epoch, result)) }
         if reacts, !reactsFirst { try react(in: chat) }

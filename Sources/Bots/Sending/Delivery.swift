@@ -44,7 +44,7 @@ package final class Delivery: Job {
     private var unwritten: [OutboxID: (message: OutboxMessage, epoch: UInt64)] = [:]
     /// Messages whose topic Telegram refused; their next call names none.
     private var topicless: Set<OutboxID> = []
-    /// Automatic messages whose entities Telegram refused; their next call has none.
+    /// Automatic messages whose entities Telegram refused below level 6; their next call has none.
     private var unformatted: Set<OutboxID> = []
     private var isPoked = false
     /// Set before a planned change of leader, which would make calls in progress `uncertain`.
@@ -261,8 +261,13 @@ package final class Delivery: Job {
     }
 
     private func retryUnformatted(_ message: OutboxMessage, _ reason: Text) -> DeliveryResult {
-        if unformatted.count >= Limits.remembered { unformatted = [] }
-        unformatted.insert(message.id)
+        if node.state.level >= .sixth {
+            // If this is not committed, Telegram refuses the next call too, which repeats it.
+            node.submit(.sending(.dropFormatting(message.id))) { _ in }
+        } else {
+            if unformatted.count >= Limits.remembered { unformatted = [] }
+            unformatted.insert(message.id)
+        }
         return retry(after: 0, reason)
     }
 

@@ -47,8 +47,8 @@ def received(desk: Any, user: int) -> tuple[str, Any]:
     return message.get("text") or message["caption"], message.get("entities")
 
 
-def greeting(desk: Any) -> tuple[str, Any]:
-    user = new_user()
+def greeting(desk: Any, user: int | None = None) -> tuple[str, Any]:
+    user = user or new_user()
     desk.standin.customer_opens(desk.bot, user)
     desk.write(user, "Hello")
     return received(desk, user)
@@ -65,7 +65,12 @@ def test_a_welcome_is_formatted_and_goes_plain_if_telegram_refuses(desk: Any) ->
     desk.standin.post(f"/standin/bots/{desk.bot}/faults", {
         "method": "sendMessage", "effect": "fail", "count": 1, "code": 400,
         "description": "Bad Request: ENTITIES_TOO_LONG"})
-    assert greeting(desk) == ("😀 go", None)
+    user = new_user()
+    assert greeting(desk, user) == ("😀 go", None)
+    session = desk.session_of(user)["id"]
+    hurry_until(desk, "the history has the plain text", lambda: [
+        item.get("entities") for item in desk.admin.history(session)
+        if item.get("text") == "😀 go"] == [None])
 
 
 def test_a_caption_is_formatted_in_an_upload_and_with_a_known_file(desk: Any) -> None:

@@ -10,6 +10,11 @@ extension RandomWorld {
         let ids = world.state.customers(of: chat).flatMap {
             world.state.outbox(of: Chat(project: projects[0], user: $0)).map(\.id)
         }
+        if world.state.level >= .sixth, let id = ids.last,
+            world.state.outbox(id)?.isProjectText == true
+        {
+            return .sending(.dropFormatting(id))
+        }
         return .sending(.postpone(ids, until: world.time.adding(milliseconds: 3_000)))
     }
 }

@@ -144,6 +144,7 @@ enum Samples {
             [
                 .sending(.postpone([OutboxID(160)], until: LogTime(milliseconds: 4))),
                 .sending(.removed(from: ConnectedChatID(9))),
+                .sending(.dropFormatting(OutboxID(160))),
             ],
             personErasure,
         ]

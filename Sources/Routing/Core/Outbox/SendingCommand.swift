@@ -1,15 +1,17 @@
 import Wire
 
-/// What the sender reports about messages to Business accounts and groups.
+/// What the sender reports besides the results of its calls.
 public enum SendingCommand: Hashable, Sendable {
     /// Telegram's rate limit for their chat holds the messages back. Their agents are told.
     case postpone([OutboxID], until: LogTime)
     /// Telegram refused a message because the bot is no longer in the group.
     case removed(from: ConnectedChatID)
+    /// Telegram refused the formatting of a project's own text, which goes without it (level 6).
+    case dropFormatting(OutboxID)
 }
 
 extension Command {
-    /// A report of the sender about a connected chat.
+    /// A report of the sender.
     public static func sending(_ command: SendingCommand) -> Command { Command(command) }
 }
 
@@ -33,10 +35,25 @@ extension RoutingState {
         }
         return .done(id: 0)
     }
+
+    /// The history follows when the message is settled.
+    fileprivate mutating func dropFormatting(of id: OutboxID) -> Outcome {
+        guard var message = outgoing[id], message.isProjectText, !message.state.isStuck else {
+            return .done(id: 0)
+        }
+        message.entities = []
+        keep(message)
+        return .done(id: 0)
+    }
 }
 
 extension SendingCommand: CommandFamily {
-    var traits: CommandTraits { CommandTraits(.fifth, isIdempotent: true) }
+    var traits: CommandTraits {
+        switch self {
+        case .postpone, .removed: CommandTraits(.fifth, isIdempotent: true)
+        case .dropFormatting: CommandTraits(.sixth, isIdempotent: true)
+        }
+    }
 
     var forJournal: Command { Command(self) }
 
@@ -51,18 +68,21 @@ extension SendingCommand: CommandFamily {
             guard state.connectedChat(id)?.kind == .group else { return .refused(.notFound) }
             state.noteDisconnection(of: id)
             return .done(id: id.rawValue)
+        case .dropFormatting(let id): return state.dropFormatting(of: id)
         }
     }
 
     enum Tag: UInt8, CaseIterable {
         case postpone = 232
         case removed = 233
+        case dropFormatting = 234
     }
 
     func encode(into writer: inout ByteWriter) {
         switch self {
         case .postpone(let ids, let until): put(.postpone, ids, until, into: &writer)
         case .removed(let id): put(.removed, id, into: &writer)
+        case .dropFormatting(let id): put(.dropFormatting, id, into: &writer)
         }
     }
 
@@ -70,6 +90,7 @@ extension SendingCommand: CommandFamily {
         switch tag {
         case .postpone: self = .postpone(try r.take(), until: try r.take())
         case .removed: self = .removed(from: try r.take())
+        case .dropFormatting: self = .dropFormatting(try r.take())
         }
     }
 }
