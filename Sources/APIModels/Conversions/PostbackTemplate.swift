@@ -37,6 +37,15 @@ package struct PostbackTemplate {
             isOfClickNet ? facts.clickNet : isOfNet ? facts.orderNet : nil
         }
 
+        /// A tracker may take an amount in a currency that it does not know for dollars.
+        func needsRate(in facts: ConversionFacts) -> Bool {
+            guard self == .netAmount || self == .clickNetAmount, let total = net(in: facts)?.total
+            else { return false }
+            let dollarCoins: [Text] = ["USDT", "USDC"]
+            return total.units != 0 && !total.currency.isISO
+                && !dollarCoins.contains(total.currency.code)
+        }
+
         func value(in facts: ConversionFacts) -> Text {
             switch self {
             case .clickID, .fbclid, .gclid, .gbraid, .wbraid, .ttclid:
@@ -122,6 +131,7 @@ package struct PostbackTemplate {
         }
         let nets = parts.compactMap { $0.placeholder.net(in: facts) }
         if nets.contains(where: { $0.hasAmount && $0.total == nil }) { throw .noRate }
+        if parts.contains(where: { $0.placeholder.needsRate(in: facts) }) { throw .noRate }
         return parts.reduce(into: String(prefix)) { target, part in
             target += Self.percentEncoded(part.placeholder.value(in: facts)) + part.text
         }

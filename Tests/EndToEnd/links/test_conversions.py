@@ -287,6 +287,33 @@ def test_a_resent_postback_has_the_current_net_amount(shop, platform):
         "10.00USD", "17.50USD", "17.50USD"]
 
 
+def test_stars_reach_a_tracker_only_with_a_rate(shop, platform):
+    path = shop.add(shop.postback("id={click_id}&net={net_amount}{net_currency}"))
+    user, _ = shop.visit(subid="c1")
+    outcomes.record(shop.admin, shop.desk.id, user, amount="500", currency="XTR")
+    skipped = shop.history(path, 1)[0]
+    assert (skipped["reason"], skipped["canResend"]) == ("noRate", True)
+    outcomes.enable(shop.admin, shop.desk.id, reportingCurrency="USD", rates={"XTR": "0.013"})
+    shop.admin.post(f"{path}/deliveries/{skipped['delivery']}/resend", {})
+    outcomes.record(shop.admin, shop.desk.id, user, amount="5", currency="USDT")
+    stars, coins = (call.query["net"] for call in platform.wait(shop.prefix, 2))
+    assert stars == "6.50USD" and float(coins.removesuffix("USDT")) == 5
+
+
+def test_a_refund_waits_for_a_disabled_tracker(shop, platform):
+    path = shop.add(shop.postback("id={click_id}&net={net_amount}"))
+    user, _ = shop.visit(subid="c1")
+    shop.sell(user, "100", transactionId="A")
+    shop.drain(path)
+    shop.admin.put(path, {"enabled": False})
+    shop.sell(user, "50", transactionId="B")
+    outcomes.record(shop.admin, shop.desk.id, user, "refund", amount="30", currency="USD",
+                    transactionId="A")
+    shop.admin.put(path, {"enabled": True})
+    shop.drain(path)
+    assert [call.query["net"] for call in platform.received(shop.prefix)] == ["100.00", "70.00"]
+
+
 def test_meta_gets_one_purchase_for_a_late_amount_and_a_replaced_sale(shop, platform):
     path = shop.add(shop.meta())
     user, other = (shop.visit(fbclid=name)[0] for name in ("f1", "f2"))

@@ -51,7 +51,7 @@ public struct ConversionSettings: Hashable, Sendable {
     public var kind: Kind
     /// Each trigger has at most one rule.
     public var events: [ConversionRule]
-    /// A disabled destination gets no new conversions, and its queue waits.
+    /// A disabled destination's queue waits, and takes only a postback's refunds and corrections.
     public var isEnabled = true
     /// Whether the customer's email address, phone number and Telegram ID may be sent.
     public var sendsContactDetails = false

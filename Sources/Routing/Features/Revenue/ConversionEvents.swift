@@ -46,7 +46,8 @@ extension RoutingState {
         let types = outcomeTypes(of: session.project)
         let isCorrection = level >= .fifth && old != nil
         let datedAt = isCorrection && old?.amount == nil && new.amount != nil ? now.time : nil
-        for destination in sendingDestinations(of: session.project) {
+        let amends = level >= .sixth && (old != nil || new.kind == .refund)
+        for destination in sendingDestinations(of: session.project, amending: amends) {
             guard let cause = reportedOutcome(from: old, to: new, for: destination, types),
                 let type = types.type(number: cause.type)
             else { continue }
@@ -117,9 +118,13 @@ extension RoutingState {
         }
     }
 
-    private func sendingDestinations(of project: ProjectID) -> [ConversionDestination] {
+    /// A refund or correction also waits for a disabled tracker, which may have the sale.
+    private func sendingDestinations(of project: ProjectID, amending: Bool = false)
+        -> [ConversionDestination]
+    {
         conversionDestinations(of: project).filter {
-            $0.settings.isEnabled && $0.settings.kind != .google
+            if $0.settings.isEnabled { return $0.settings.kind != .google }
+            return amending && $0.settings.kind == .postback && !$0.sealedSecret.isEmpty
         }
     }
 

@@ -8,7 +8,7 @@ public struct ConversionRecord: Hashable, Sendable {
     public static let maxResendable = 100
     /// The reason of a skip for which an amount or an exchange rate was missing.
     public static let noAmount: Text = "noAmount"
-    /// The reason of a skip for which amounts in several currencies could not be added.
+    /// The reason of a skip for which a net amount could not be converted.
     public static let noRate: Text = "noRate"
 
     /// The conversion.
