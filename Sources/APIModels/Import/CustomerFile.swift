@@ -67,6 +67,8 @@ package struct CustomerFile: Sendable {
     package var preview = API.CustomerImportPreview()
     /// The customers of the valid rows, in order.
     package private(set) var users: [TelegramID] = []
+    /// The customers who opted out and have no valid row. Only their opt-out is imported.
+    package private(set) var rejectedOptOuts: [TelegramID] = []
     /// The project's schema, with the tags, fields and choices that the valid rows add.
     package private(set) var schema: CustomerSchema
     private var lines: [Int] = []
@@ -140,7 +142,9 @@ package struct CustomerFile: Sendable {
                 reject(record, error)
             }
         }
-        preview.unsubscribed = users.count(where: optedOut.contains)
+        rejectedOptOuts = optedOut.filter { firstLines[$0] == nil && !$0.isOfConnectedChat }
+            .sorted()
+        preview.unsubscribed = users.count(where: optedOut.contains) + rejectedOptOuts.count
         for place in preview.sample.indices {
             preview.sample[place].unsubscribed = optedOut.contains(users[place])
         }

@@ -38,7 +38,7 @@ extension API {
         package var valid = 0
         /// The valid rows of customers whom the project already has.
         package var existing = 0
-        /// The valid rows that unsubscribe their customer.
+        /// The customers who are unsubscribed, by a valid or a rejected row.
         package var unsubscribed = 0
         /// The first valid rows.
         package var sample: [Row] = []

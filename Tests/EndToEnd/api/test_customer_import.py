@@ -168,6 +168,42 @@ def test_a_row_that_would_overfill_a_profile_is_rejected(shop: Shop) -> None:
     assert [(row["line"], row["reason"]) for row in rejected] == [(2, "profile_full")]
 
 
+def opted_out(shop: Shop) -> list[int]:
+    rows = [line.split(b",") for line in shop.export().splitlines()[1:]]
+    return [int(row[0]) for row in rows if row[-1] == b"true"]
+
+
+def test_a_rejected_row_keeps_its_opt_out(shop: Shop) -> None:
+    users = list(range(100, 350))
+    file = b"telegramId,language,unsubscribed\n11,en,no\n12,?!,no\n" + b"".join(
+        b"%d,?!,yes\n" % user for user in users)
+    assert shop.attempt(file, preview=1).json()["unsubscribed"] == 250
+    last = shop.send(file)[-1]
+    assert (counts(last), last["processed"], last["total"]) == ([1, 0, 0, 251], 1, 1)
+    for keys, answer in [("abcde", "no"), ("fghij", "yes")]:
+        header, cells = ",".join(f"fields.{key}" for key in keys), ("," + "x" * 1000) * 5
+        last = shop.send(f"telegramId,{header},unsubscribed\n11{cells},{answer}\n".encode())[-1]
+    assert counts(last) == [0, 0, 0, 1]
+    assert opted_out(shop) == [11, *users]
+
+
+def test_the_export_has_unsubscribes_that_outlasted_retention(
+        new_cluster: Any, standin: Any) -> None:
+    cluster = new_cluster(nodes=1, telegram=standin.url)
+    shop = Shop(Desk(cluster, standin, ["Ana"]))
+    users = list(range(100, 600, 2))
+    shop.send(b"telegramId,unsubscribed\n11,no\n" + b"".join(b"%d,yes\n" % n for n in users))
+    shop.admin.put(shop.path, {"sessionRetentionSeconds": 1})
+    cluster.advance_until("nobody is listed", lambda: shop.total(cluster[1]) == 0)
+    shop.admin.put(shop.path, {"sessionRetentionSeconds": 86_400})
+    shop.send(numbered(300))
+    assert opted_out(shop) == users
+    for query, count in [("", 400), ("&unsubscribed=true", 250), ("&unsubscribed=false", 150),
+                         ("&text=vip", 300)]:
+        file = shop.admin.send("GET", f"{shop.path}/customers?format=csv{query}").body
+        assert len(file.splitlines()) == 1 + count
+
+
 def test_an_erasure_ends_an_import_that_lists_the_customer(shop: Shop) -> None:
     shop.send(b"telegramId\n20099\n")
     with shop.streaming(numbered(20_000), shop.desk.cluster[1]) as lines:

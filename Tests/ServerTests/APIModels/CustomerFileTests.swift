@@ -144,12 +144,12 @@ import Wire
         #expect(rejected.map(\.firstLine) == [nil, 3])
     }
 
-    @Test func `A rejected row still unsubscribes the customer of a valid row`() throws {
+    @Test func `A rejected row still unsubscribes its customer`() throws {
         let file = try read(
             "id,subscribed,born\n1,yes\n1,no\n2,no,never\n2,yes\n3,no\n3,no\n4\n4,yes\n5,no,never")
         #expect(customers(file).map(\.isUnsubscribed) == [true, true, true, false])
         #expect(file.preview.sample.map(\.unsubscribed) == [true, true, true, false])
-        #expect(file.preview.unsubscribed == 3)
+        #expect(file.preview.unsubscribed == 4 && file.rejectedOptOuts == [TelegramID(5)])
         #expect(file.preview.rejected.map(\.line) == [3, 4, 7, 9, 10])
     }
 

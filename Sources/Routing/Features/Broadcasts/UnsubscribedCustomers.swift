@@ -45,6 +45,14 @@ public struct UnsubscribedCustomers: Sendable {
         pairs?.values(of: user.rawValue).first.map(Unsubscriber.init(stored:))
     }
 
+    /// The number of customers.
+    public var count: Int { pairs?.count ?? 0 }
+
+    /// The first customers after a Telegram ID, in ascending order.
+    public func ascending(after user: Int64, limit: Int) -> [TelegramID] {
+        (pairs?.ascending(after: user, limit: limit) ?? []).map { TelegramID($0) }
+    }
+
     /// The customers whom another set lacks, or has by a choice that is easier to undo.
     package func additions(to other: Self) -> [(user: TelegramID, by: Unsubscriber)] {
         var found: [(user: TelegramID, by: Unsubscriber)] = []

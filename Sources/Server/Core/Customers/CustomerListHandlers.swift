@@ -21,6 +21,22 @@ struct CustomerListHandlers: Handlers {
         let table: CustomerCSV
         /// reports.db must include this log index.
         let index: UInt64
+        /// The customers who get a row even without a session, because an unsubscribe outlasts
+        /// retention. Nil if the selection excludes such customers.
+        let unsubscribed: UnsubscribedCustomers?
+
+        /// The next customers after a Telegram ID.
+        func records(in store: ReportStore, after user: Int64) throws(StorageError)
+            -> [CustomerRecord]
+        {
+            let limit = CustomerListHandlers.maxCustomers
+            let listed = try query.records(in: store, .id(after: user), limit: limit)
+            guard let unsubscribed else { return listed }
+            let others = Set(unsubscribed.ascending(after: user, limit: limit)).subtracting(
+                listed.map(\.user))
+            let all = listed + others.map(CustomerRecord.init(onlyID:))
+            return Array(all.sorted { $0.user < $1.user }.prefix(limit))
+        }
     }
 
     func addRoutes(to routes: Routes) {
@@ -41,9 +57,12 @@ struct CustomerListHandlers: Handlers {
             let hasChats = state.decidedChatCount(in: project) > 0
             let table = CustomerCSV(
                 schema, unsubscribed: unsubscribed, hasChats: hasChats, zone: zone)
+            let hasAllUnsubscribed =
+                filter == CustomerFilter() && text.isEmpty && selected.isUnsubscribed != false
             let export = CustomerExport(
                 project: project, query: query, table: table,
-                index: min(appliedIndex, stores.state.writtenIndex).rawValue)
+                index: min(appliedIndex, stores.state.writtenIndex).rawValue,
+                unsubscribed: hasAllUnsubscribed ? unsubscribed : nil)
             return try begin(export, as: form, of: project, segment: segment, call)
         }
         let limit = try call.number("limit", default: 50, in: 1...Self.maxCustomers)
@@ -96,35 +115,46 @@ struct CustomerListHandlers: Handlers {
         guard node.level >= .fourth else { throw .needsLevel }
         if let refusal = node.refusalOfChanges { throw refusal }
         try call.hold(quotas.scans)
-        call.readReport { store throws(StorageError) in
-            try export.query.count(in: store)
+        let listed = CustomerQuery(
+            CustomerSelection(CustomerFilter(), isUnsubscribed: true), of: project, in: state,
+            at: logTime)
+        call.readReport { store throws(StorageError) -> Int64 in
+            let count = try export.query.count(in: store)
+            guard let unsubscribed = export.unsubscribed?.count, unsubscribed > 0 else {
+                return count
+            }
+            return try count + Int64(unsubscribed) - listed.count(in: store)
         } completion: { count, _ in
             let command = Command.segments(
                 .recordExport(
                     of: project, by: call.caller.agent, customers: count, segment: segment))
             call.recordExport(command) {
-                send(export, .id(), after: form.prefix + export.table.header, call)
+                send(export, after: 0, header: form.prefix + export.table.header, call)
             }
         }
     }
 
     /// Sends one part, and reads the next when the client is ready for it.
     private func send(
-        _ export: CustomerExport, _ order: CustomerQuery.Order, after header: [UInt8],
+        _ export: CustomerExport, after user: Int64, header: [UInt8],
         _ call: APICall
     ) {
         let store = stores.reports
         call.offLoop(in: workers.reports) { () -> [CustomerRecord]? in
             // After an error or a rebuild the download is aborted, so it never looks complete.
-            let found = try? export.query.records(in: store, order, limit: Self.maxCustomers)
+            let found = try? export.records(in: store, after: user)
             return store.includes(export.index) ? found : nil
-        } completion: { found throws(Problem) in
-            guard let found else { throw .reportsBuilding }
+        } completion: { page throws(Problem) in
+            guard let page else { throw .reportsBuilding }
+            // A customer may have been erased since the download began.
+            let found = page.filter {
+                $0.session.rawValue != 0 || state.isUnsubscribed($0.user, of: export.project)
+            }
             let links = Dictionary(
                 uniqueKeysWithValues: Set(found.compactMap(\.link)).map {
                     ($0, state.named($0).name)
                 })
-            let last = found.count < Self.maxCustomers ? nil : found.last
+            let last = page.count < Self.maxCustomers ? nil : page.last
             let origins = found.map {
                 state.origin(of: Chat(project: export.project, user: $0.user))
             }
@@ -134,7 +164,7 @@ struct CustomerListHandlers: Handlers {
                 call.respond(
                     part: part, contentType: CSV.contentType,
                     then: last.map { last in
-                        { send(export, order.continued(after: last), after: [], call) }
+                        { send(export, after: last.user.rawValue, header: [], call) }
                     })
             }
         }

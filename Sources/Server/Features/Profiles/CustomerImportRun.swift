@@ -15,7 +15,8 @@ import Transport
 /// it: a row can be applied again without effect, so a client resumes by sending the file again.
 /// Loop's thread only.
 final class CustomerImportRun: ContextUser {
-    private typealias Row = (line: Int, customer: ImportedCustomer)
+    /// The opt-out of a rejected row has no line, and is not counted again.
+    private typealias Row = (line: Int?, customer: ImportedCustomer)
 
     /// The size limits of a batch, which one iteration of the loop may apply at once.
     private static let maxBatchRows = 200
@@ -57,6 +58,9 @@ final class CustomerImportRun: ContextUser {
     private var progress: Progress
     /// The rows of the current batch that are not finished.
     private var pending: [Row] = []
+    /// The customers of rejected rows who are still to be unsubscribed. That happens before
+    /// `processed` advances, so that a client cannot skip them.
+    private var optOuts: [TelegramID]
     /// The applied log index up to which erasures were compared with the file.
     private var checkedErasures: Int64
     /// The loop's time of the first of the attempts that have failed in a row.
@@ -66,11 +70,13 @@ final class CustomerImportRun: ContextUser {
         _ file: CustomerFile, into project: ProjectID, skipping skip: Int, receivedAt index: Int64,
         _ call: APICall
     ) {
-        (self.call, self.project, users, checkedErasures) = (call, project, file.users, index)
+        (self.call, self.project, checkedErasures) = (call, project, index)
+        users = file.users + file.rejectedOptOuts
+        optOuts = file.rejectedOptOuts
         let columns = file.preview.columns.count { $0.target != "ignore" }
         batchRows = max(1, min(Self.maxBatchRows, Self.maxBatchCells / max(1, columns)))
         cursor = Cursor(file.rows(in: call.state.customerSchema(of: project)))
-        progress = Progress(total: users.count, processed: skip)
+        progress = Progress(total: file.users.count, processed: skip)
         progress.warnings = file.preview.warnings
         if skip == 0 {
             progress.rejected = file.preview.rejected
@@ -97,7 +103,7 @@ final class CustomerImportRun: ContextUser {
         call.offLoop(in: workers.imports) {
             cursor.rows.withLock { $0.next(count) }
         } completion: { [self] rows in
-            pending = rows
+            pending = rows.map { (line: $0.line, customer: $0.customer) }
             attempt()
         }
     }
@@ -122,6 +128,7 @@ final class CustomerImportRun: ContextUser {
 
     private func attempt() {
         if let problem = interruption() { return end(problem) }
+        if pending.isEmpty { takeOptOuts() }
         guard !pending.isEmpty else { return end(nil) }
         if let problem = node.refusalOfChanges { return retry(after: problem) }
         // Reading evicted sessions spares the log their restoration if nothing changes.
@@ -138,7 +145,11 @@ final class CustomerImportRun: ContextUser {
             call.inSlices { [self] in
                 guard failure == nil, let row = rest.popFirst() else { return false }
                 do throws(Refusal) {
-                    if try changes(row.customer) { changing.append(row) } else { count(.unchanged) }
+                    if try changes(row.customer) {
+                        changing.append(row)
+                    } else {
+                        count(row, as: .unchanged)
+                    }
                 } catch {
                     failure = refuse(row, error)
                 }
@@ -147,6 +158,14 @@ final class CustomerImportRun: ContextUser {
                 withExtendedLifetime(loan) {}
                 if let failure { end(failure) } else { submit(changing) }
             }
+        }
+    }
+
+    private func takeOptOuts() {
+        while pending.count < Self.maxBatchRows, let user = optOuts.popLast() {
+            var customer = ImportedCustomer(user: user)
+            customer.isUnsubscribed = true
+            pending.append((line: nil, customer: customer))
         }
     }
 
@@ -164,6 +183,7 @@ final class CustomerImportRun: ContextUser {
             if let failure { return end(failure) }
             if let delay { return retry(after: delay) }
             failingSince = nil
+            guard optOuts.isEmpty else { return report(then: attempt) }
             progress.processed = min(progress.processed + batchRows, progress.total)
             report(then: readBatch)
         }
@@ -173,7 +193,8 @@ final class CustomerImportRun: ContextUser {
                 project, by: call.caller.agent, row.customer)
             node.submit(.profile(command)) { [self] answer in
                 switch answer {
-                case .applied(_, .done(let id)): count(ImportResult(rawValue: id) ?? .unchanged)
+                case .applied(_, .done(let id)):
+                    count(row, as: ImportResult(rawValue: id) ?? .unchanged)
                 case .applied(_, .refused(let refusal)): failure = refuse(row, refusal) ?? failure
                 case .applied, .refused, .unknown, .readable:
                     pending.append(row)
@@ -185,7 +206,8 @@ final class CustomerImportRun: ContextUser {
         }
     }
 
-    private func count(_ result: ImportResult) {
+    private func count(_ row: Row, as result: ImportResult) {
+        guard row.line != nil else { return }
         switch result {
         case .created: progress.created += 1
         case .updated: progress.updated += 1
@@ -197,11 +219,13 @@ final class CustomerImportRun: ContextUser {
     private func refuse(_ row: Row, _ refusal: Refusal) -> Problem? {
         if refusal == .wrongState { return Self.erasure }
         if refusal == CustomerSchema.outdated { return Self.schemaChange }
+        guard let line = row.line else { return call.problem(refusal) }
         let (reason, detail): (String, String)
         if refusal == ImportedCustomer.unknownNumber {
             reason = "unknown_customer"
             detail = "The row names no Business chat or group of this project. Remove the row."
         } else if refusal == CustomerSchema.fullProfile {
+            if row.customer.isUnsubscribed { optOuts.append(row.customer.user) }
             reason = "profile_full"
             detail =
                 "With the values already stored, the customer's fields would exceed "
@@ -211,7 +235,7 @@ final class CustomerImportRun: ContextUser {
         }
         progress.rejectedCount += 1
         progress.rejected.append(
-            API.RejectedRow(line: row.line, column: "", value: "", reason: reason, detail: detail))
+            API.RejectedRow(line: line, column: "", value: "", reason: reason, detail: detail))
         return nil
     }
 

@@ -24,6 +24,15 @@ public struct CustomerRecord: Hashable, Sendable {
     public fileprivate(set) var profile = CustomerProfile()
 }
 
+extension CustomerRecord {
+    /// A customer without a session, of whom only the ID is known.
+    public init(onlyID user: TelegramID) {
+        self.init(
+            session: SessionID(0), user: user, activeAt: 0, link: nil, language: "", name: "",
+            username: "", isReachable: true, isKnown: false)
+    }
+}
+
 /// A customer as a broadcast sees them.
 public struct AudienceMember: Hashable, Sendable {
     /// The customer's Telegram ID.
