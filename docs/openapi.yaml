@@ -4831,6 +4831,7 @@ paths:
       summary: List customers
       description: >-
         Returns every customer who has a session or a profile in the project. Requires the `manage` permission.
+        Without a filter or `text`, the CSV also has the IDs of unsubscribed customers whom retention has deleted.
       parameters:
         - name: filter
           in: query
@@ -12717,7 +12718,9 @@ components:
             limit.
         enabled:
           type: boolean
-          description: True by default. A disabled destination gets no new conversions, and its queue waits.
+          description: >-
+            True by default. A disabled destination's queue waits. It gets no new conversions, except for a postback's
+            refunds and corrections from feature level 6.
         events: {type: array, minItems: 1, maxItems: 32, items: {$ref: '#/components/schemas/ConversionEvent'}}
         sendContactDetails:
           type: boolean
@@ -12736,7 +12739,7 @@ components:
             - `{click_id}` (the project's `clickIdParameter`), `{fbclid}`, `{gclid}`, `{gbraid}`, `{wbraid}` and
               `{ttclid}`. A conversion is skipped if the URL has some of these and all are empty.
             - `{event}` (the event's `name`), `{event_id}`, `{time}` (Unix seconds) and `{link}` (its code).
-            - `{amount}` (never negative), `{currency}` and `{transaction_id}`.
+            - `{amount}` (never negative or converted), `{currency}` and `{transaction_id}`.
             - From feature level 5: `{order_id}`, which an order's lead, sale and refunds share; `{status}`,
               `{net_amount}` and `{net_currency}` for the order; and `{click_status}`, `{click_net_amount}` and
               `{click_net_currency}` for all orders of the click. A status is the `name` of the sale, or
@@ -13542,7 +13545,7 @@ components:
         rows: {type: integer, description: The sum of `valid` and `rejectedCount`.}
         valid: {type: integer}
         existing: {type: integer, description: The valid rows of customers whom the project already has.}
-        unsubscribed: {type: integer, description: The valid rows that unsubscribe their customer.}
+        unsubscribed: {type: integer, description: The customers whom a valid or a rejected row unsubscribes.}
         sample:
           type: array
           description: The first 10 valid rows, as they were understood.
