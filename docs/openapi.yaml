@@ -13488,7 +13488,7 @@ components:
       properties:
         items: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/Campaign'}}
     ImportCampaign:
-      description: A campaign in a file of ad spend whose link is missing, chosen or remembered.
+      description: A campaign in a file of ad spend whose link is missing, chosen or remembered. Needs feature level 6.
       type: object
       required: [name, line, isRemembered]
       properties:

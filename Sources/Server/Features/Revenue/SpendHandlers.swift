@@ -151,7 +151,8 @@ struct SpendHandlers: Handlers {
         options.remembered = state.campaignLinks(of: project)
         options.stored = state.adSpend(of: project)
         let chosen = try call.object("campaignLinks", of: "strings", \.string)
-        guard chosen.isEmpty || node.level >= .sixth else { throw .needsLevel }
+        options.listsCampaigns = node.level >= .sixth
+        guard chosen.isEmpty || options.listsCampaigns else { throw .needsLevel }
         guard chosen.count <= CampaignLink.maxChanges else {
             throw .invalidParameter(
                 "campaignLinks", .count, "can have at most \(CampaignLink.maxChanges) campaigns.")
