@@ -28,6 +28,8 @@ struct ProjectWatch {
         var hasBot: Bool
         var translates: Bool
         var chatRequests: Int
+        /// Not in the project's view, but its event makes a customer panel reload them.
+        var chatTags: [ConnectedChatID: [UInt32]]
         var visibleFeatures: VisibleFeatures?
 
         init(_ project: Project, in state: RoutingState) {
@@ -41,6 +43,7 @@ struct ProjectWatch {
             hasBot = state.hasBot(project.id)
             translates = state.translates(project.id)
             chatRequests = state.chatRequestCount(in: project)
+            chatTags = state.chatTagNumbers(in: project.id)
             visibleFeatures = state.visibleFeatures(of: project)
             for member in project.members { permissions[member.agent] = member.permissions }
         }

@@ -9,6 +9,13 @@ extension RoutingState {
         return customerSchema(of: chat.project).tags(of: profile)
     }
 
+    /// The tag numbers of a project's chats that have any.
+    public func chatTagNumbers(in project: ProjectID) -> [ConnectedChatID: [UInt32]] {
+        var found: [ConnectedChatID: [UInt32]] = [:]
+        for id in connectedChatIDs(in: project) { found[id] = features.profiles.chatTags[id] }
+        return found
+    }
+
     /// Applies `ProfileCommand.tagChat`. Open sessions keep their pools and preferences.
     mutating func tagChat(_ id: ConnectedChatID, by: AgentID, _ tags: [UInt32]) -> Outcome {
         guard let project = connectedChat(id)?.project else { return .refused(.notFound) }
@@ -17,6 +24,7 @@ extension RoutingState {
             return .refused(CustomerSchema.outdated)
         }
         setChatTags(Set(tags).sorted(), of: id)
+        if level >= .sixth { draft.applied.events.append(.projectChanged(project)) }
         return .done(id: id.rawValue)
     }
 
