@@ -192,3 +192,19 @@ def test_the_drafts_of_release_0_4_0_are_kept(desk, office):
     desk.goto(url)
     expect(desk.get_by_role("textbox", name="Note")).to_have_value("Rude")
     expect(desk.locator(REPLY)).to_have_js_property("value", "Dear M")
+
+
+def test_an_edit_outlasts_the_sign_in_until_it_is_cancelled(desk, office):
+    def edit():
+        desk.locator(".message.ours").hover()
+        desk.get_by_role("button", name="Edit", exact=True).click()
+        return desk.locator("dialog rich-text")
+
+    send(desk, "On Monday")
+    expect(desk.locator(".message.ours .delivery")).to_have_text("Sent")
+    edit().fill("On Tuesday")
+    office.api_of("Ana").send("DELETE", "/api/v1/me/sign-ins")
+    sign_in(office, desk, "Ana")
+    expect(edit()).to_have_js_property("value", "On Tuesday")
+    desk.get_by_role("button", name="Cancel").click()
+    expect(edit()).to_have_js_property("value", "On Monday")

@@ -1,5 +1,7 @@
 """Managers transfer, tag and complete several sessions at once."""
 
+from datetime import UTC, datetime, timedelta
+
 from accessibility import violations
 from playwright.sync_api import expect
 from steps import tell_desk
@@ -83,3 +85,23 @@ def test_a_transfer_on_a_phone_needs_permission_and_confirmation(office):
     assert results(page, "1 of 2 done") == [
         "Ben Two You do not have permission for this session.", "Ada One Done"]
     assert office.session_of(user)["owner"]["name"] == "Ana"
+
+
+def test_a_snooze_after_the_selection_is_not_ended(inbox):
+    user = inbox.open_chat().user
+    inbox.add_agent("Mia", permissions=("view", "manage"))
+    page = inbox.desk_of("Mia", at="#/all")
+    page.get_by_role("button", name="Select sessions").click()
+    row = page.get_by_role("checkbox", name="Marta Kowalska")
+    row.click()
+    for hours, verb in enumerate(["Complete", "Transfer"], 1):
+        session, shown = inbox.session_of(user), row.locator(".tags").text_content()
+        until = f"{datetime.now(UTC) + timedelta(hours=hours):%FT%TZ}"
+        inbox.admin.post(f"/api/v1/sessions/{session['id']}/snooze",
+                         {"version": session["version"], "until": until})
+        expect(row.locator(".tags")).not_to_have_text(shown)
+        bar(page).get_by_role("button", name=verb).click()
+        page.get_by_role("dialog").get_by_role("button", name=verb).click()
+        assert results(page, "0 of 1 done") == [
+            "Marta Kowalska It was snoozed after you selected it."]
+        assert "snoozedUntil" in inbox.session_of(user)

@@ -7,7 +7,7 @@ from driver.waiting import wait_until
 from office import Office
 from playwright.sync_api import Locator, Page, expect
 from shared_console import Inbox
-from steps import enable_program, read_session, send, tell_desk
+from steps import enable_program, hold, read_session, send, tell_desk
 from test_every_page import OVERFLOW
 
 
@@ -80,15 +80,17 @@ def test_an_obstacle_is_explained_at_once_and_keeps_the_draft(inbox: Inbox) -> N
     expect(notes).not_to_contain_text("paused")
 
 
-def test_the_window_runs_out_on_a_phone_in_chinese(office: Office) -> None:
+def test_the_window_runs_out_on_a_phone_in_chinese_whose_clock_is_wrong(office: Office) -> None:
     account = business_account(office)
     office.add_agent("Ana")
     page = office.desk_of("Ana", width=390, height=844, locale="zh-CN",
-                          prepare=lambda page: page.clock.install())
+                          prepare=lambda page: page.clock.install(time="2099-01-01"))
     account.customer_writes(new_person(office, "Ada Byron"), "你好")
     read_session(page, "Ada Byron")
     notes = page.locator(".reply-notes")
     expect(notes).to_contain_text("回复时限还剩 2")
+    # The date of a response would take the page back to the node's time.
+    hold(page, "**/api/v1/**")
     page.clock.fast_forward("23:30:00")
     expect(notes.locator(".soon")).to_contain_text("分钟")
     page.clock.fast_forward("31:00")

@@ -2,7 +2,7 @@
 
 import pytest
 from playwright.sync_api import expect
-from steps import style
+from steps import hold, open_note, style
 
 # Keeps the browser's `close` events back, as a busy machine does. Returns their delivery.
 DELAY_CLOSE_EVENTS = """() => {
@@ -63,3 +63,22 @@ def test_the_next_dialog_is_the_only_one_and_the_caret_returns(chat, way):
 
 def test_listeners_run_at_once_and_never_again(inbox):
     assert inbox.ana.evaluate(CLOSE_AND_WATCH) == ["closed, in the page: false", "returned"]
+
+
+def test_a_dialog_takes_no_edit_while_it_is_saved(chat):
+    page, dialog = chat.page, chat.page.get_by_role("dialog")
+    open_note(page).fill("Likes tea")
+    page.keyboard.press("Control+Enter")
+    page.get_by_role("button", name="Edit", exact=True).click()
+    field = dialog.get_by_role("textbox")
+    field.fill("Likes coffee")
+    let_go = hold(page, "**/notes/*")
+    with page.expect_request("**/notes/*"):
+        page.keyboard.press("Control+Enter")
+    page.keyboard.type(" and")
+    page.keyboard.insert_text(" cake")
+    expect(field).to_have_value("Likes coffee")
+    let_go(lambda route: route.fulfill(status=403, json={"code": "forbidden"}))
+    expect(dialog.get_by_role("alert")).not_to_be_empty()
+    page.keyboard.type("!")
+    expect(field).to_have_value("Likes coffee!")

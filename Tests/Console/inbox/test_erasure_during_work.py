@@ -4,7 +4,7 @@ import pytest
 from chatting import set_rules
 from driver.waiting import wait_until
 from playwright.sync_api import expect
-from steps import hold, send
+from steps import hold, open_note, send, shows
 from test_attach import choose, paper
 from test_customer_profiles import SCHEMA, control, enter, schema_path
 
@@ -87,3 +87,48 @@ def test_a_profile_change_and_a_half_typed_date(inbox):
     erase(chat)
     let_go()
     assert_nothing_is_left(chat.page)
+
+
+@pytest.mark.parametrize("opener", ["Edit", "Snooze", "Block"])
+def test_an_open_dialog(inbox, opener):
+    chat = inbox.open_chat()
+    page = chat.page
+    open_note(page).fill("Ms Kowalska owes money")
+    page.keyboard.press("Control+Enter")
+    page.get_by_role("button", name=opener, exact=True).click()
+    expect(page.get_by_role("dialog")).to_be_visible()
+    page.keyboard.type("x")
+    erase(chat)
+    expect(page.get_by_role("dialog")).to_have_count(0)
+    # The history is erased after the session.
+    expect(page.get_by_role("log")).not_to_contain_text("Kowalska")
+    assert_nothing_is_left(page)
+
+
+def test_a_notice_goes_and_that_of_a_namesake_stays(inbox):
+    page = inbox.ana
+    notices = page.locator(".notice", has_text="Kowalska")
+    chat = inbox.open_chat()
+    page.evaluate("""async () => (await import('/assets/lib/notice.js'))
+        .warn('Marta Kowalska: a namesake', '', '999999')""")
+    page.get_by_role("button", name="Complete", exact=True).click()
+    # A notice with the focus does not time out.
+    notices.get_by_role("button", name="Undo").focus()
+    erase(chat)
+    expect(notices).to_have_text(["Marta Kowalska: a namesake"])
+
+
+def test_an_upload_that_a_reload_interrupted(office):
+    page = shows(office, "Hello")
+    page.on("dialog", lambda question: question.accept())
+    hold(page, "**/files?*")
+    choose(page, paper())
+    with page.expect_request("**/files?*"):
+        send(page, "Dear Ms Kowalska")
+    page.goto(f"{office.url}/readyz")
+    office.admin.send("DELETE", f"/api/v1/projects/{office.project}/customers/77")
+    office.cluster.settle()
+    with page.expect_request_finished(lambda request: request.url.endswith("/cancel")):
+        page.go_back()
+    expect(page.locator(".composer .closed")).to_contain_text("erased")
+    assert_nothing_is_left(page)

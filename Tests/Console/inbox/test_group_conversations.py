@@ -8,6 +8,8 @@ from office import Office
 from playwright.sync_api import Page, expect
 from shared_console import Inbox
 from steps import read_session, send, wait_indexed
+from test_attach import choose as attach
+from test_attach import paper
 
 
 def choose(page: Page, author: str, *buttons: str) -> None:
@@ -86,7 +88,9 @@ def test_a_manager_marks_blocks_exports_and_erases_one_member(office: Office) ->
 
     other = office.desk_of_admin(at=f"#/all/{group.session()['id']}")
     expect(other.locator(".log")).to_contain_text("An earlier question")
+    choose(other, "Ada Byron", "Mark as colleague")
     choose(page, "Ada Byron", "Erase person", "Erase")
+    expect(other.get_by_role("dialog")).to_have_count(0)
     for log in (page.locator(".log"), other.locator(".log")):
         expect(log).to_contain_text("Erased member")
         expect(log).not_to_contain_text("4111")
@@ -198,3 +202,32 @@ def test_the_block_dialog_warns_that_group_messages_are_discarded(inbox: Inbox) 
     inbox.ana.get_by_role("button", name="Block", exact=True).click()
     expect(inbox.ana.get_by_role("dialog")).to_contain_text("in groups is discarded")
     inbox.ana.keyboard.press("Escape")
+
+
+def test_an_open_panel_follows_the_tags_of_its_group(inbox: Inbox) -> None:
+    project = f"/api/v1/projects/{inbox.project}"
+    inbox.admin.put(f"{project}/customer-schema", {"fields": [], "tags": [{"name": "VIP"}]})
+    page, group = inbox.ana, client_group(inbox, "Northwind")
+    group.write(new_person(inbox), "Hello")
+    read_session(page, "Northwind")
+    expect(page.locator(".profile")).to_have_attribute("aria-busy", "false")
+    inbox.admin.put(f"{project}/chats/{group.id}/tags", {"tags": ["VIP"]})
+    expect(page.get_by_text("Tags of the account or group: VIP")).to_be_visible()
+
+
+def test_a_small_phone_shows_the_preview_and_send(office: Office) -> None:
+    name = "Northwind Traders International Purchasing Department"
+    group = client_group(office, name)
+    office.add_agent("Ana")
+    page = office.desk_of("Ana", width=320, height=568)
+    group.write(new_person(office, name), "Hello")
+    preview = page.locator(".session .text")
+    expect(preview).to_contain_text("Hello")
+    assert preview.evaluate("(node) => node.scrollWidth <= node.clientWidth")
+    read_session(page, name)
+    attach(page, paper())
+    page.get_by_role("textbox", name="Reply").fill("A long draft. " * 60)
+    # The keyboard opens.
+    page.set_viewport_size({"width": 320, "height": 340})
+    expect(page.locator(".attached li")).to_be_in_viewport(ratio=0.3)
+    expect(page.locator(".composer .send")).to_be_in_viewport(ratio=1)

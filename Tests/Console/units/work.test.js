@@ -25,6 +25,7 @@ const CHOICES = [
 ];
 const OTHERS = [
     ['discardReply', 'r'], ['settleSuggestion', '7'],
+    ['setRevision', { path: '/sessions/1/notes/2', base: 'Hm', words: plain('Aha') }],
     ['preferReply'], ['countEdit'], ['setQuote', { ordinal: '1', words: 'Hello' }],
     ['setPreview', { state: 'ready' }], ['addFile', { key: 'f', request: { key: 'u' } }],
     ['updateFiles', ['f'], { kind: 'photo' }], ['beginUpload', plain('Look')], ['endUpload'],

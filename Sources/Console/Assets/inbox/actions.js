@@ -122,14 +122,15 @@ export async function act(session, verb) {
 function warnIfUnseen({ id, customer: { name } }, verb) {
     const objection = objectionTo(id);
     if (!objection) return false;
-    inform(t(`action.failed.${verb}`), { detail: t(`action.objection.${objection}`, { name }) });
+    inform(t(`action.failed.${verb}`),
+        { detail: t(`action.objection.${objection}`, { name }), subject: id });
     if (objection === 'unseen') showNewest(id);
     return true;
 }
 
 /** Waits for the agent's replies and files in a session, and says so if that may take long. */
 function afterOwnMessages({ id, customer: { name } }) {
-    if (isUploading(id)) inform(t('action.awaitingUpload', { name }));
+    if (isUploading(id)) inform(t('action.awaitingUpload', { name }), { subject: id });
     return afterSending(id);
 }
 
@@ -174,19 +175,19 @@ function refused(problem, verb, session) {
     const what = t(`action.failed.${verb}`);
     // A session that has gone to a colleague may no longer be visible.
     if (!['version_conflict', 'owned', 'not_found', 'customer_wrote'].includes(code)) {
-        alertOf(problem, what, name);
+        alertOf(problem, what, name, id);
         return;
     }
     if (code === 'customer_wrote') {
         const run = () => openSession(`#/${isMine(session) ? 'mine' : 'all'}/${id}`);
         inform(what, {
-            detail: t('action.newMessage', { name }),
+            detail: t('action.newMessage', { name }), subject: id,
             action: id !== state.route.id && { name: t('notify.view'), run },
         });
     } else {
         const agent = ownerAfter(problem, session);
         inform(about(name, what),
-            { detail: agent ? t('action.ownedBy', { agent }) : t('action.changed') });
+            { detail: agent ? t('action.ownedBy', { agent }) : t('action.changed'), subject: id });
     }
     loadTalk(id);
     if (code === 'customer_wrote') showNewest(id);
@@ -222,7 +223,7 @@ async function take(session, verb) {
     if (settledRoute() === route) go(`#/mine/${session.id}`);
     // After a take-over, the reply box appears only now.
     if (action.isPrompt()) offerComposer();
-    if (verb !== 'reopen') tell(t('action.taken', { name }));
+    if (verb !== 'reopen') tell(t('action.taken', { name }), { subject: session.id });
 }
 
 function transfer(session, title) {
@@ -276,8 +277,10 @@ function moveOnFrom(session, dialog) {
     };
 }
 
-const tooLate = (name, detail) => inform(about(name, t('action.tooLate')), { detail });
-const offerUndo = (title, run) => tell(title, { action: { name: t('common.undo'), run } });
+const tooLate = ({ id, customer }, detail) => (
+    inform(about(customer.name, t('action.tooLate')), { detail, subject: id }));
+const offerUndo = ({ id }, title, run) => (
+    tell(title, { action: { name: t('common.undo'), run }, subject: id }));
 
 const snooze = (session) => openWhenLoaded(queued(() => import('./conversation/snooze.js')),
     (loaded) => askSnooze(session, loaded)).catch(alertNotLoaded);
@@ -300,7 +303,7 @@ function askSnooze(session, { openSnooze }) {
             return undo();
         }
         moveOn();
-        offerUndo(t('action.snoozed', { name, time: dayAndTime(until) }), () => {
+        offerUndo(session, t('action.snoozed', { name, time: dayAndTime(until) }), () => {
             openSession(`#/mine/${session.id}`);
             return undo();
         });
@@ -327,7 +330,8 @@ async function complete(session) {
     await afterOwnMessages(session);
     if (hasNews()) throw newMessage();
     if (hasComposed()) {
-        inform(t('action.failed.complete'), { detail: t('action.stillWriting', { name }) });
+        inform(t('action.failed.complete'),
+            { detail: t('action.stillWriting', { name }), subject: session.id });
         return;
     }
     const completed = await carryOut(session, 'complete', { seen }) ?? session;
@@ -339,7 +343,7 @@ async function complete(session) {
         return;
     }
     moveOn();
-    offerUndo(t('action.completed', { name }), async () => {
+    offerUndo(session, t('action.completed', { name }), async () => {
         // What the agent types next is for this customer, however long the request takes.
         const reopened = isMine(latest(session.id) ?? completed) || reopen(completed);
         openSession(`#/mine/${session.id}`);
@@ -347,8 +351,8 @@ async function complete(session) {
             await reopened;
         } catch (problem) {
             const isLate = ['version_conflict', 'wrong_state', 'not_found'].includes(problem.code);
-            if (isLate) tooLate(name, t('action.tooLate.reopened'));
-            else alertOf(problem, t('action.failed.reopen'), name);
+            if (isLate) tooLate(session, t('action.tooLate.reopened'));
+            else alertOf(problem, t('action.failed.reopen'), name, session.id);
         }
     });
 }
@@ -369,7 +373,7 @@ function actLater(session, verb) {
     const undo = () => {
         isKept ||= keep();
         if (isKept || isObsolete()) openSession(`#/${area}/${id}`);
-        else tooLate(name, t(`action.tooLate.${verb}`));
+        else tooLate(session, t(`action.tooLate.${verb}`));
     };
     const fail = (problem) => {
         isKept = true;
@@ -384,5 +388,5 @@ function actLater(session, verb) {
     }).catch(fail);
     defer(id, { verb, version, seen, send, undo, isObsolete });
     moveOn();
-    offerUndo(t(`action.deferred.${verb}`, { name }), undo);
+    offerUndo(session, t(`action.deferred.${verb}`, { name }), undo);
 }

@@ -2,6 +2,7 @@
 
 import { face, h, icon, set } from '../lib/dom.js';
 import { clock, dayAndTime, since } from '../lib/format.js';
+import { nodeTime } from '../lib/node.js';
 import { parts, t } from '../lib/i18n.js';
 import { inlineLines } from '../lib/lines.js';
 import { updateGuarded } from '../lib/placeholder.js';
@@ -61,7 +62,7 @@ function fillContent(link, model) {
 
 function waitingTime(at) {
     // After a day, `since` shows a date instead of a duration.
-    const key = Date.now() - Date.parse(at) < DAY ? 'list.waitingFor' : 'list.waitingSince';
+    const key = nodeTime() - Date.parse(at) < DAY ? 'list.waitingFor' : 'list.waitingSince';
     return h('span.waits', parts(key, { time: since(at) }));
 }
 
@@ -73,7 +74,7 @@ function preview({ each: { lastMessage: last }, draft }) {
     return [
         last.from === 'agent' && [icon('back'), h('bdi.unseen', t('list.agentReply'), ' ')],
         last.from === 'bot' && [icon('bot'), h('bdi.unseen', t('list.botReply'), ' ')],
-        last.author && [h('bdi', last.author), ': '],
+        last.author && [h('bdi.last-author', last.author), ': '],
         last.forwarded && [h('i', { dir: 'auto' }, t('list.forwarded')), ' '],
         last.summary ? h('i', inlineLines(summary)) : inlineLines(said(last)),
     ];

@@ -2,6 +2,7 @@
 
 import { h, setText } from '../lib/dom.js';
 import { duration, full } from '../lib/format.js';
+import { nodeTime } from '../lib/node.js';
 import { t } from '../lib/i18n.js';
 
 /** The countdown is highlighted in the last fifth of a wait, or at least in its last minute. */
@@ -12,7 +13,7 @@ let timer = null;
 
 function update(node) {
     const due = Date.parse(node.dateTime);
-    const left = due - Date.now();
+    const left = due - nodeTime();
     // Only the server decides that a target was missed.
     setText(node, left < 500
         ? t('target.dueNow') : t('target.dueIn', { time: duration(left / 1000) }));

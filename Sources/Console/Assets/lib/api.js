@@ -1,7 +1,7 @@
 // Calls to the node in use. Every failure becomes a Problem that says what happened and what to do.
 
 import { has, language, t } from './i18n.js';
-import { credentials, guestAt, nodeURL, whenNodeLeft } from './node.js';
+import { credentials, guestAt, nodeURL, noteDate, whenNodeLeft } from './node.js';
 import { shortened } from './text.js';
 import { obstacleWords, ruleName } from './words.js';
 
@@ -105,7 +105,9 @@ export async function call(method, path, body, {
     const forget = whenNodeLeft(() => control.abort());
     signal?.addEventListener('abort', () => control.abort());
     try {
+        const sentAt = Date.now();
         response = await fetch(nodeURL(`/api/v1${path}`), options);
+        noteDate(response, sentAt);
         text = await (read && response.ok ? read(response) : response.text());
     } catch {
         throw new Problem(0, { code: 'unreachable' });

@@ -1,11 +1,13 @@
 // Modal dialogs on the browser's own <dialog>: focus stays inside, Escape closes.
 
 import { h, icon, isPrintable, leaveField } from './dom.js';
+import { concerning } from './erasure.js';
 import { t } from './i18n.js';
 import { notSaved } from './conflict.js';
 import { inform, tell } from './notice.js';
 
-const TYPING = ['keydown', 'input'];
+const TYPING = ['keydown', 'beforeinput', 'compositionstart'];
+const EDITING = [...TYPING, 'paste', 'cut', 'drop'];
 
 let serial = 0;
 
@@ -67,18 +69,22 @@ export function dialog(title, ...content) {
 /**
  * A form in a dialog. `submit` may throw a Problem, which is shown in the form; the dialog closes
  * when it returns anything but false. `reload` shows anew what was edited, if somebody else has
- * changed it meanwhile. `late` gets a problem that arrives after the dialog was closed.
+ * changed it meanwhile. `late` gets a problem that arrives after the dialog was closed. The
+ * dialog closes if its `subject` is erased.
  */
-export function formDialog(title, fields, { verb, submit, reload, late, isDanger = false }) {
+export function formDialog(title, fields, {
+    verb, submit, reload, late, subject, isDanger = false,
+}) {
     const said = h('p.said', { role: 'alert' });
     const button = h(isDanger ? 'button.danger' : 'button.primary', { type: 'submit' }, verb);
     const form = h('form', {
         onsubmit: async (event) => {
             event.preventDefault();
             button.disabled = true;
+            form.classList.add('submitting');
             said.textContent = '';
             let hasTyped = false;
-            const typed = (input) => { hasTyped ||= input.type === 'input' || isPrintable(input); };
+            const typed = (input) => { hasTyped ||= !input.key || isPrintable(input); };
             for (const type of TYPING) addEventListener(type, typed, true);
             try {
                 if (await submit({ form, button, said }) === false || !node.open) return;
@@ -93,6 +99,7 @@ export function formDialog(title, fields, { verb, submit, reload, late, isDanger
                 });
             } finally {
                 for (const type of TYPING) removeEventListener(type, typed, true);
+                form.classList.remove('submitting');
                 button.disabled = false;
                 // A disabled button loses the focus.
                 const isLost = node.open && !hasTyped && document.activeElement === document.body;
@@ -101,8 +108,23 @@ export function formDialog(title, fields, { verb, submit, reload, late, isDanger
         },
     }, fields, said, h('footer',
         h('button', { type: 'button', onclick: () => node.close() }, t('common.cancel')), button));
+    for (const type of EDITING) form.addEventListener(type, refuseLateEdit, true);
     const node = dialog(title, form);
-    return node;
+    return subject ? concerning(subject, node) : node;
+}
+
+/**
+ * A form that is being saved takes no edit, which would be shown and then lost. Its fields are not
+ * disabled, because `submit` reads, validates and focuses them.
+ */
+function refuseLateEdit(event) {
+    const { target, type, key } = event;
+    if (!target.closest?.('.submitting > :not(footer)') || ['Tab', 'Escape'].includes(key)) return;
+    if (type === 'keydown' && (event.altKey || event.ctrlKey || event.metaKey)) return;
+    event.preventDefault();
+    event.stopPropagation();
+    // A composition cannot be cancelled.
+    if (type === 'compositionstart') leaveField();
 }
 
 /** Asks before something that cannot be taken back; gives whether it was confirmed. */

@@ -1,6 +1,7 @@
 // Dates, durations and numbers in the page's language.
 
 import { h, setText } from './dom.js';
+import { nodeTime } from './node.js';
 import { locale, t } from './i18n.js';
 
 /** How often the texts of `since` are brought up to date, in milliseconds. */
@@ -65,7 +66,7 @@ export function duration(seconds) {
 }
 
 function sinceText(at) {
-    const seconds = (Date.now() - new Date(at)) / 1000;
+    const seconds = (nodeTime() - new Date(at)) / 1000;
     if (seconds < 60) return t('time.underMinute');
     if (seconds < 3600) return t('time.minutes', { count: Math.floor(seconds / 60) });
     if (seconds < 86_400) return t('time.hours', { count: Math.floor(seconds / 3600) });

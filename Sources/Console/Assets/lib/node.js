@@ -4,6 +4,21 @@ let host = null;
 let ticket = null;
 const requests = new Set();
 
+/** A `Date` header has whole seconds, and can be slightly old. In milliseconds. */
+const DATE_TOLERANCE = 3_000;
+let clockOffset = 0;
+
+/** The time by the node's clock, which sets the deadlines. The browser's clock can be wrong. */
+export const nodeTime = () => Date.now() + clockOffset;
+
+/** Corrects `nodeTime` if a response's date lies outside its request, which began at `sentAt`. */
+export function noteDate(response, sentAt) {
+    const date = Date.parse(response.headers.get('Date'));
+    if (date < sentAt + clockOffset - DATE_TOLERANCE || date > nodeTime() + DATE_TOLERANCE) {
+        clockOffset = date - Date.now();
+    }
+}
+
 /** The base URL of the node whose guest the page is, or null. */
 export const guestAt = () => host;
 

@@ -1,6 +1,7 @@
 // Short notices in the corner: what happened, and what to do.
 
 import { h, icon } from './dom.js';
+import { concerning, wasErased } from './erasure.js';
 import { t } from './i18n.js';
 import { inlineLines } from './lines.js';
 import { guestAt } from './node.js';
@@ -9,7 +10,8 @@ const STAYS = 6_000;
 const MOST = 4;
 const ICONS = { good: 'check', info: 'info', bad: 'warn', lasting: 'warn', toast: 'bell' };
 
-function show(kind, title, detail, action) {
+/** A notice that names or quotes somebody needs a `subject`, as in erasure.js. */
+function show(kind, title, { detail, action, subject } = {}) {
     const host = document.getElementById(ICONS[kind] === 'warn' ? 'alerts' : 'notices');
     const close = () => node.remove();
     const node = h(kind === 'toast' ? 'div.toast' : `div.notice.${kind}`, icon(ICONS[kind]),
@@ -20,7 +22,8 @@ function show(kind, title, detail, action) {
         }, action.name),
         h('button.bare', { type: 'button', 'aria-label': t('common.dismiss'), onclick: close },
             icon('close')));
-    host.append(node);
+    if (wasErased(subject)) return close;
+    host.append(subject ? concerning(subject, node) : node);
     while (host.children.length > MOST) {
         (host.querySelector(':scope > :not(.lasting, :last-child)') ?? host.firstChild).remove();
     }
@@ -38,41 +41,45 @@ export function clearNotices() {
 }
 
 /** Announces a session or a message. Returns the function that closes the toast. */
-export const toast = (title, { detail, action }) => show('toast', title, detail, action);
+export const toast = (title, options) => show('toast', title, options);
 
 /** Something went well; `action` is { name, run }, for example undo. */
-export function tell(title, { detail, action } = {}) {
-    show('good', title, detail, action);
+export function tell(title, options) {
+    show('good', title, options);
 }
 
 /** Something to know. */
-export function inform(title, { detail, action } = {}) {
-    show('info', title, detail, action);
+export function inform(title, options) {
+    show('info', title, options);
 }
 
 /** Something that the agent must not miss. It stays until it is dismissed. */
-export function warn(title, detail) {
-    show('lasting', title, detail);
+export function warn(title, detail, subject) {
+    show('lasting', title, { detail, subject });
 }
 
 /** A notice's title, after the name of the customer whom it concerns, if there is one. */
 export const about = (name, text) => (name ? t('common.aboutCustomer', { name, text }) : text);
 
 /** Something failed: `what` was wanted for the customer `name`, and the problem says why. */
-export function alertOf(problem, what, name) {
+export function alertOf(problem, what, name, subject) {
     // A title such as "File not sent" would claim more than the page knows.
     const title = problem.code === 'mayArrive' ? null : what;
-    show('bad', about(name, title ?? problem.title), explain(problem, Boolean(title)));
+    if (wasErased(subject)) alertOf(problem, what, t('list.erasedCustomer'));
+    else {
+        show('bad', about(name, title ?? problem.title),
+            { detail: explain(problem, Boolean(title)), subject });
+    }
 }
 
 /** Awaits a request, and shows the notice `done`, or its problem under the title `failed`. */
-export const reportResult = (request, done, failed) => request.then(
-    () => tell(done), (problem) => alertOf(problem, failed));
+export const reportResult = (request, done, failed, subject) => request.then(
+    () => tell(done, { subject }), (problem) => alertOf(problem, failed));
 
 /** Reports a module that did not load. A guest must not reload, because its own node is away. */
 export function alertNotLoaded() {
     show('bad', t('failure.import.title'),
-        t(guestAt() ? 'failure.import.away' : 'failure.import.reload'));
+        { detail: t(guestAt() ? 'failure.import.away' : 'failure.import.reload') });
 }
 
 /** One or two sentences: what happened, what to do. */

@@ -3,6 +3,7 @@
 import { allItems, call, get, newKey, post } from './api.js';
 import { formDialog } from './dialog.js';
 import { h, icon, loadStyles, saveFile } from './dom.js';
+import { markErased, personIn } from './erasure.js';
 import { t } from './i18n.js';
 import { alertOf, tell, trouble } from './notice.js';
 
@@ -20,8 +21,9 @@ const POLL = 3_000;
  */
 export function privacyButtons(target) {
     const { customer, isManager, hasData = true, isOff = false } = target;
+    const withSubject = () => ({ ...target, subject: personIn(target.project, customer.id) });
     const button = (mark, label, action, disabled = isOff) => h('button', {
-        type: 'button', disabled, onclick: (event) => action(target, event.currentTarget),
+        type: 'button', disabled, onclick: (event) => action(withSubject(), event.currentTarget),
     }, icon(mark), label);
     return h('div.privacy-buttons',
         customer.isBarred ? isManager && button('check', t('privacy.unblock'), unblock)
@@ -42,21 +44,21 @@ const explanation = (target, key, inChats = t('privacy.allChats')) => h('p', tex
 const pathOf = ({ project, customer }) => `/projects/${project}/customers/${customer.id}`;
 
 /** Reports a problem that arrives after its dialog was closed. */
-const lateAlert = ({ customer }, what) => (problem) => (
-    alertOf(problem, problem.isUncertain ? null : what, customer.name));
+const lateAlert = ({ customer, subject }, what) => (problem) => (
+    alertOf(problem, problem.isUncertain ? null : what, customer.name, subject));
 
 function block(target) {
-    const { name } = target.customer;
+    const { customer: { name }, subject } = target;
     const text = explanation(target, 'privacy.blockText', h('strong', t('privacy.blockInChats')));
     const dialog = formDialog(t('privacy.blockTitle', { name }), text, {
-        verb: t('privacy.block'),
+        verb: t('privacy.block'), subject,
         isDanger: true,
         reload: target.changed,
         late: lateAlert(target, t('privacy.notBlocked')),
         submit: async () => {
             if (await target.beforeBlock?.(dialog) === false) return;
             await post(`${pathOf(target)}/block`, { blocked: true, version: target.version });
-            tell(t('privacy.blocked', { name }));
+            tell(t('privacy.blocked', { name }), { subject });
             target.changed();
         },
     });
@@ -65,10 +67,10 @@ function block(target) {
 async function unblock(target) {
     try {
         await post(`${pathOf(target)}/block`, { blocked: false });
-        tell(t('privacy.unblocked', { name: target.customer.name }));
+        tell(t('privacy.unblocked', { name: target.customer.name }), { subject: target.subject });
         target.changed();
     } catch (problem) {
-        alertOf(problem, t('privacy.notUnblocked'), target.customer.name);
+        alertOf(problem, t('privacy.notUnblocked'), target.customer.name, target.subject);
     }
 }
 
@@ -93,7 +95,7 @@ async function download(target, button) {
         const text = JSON.stringify(await readExport(target), null, 2);
         saveFile(`customer-${target.customer.id}.json`, 'application/json', text);
     } catch (problem) {
-        alertOf(problem, t('privacy.notExported'), target.customer.name);
+        alertOf(problem, t('privacy.notExported'), target.customer.name, target.subject);
     }
     button.disabled = false;
 }
@@ -102,11 +104,12 @@ function erase(target) {
     const key = newKey();
     formDialog(t('privacy.eraseTitle', { name: target.customer.name }),
         [explanation(target, 'privacy.eraseText'), h('p.hint', t('privacy.eraseKept'))], {
-            verb: t('privacy.erase'),
+            verb: t('privacy.erase'), subject: target.subject,
             isDanger: true,
             late: lateAlert(target, t('privacy.notErased')),
             submit: async () => {
                 await call('DELETE', pathOf(target), undefined, { key });
+                markErased(target.subject);
                 tell(t('privacy.erasureStarted'));
                 target.changed();
             },

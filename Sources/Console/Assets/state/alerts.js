@@ -1,7 +1,7 @@
 // Errors that may arrive when the agent has gone on to another customer.
 
 import { alertOf } from '../lib/notice.js';
-import { isErasedSession, session, state } from './store.js';
+import { session, state } from './store.js';
 
 /** The name of a session's customer, if the session is known. */
 export const customerName = (id = state.route.id) => session(id)?.customer?.name;
@@ -15,6 +15,6 @@ export function alertsAbout(id = state.route.id) {
     const [agent, name] = [state.me?.agent.id, customerName(id)];
     return (problem, what) => {
         if (!state.me || state.me.agent.id !== agent) return;
-        alertOf(problem, what, isErasedSession(id) ? customerName(id) : name);
+        alertOf(problem, what, name, id);
     };
 }

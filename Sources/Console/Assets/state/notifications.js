@@ -2,6 +2,7 @@
 // desktop notification.
 
 import { get } from '../lib/api.js';
+import { wasErased } from '../lib/erasure.js';
 import { t } from '../lib/i18n.js';
 import { toast } from '../lib/notice.js';
 import { canPlay, isSoundBlocked, play, watchSound } from '../lib/sound.js';
@@ -76,7 +77,7 @@ const isRead = ({ id }) => [reading, localStorage.getItem(READING)].includes(id)
 
 /** Notifies on the channels that the agent wants for an event, unless the session is being read. */
 export function announce(event, session, title, { hasToast = true } = {}) {
-    if (!state.me || isRead(session)) return;
+    if (!state.me || isRead(session) || wasErased(session.id)) return;
     if (wants(event, 'sound')) soundOnce(event);
     if (hasToast && wants(event, 'toast') && !document.hidden) add('toast', event, session, title);
     const isElsewhere = reading === null && localStorage.getItem(READING) === null;
@@ -108,7 +109,8 @@ function announceUndelivered() {
         // It has a toast of its own, because in a burst the session's assignment would replace it.
         // An agent who has finished with the session is about to leave it if it is still open.
         if (hasEnded(session) || (!isRead(session) && wants(SHARED.undelivered, 'toast'))) {
-            SHOW.toast({ title, hash: `#/${areaOf('undelivered', session)}/${session.id}` });
+            const hash = `#/${areaOf('undelivered', session)}/${session.id}`;
+            SHOW.toast({ title, hash, subject: session.id });
         }
         announce(SHARED.undelivered, session, title, { hasToast: false });
     }
@@ -182,9 +184,10 @@ function add(channel, event, session, title) {
 
 /** Each shows a notification and returns the function that closes it. */
 const SHOW = {
-    toast({ title, body, hash }) {
+    toast({ title, body, hash, subject }) {
         const run = () => openSession(hash);
-        return toast(title, { detail: body, action: hash && { name: t('notify.view'), run } });
+        const action = hash && { name: t('notify.view'), run };
+        return toast(title, { detail: body, action, subject });
     },
     desktop: (content) => (permission() === 'granted' ? showNotification(content) : () => {}),
 };
@@ -210,13 +213,22 @@ function noteReading({ type } = {}) {
         reading = now;
         if (now) closeNotification(sessionTag(now));
     }
+    closeBursts(reading);
+}
+
+/** Closes the current notifications that include a session, or all after a sign-out. */
+function closeBursts(id) {
     for (const [channel, burst] of Object.entries(bursts)) {
-        if (!burst || (state.me && !burst.events.has(reading))) continue;
+        if (!burst || (state.me && !burst.events.has(id))) continue;
         burst.close();
         bursts[channel] = null;
     }
 }
 
+addEventListener('erased', ({ detail: id }) => {
+    closeBursts(id);
+    closeNotification(sessionTag(id));
+});
 watch(noteReading);
 watch(announceMisses);
 watch(announceUndelivered);

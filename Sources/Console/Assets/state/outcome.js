@@ -1,11 +1,12 @@
 // Settles a change whose response was lost. A frozen node may still hold the request, so the page
 // cancels its idempotency key through the log, or learns that it has taken effect.
 
-import { newKey, post, Problem } from '../lib/api.js';
+import { get, newKey, post, Problem } from '../lib/api.js';
+import { markErased, wasErased } from '../lib/erasure.js';
 import { t } from '../lib/i18n.js';
 import { about, warn } from '../lib/notice.js';
 import { shortened } from '../lib/text.js';
-import { state, workOn } from './store.js';
+import { isErased, state, workOn } from './store.js';
 import { customerName } from './alerts.js';
 import { confirmUpload, removeNote } from './composer/changes.js';
 
@@ -58,7 +59,7 @@ async function settle(change) {
  * the change will never take effect.
  */
 export async function conclusively({ key = newKey(), ...facts }, request) {
-    const change = { key, name: customerName(facts.session), ...facts };
+    const change = { key, session: state.route.id, name: customerName(facts.session), ...facts };
     // A sender repeats its key after an uncertain result, which may have been cancelled since.
     while (cancelledKeys.has(change.key)) change.key += '+';
     unsettled.add(change);
@@ -79,19 +80,25 @@ export async function conclusively({ key = newKey(), ...facts }, request) {
 
 /** Reports an outcome that no sender waits for. Text that was sent is no longer a draft. */
 function report({ key, name, session, kind, text = '' }, outcome) {
-    const detail = shortened(text, QUOTED_LENGTH);
-    if (!outcome) return warn(about(name, t(`outcome.mayArrive.${kind}`)), detail);
-    if (outcome.isCancelled) return warn(about(name, t(`outcome.notSent.${kind}`)), detail);
+    const say = (title) => warn(about(name, title), shortened(text, QUOTED_LENGTH), session);
+    if (!outcome) return say(t(`outcome.mayArrive.${kind}`));
+    if (outcome.isCancelled) return say(t(`outcome.notSent.${kind}`));
     if (kind === 'note') workOn(session).apply(removeNote, key);
     else if (kind === 'file') workOn(session).apply(confirmUpload, key, text);
-    return warn(about(name, t(`outcome.sent.${kind}`)), detail);
+    return say(t(`outcome.sent.${kind}`));
 }
 
 /** Hands the unsettled changes over to the page that replaces this one. */
 export function takeUnsettled() {
-    const changes = [...unsettled];
+    const changes = [...unsettled].filter(({ session }) => !wasErased(session));
     unsettled.clear();
     return changes;
+}
+
+/** No event reports an erasure from before this page was loaded. */
+async function checkErasure(id) {
+    const answer = await get(`/sessions/${id}`).catch(() => null);
+    if (answer && isErased(answer.data)) markErased(id);
 }
 
 /** Settles the changes of the previous page: those from another node, and those before a reload. */
@@ -100,7 +107,8 @@ export function resumeUnsettled(carried = []) {
     sessionStorage.removeItem(STORED);
     const own = stored.agent === state.me.agent.id ? stored.changes : [];
     for (const change of [...carried, ...own]) {
-        settle(change).then((outcome) => state.me && report(change, outcome));
+        Promise.all([settle(change), change.session && checkErasure(change.session)])
+            .then(([outcome]) => state.me && report(change, outcome));
     }
 }
 

@@ -1,6 +1,7 @@
 // What the page knows. Every object remembers the log index it is from, so that answers and live
 // events may arrive in any order: the newer wins.
 
+import { clearAbout, forgetErasures, markErased, personIn } from '../lib/erasure.js';
 import { t } from '../lib/i18n.js';
 import { guarded } from '../lib/placeholder.js';
 import { ReadMarks } from './seen.js';
@@ -75,6 +76,7 @@ export function reset() {
     const { agents, talks, work, seen } = state;
     for (const map of [agents, talks, work, seen]) map.clear();
     clearSessions();
+    forgetErasures();
     state.misses = [];
     state.undelivered = [];
     state.missesAfter = Infinity;
@@ -198,14 +200,27 @@ export function absorbSession(session, index) {
     }
     const talk = state.talks.get(session.id);
     if (talk) talk.isGone = false;
-    // An erasure must not leave anything unsent, or the texts of earlier sessions, in the page.
-    if (isErased(session)) state.work.get(session.id)?.apply(erase);
-    if (talk && before && isErased(session) && !isErased(before)) {
-        Object.assign(talk, { earlier: [], hasNoEarlier: true });
-    }
+    if (isErased(session)) absorbErasure(session.id, before);
     if (concernsOpenSession(session)) changed();
     else listChanged();
     return { before };
+}
+
+/** An erasure leaves no unsent work, notice, dialog or text of an earlier session in the page. */
+function absorbErasure(id, before) {
+    state.work.get(id)?.apply(erase);
+    markErased(id);
+    if (!before || isErased(before)) return;
+    markErased(personIn(before.project, before.customer.id));
+    if (id === state.route.id) clearAbout('editor');
+    if (state.talks.has(id)) Object.assign(talk(id), { earlier: [], hasNoEarlier: true });
+}
+
+/** A group's session outlasts an erased member, and so do its forms and warnings. */
+function noteErasedAuthor(id, before, { author }) {
+    if (author?.id !== '0' || !before?.author || before.author.id === '0') return;
+    markErased(personIn(session(id)?.project, before.author.id));
+    clearAbout(id, '.toast, dialog:not(:has(form))');
 }
 
 /** The fields that decide which lists include a session. */
@@ -455,6 +470,7 @@ export function absorbItem(id, item, index) {
     if (!one) return;
     const known = one.items.get(String(item.ordinal));
     if (known && known.index > index) return;
+    noteErasedAuthor(id, known?.item, item);
     one.items.set(String(item.ordinal), { item, index });
     if (item.outbox && !known) state.work.get(id)?.apply(confirmReply, item, state.me.agent.id);
     if (item.decision) one.decision = newer(one.decision, item.decision);
@@ -464,9 +480,10 @@ export function absorbItem(id, item, index) {
 /** Replaces an item that is shown above a later session, such as one of an erased author. */
 function updateEarlier(id, item, index) {
     const key = String(item.ordinal);
-    for (const { earlier } of state.talks.values()) {
+    for (const { id: later, earlier } of state.talks.values()) {
         const items = earlier?.find((part) => part.id === id)?.items;
         if (!items?.has(key) || items.get(key).index > index) continue;
+        noteErasedAuthor(later, items.get(key).item, item);
         items.set(key, { item, index });
         changed();
     }

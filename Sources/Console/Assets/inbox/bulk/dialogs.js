@@ -3,16 +3,24 @@
 
 import { dialog, field, formDialog, select } from '../../lib/dialog.js';
 import { h, icon } from '../../lib/dom.js';
+import { concerning } from '../../lib/erasure.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { inform } from '../../lib/notice.js';
 import { runForEach } from './run.js';
-import { project, state } from '../../state/store.js';
+import { project, session as latest, state } from '../../state/store.js';
 import { presenceName } from '../../lib/words.js';
 import { noteSeen } from '../unseen.js';
 
 await loadTexts('bulk');
 
 const projectsOf = (sessions) => [...new Set(sessions.map((each) => each.project))].map(project);
+
+/** A snooze does not change the version, and a transfer or a completion would end it. */
+const unlessSnoozed = (requestOf) => (selected) => {
+    const until = latest(selected.id)?.snoozedUntil;
+    return until && until !== selected.snoozedUntil
+        ? { failure: t('bulk.failure.snoozed') } : requestOf(selected);
+};
 
 /** Transfers or assigns the sessions. */
 export function transferAll(sessions, onDone) {
@@ -31,7 +39,7 @@ export function transferAll(sessions, onDone) {
         field(t('transfer.note'), note, t('transfer.noteHint')),
     ], t('action.name.transfer'), sessions, onDone, () => {
         const fields = { to: to.value, remark: note.value.trim(), confirm: confirm.checked };
-        return ({ version }) => ({ verb: 'transfer', body: { version, ...fields } });
+        return unlessSnoozed(({ version }) => ({ verb: 'transfer', body: { version, ...fields } }));
     });
     to.focus();
 }
@@ -61,7 +69,7 @@ export function completeAll(sessions, onDone) {
             : { verb: 'complete', body: { version, seen } };
     };
     ask(t('bulk.completeTitle', { count: sessions.length }), h('p', t('bulk.completeText')),
-        t('action.name.complete'), sessions, onDone, () => requestOf);
+        t('action.name.complete'), sessions, onDone, () => unlessSnoozed(requestOf));
 }
 
 /** Shows a form. `plan` reads its fields, and returns the `requestOf` for `runForEach`. */
@@ -92,7 +100,8 @@ function showResults(results) {
         h('ul.bulk-results', { tabindex: '0', 'aria-label': title },
             [...failed, ...done].map(({ session, failure }) => h(failure ? 'li.failed' : 'li',
                 icon(failure ? 'warn' : 'check'),
-                h('div', h('strong', { dir: 'auto' }, session.customer.name),
+                h('div',
+                    concerning(session.id, h('strong', { dir: 'auto' }, session.customer.name)),
                     h('p.hint', failure ?? t('common.done')))))),
         h('footer', close));
     close.focus();

@@ -3,6 +3,7 @@
 import { get, put, remove } from '../../lib/api.js';
 import { dialog, field, formDialog, select } from '../../lib/dialog.js';
 import { h, icon } from '../../lib/dom.js';
+import { concerning, personIn } from '../../lib/erasure.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { alertOf, reportResult, tell } from '../../lib/notice.js';
 import { privacyButtons } from '../../lib/privacy.js';
@@ -17,24 +18,25 @@ const colleaguePath = (each, { id }) => `/projects/${each.project}/colleagues/${
 
 function markAsColleague(each, author) {
     const { name, username } = author;
+    const subject = personIn(each.project, author.id);
     const agent = select([['', t('author.noAgent')],
         ...project(each.project).members.map((member) => [member.id, member.name])], '');
     formDialog(t('author.markTitle', { name }), [
         h('p', t('author.markText')), field(t('common.agent'), agent, t('author.agentHint')),
     ], {
-        verb: t('author.mark'),
-        late: (problem) => alertOf(problem, null, name),
+        verb: t('author.mark'), subject,
+        late: (problem) => alertOf(problem, null, name, subject),
         submit: async () => {
             await put(colleaguePath(each, author),
                 { name, username, agent: agent.value || undefined });
-            tell(t('author.marked', { name }));
+            tell(t('author.marked', { name }), { subject });
         },
     });
 }
 
 function colleagueButton(each, author, colleague) {
     const unmark = () => reportResult(remove(colleaguePath(each, author)),
-        t('author.unmarked', author), t('author.notUnmarked'));
+        t('author.unmarked', author), t('author.notUnmarked'), personIn(each.project, author.id));
     return h('button', {
         type: 'button', disabled: !isWritable(),
         onclick: colleague ? unmark : () => markAsColleague(each, author),
@@ -71,6 +73,7 @@ function showAuthor(each, author, answers) {
             fact(t('privacy.telegramID'), author.id),
             fact(t('common.status'), standing.filter(Boolean).join(' · '))),
         h('footer', buttons));
+    concerning(each.id, node);
     // Each button makes this dialog's facts stale, and some open a dialog of their own.
     buttons.addEventListener('click', ({ target }) => {
         if (target.closest('button')) node.close();

@@ -6,6 +6,7 @@ import { openEditor } from '../../lib/richtext/editor.js';
 import { trimmed } from '../../lib/richtext/entities.js';
 import { linkError } from '../../lib/richtext/formatdialogs.js';
 import { t } from '../../lib/i18n.js';
+import { editDraft } from './editdraft.js';
 import { revise, ruleWarning } from './sending.js';
 import { submitOnSendKey } from './sendkey.js';
 import { translation } from '../translation/feature.js';
@@ -17,16 +18,18 @@ export function editMessage(session, path, current) {
         { 'aria-label': t('message.edit.text'), onkeydown: submitOnSendKey(submit) });
     let isConfirmed = false;
     const translator = translation?.editTranslation(session, current, { submit, setVerb });
+    const draft = editDraft(session, path, current.text);
     const editor = openEditor(words, () => {
+        draft.keep(editor.value());
         setVerb(t('common.save'));
         translator?.edited(editor.value());
     });
-    editor.load(translator?.words ?? current);
+    editor.load(draft.restored ?? translator?.words ?? current);
     const node = formDialog(t('message.edit.title'), [
-        field(t('message.edit.text'), words, t('message.edit.hint')),
+        field(t('message.edit.text'), words, t('message.edit.hint')), draft.hint,
         h('div.edit-tools', editor.toolbar), translator?.node,
     ], {
-        verb: t('common.save'), late: alertsAbout(session),
+        verb: t('common.save'), late: alertsAbout(session), subject: session,
         submit: async ({ button, said }) => {
             const written = trimmed(editor.value());
             said.textContent = linkError(written) ?? '';
@@ -49,6 +52,7 @@ export function editMessage(session, path, current) {
             }
         },
     });
+    node.addEventListener('close', draft.drop);
     words.focus();
 
     /** Names the main button. The text has changed, so an earlier confirmation does not count. */

@@ -6,6 +6,7 @@ import { dayAndTime } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { alertsAbout } from '../../state/alerts.js';
 import { isMe, manages, session } from '../../state/store.js';
+import { editDraft } from './editdraft.js';
 import { nameOf } from './events.js';
 import { revise } from './sending.js';
 
@@ -16,16 +17,21 @@ export function noteTools({ item, id, from }) {
     const mayDelete = text && !from && (isMe(agent) || manages(session(id)?.project));
 
     function edit() {
-        const input = h('textarea', { value: text, rows: 5, dir: 'auto', required: true });
+        const draft = editDraft(id, path, text);
+        const input = h('textarea', {
+            value: draft.restored?.text ?? text, rows: 5, dir: 'auto', required: true,
+            oninput: () => draft.keep({ text: input.value, entities: [] }),
+        });
         const dialog = formDialog(t('notes.edit.title'),
-            field(t('message.edit.text'), input, t('notes.edit.hint')), {
-                verb: t('common.save'), late: alertsAbout(id),
+            [field(t('message.edit.text'), input, t('notes.edit.hint')), draft.hint], {
+                verb: t('common.save'), late: alertsAbout(id), subject: id,
                 submit: () => revise(path, { text: input.value.trim() }),
             });
         input.addEventListener('keydown', (/** @type {KeyboardEvent} */ event) => {
             const isSave = event.key === 'Enter' && (event.ctrlKey || event.metaKey);
             if (isSave) dialog.querySelector('[type=submit]').click();
         });
+        dialog.addEventListener('close', draft.drop);
         input.focus();
     }
 

@@ -1,12 +1,13 @@
 // Whether Telegram accepts a reply in a Business chat or a group, as the session's `sending` says.
 
+import { nodeTime } from '../../lib/node.js';
 import { obstacleWords } from '../../lib/words.js';
 
 /** Why a reply is impossible or may fail, as { text, advice, blocks }, or null. */
 export function obstacleOf(each) {
     const { obstacle, canReply, windowClosesAt } = each?.sending ?? {};
     // No event announces the end of the 24-hour window.
-    if (canReply && Date.parse(windowClosesAt) <= Date.now()) {
+    if (canReply && Date.parse(windowClosesAt) <= nodeTime()) {
         return { ...obstacleWords({ code: 'windowClosed' }), blocks: true };
     }
     return obstacle ? { ...obstacleWords(obstacle), blocks: !canReply } : null;

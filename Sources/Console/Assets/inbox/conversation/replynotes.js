@@ -3,16 +3,17 @@
 
 import { h, icon, reconcile } from '../../lib/dom.js';
 import { clock, full } from '../../lib/format.js';
+import { nodeTime } from '../../lib/node.js';
 import { parts, t } from '../../lib/i18n.js';
 import { changed } from '../../state/store.js';
 import { obstacleOf } from './obstacles.js';
 
 const MINUTE = 60_000;
 
-const isAhead = (at) => Date.parse(at) > Date.now();
+const isAhead = (at) => Date.parse(at) > nodeTime();
 
 function timeLeft(closesAt) {
-    const minutes = Math.ceil((Date.parse(closesAt) - Date.now()) / MINUTE);
+    const minutes = Math.ceil((Date.parse(closesAt) - nodeTime()) / MINUTE);
     const text = minutes < 60 ? t('sending.minutesLeft', { minutes })
         : t('sending.hoursLeft', { hours: Math.floor(minutes / 60), minutes: minutes % 60 });
     return h(minutes < 60 ? 'time.soon' : 'time',
@@ -48,7 +49,7 @@ export function replyNotes() {
         const line = isWriting && identity(sending);
         reconcile(facts, line ? [{ key: 'identity', stamp: line.textContent }] : [], () => line);
         const waits = [waitsUntil, windowClosesAt].filter(isAhead)
-            .map((at) => (Date.parse(at) - Date.now()) % MINUTE);
+            .map((at) => (Date.parse(at) - nodeTime()) % MINUTE);
         if (waits.length) timer = setTimeout(changed, Math.min(...waits) + 1);
     }
 

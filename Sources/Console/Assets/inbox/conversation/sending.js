@@ -121,7 +121,7 @@ async function cancel(work, pending) {
         if (outcome.isCancelled) return 'cancelled';
         work.apply(removeReply, pending.key);
         loadTalk(work.id);
-        warn(about(name, t('delivery.alreadySent.title')), t('delivery.alreadySent.text'));
+        warn(about(name, t('delivery.alreadySent.title')), t('delivery.alreadySent.text'), work.id);
         return 'sent';
     } catch (problem) {
         alert(problem, t('delivery.notCancelled'));

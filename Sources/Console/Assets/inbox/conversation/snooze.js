@@ -59,7 +59,7 @@ export function openSnooze(session, send, late) {
 
     const node = formDialog(t('snooze.title', { name: session.customer.name }),
         [h('p.hint', t('snooze.hint')), choices, field(t('snooze.custom'), time)],
-        { verb: t('action.name.snooze'), submit, late });
+        { verb: t('action.name.snooze'), submit, late, subject: session.id });
     // A half-typed date must not block the quick choices.
     node.querySelector('form').noValidate = true;
     choices.firstChild.focus();

@@ -25,7 +25,7 @@ export function openTransfer(session, verb, send, late) {
     const node = formDialog(title, [
         choices, field(t('transfer.note'), note, t('transfer.noteHint')),
     ], {
-        verb, late,
+        verb, late, subject: session.id,
         submit: async ({ form, button, said }) => {
             const to = new FormData(form).get('to');
             const agent = people.find((each) => each.id === to)?.name;
@@ -35,7 +35,7 @@ export function openTransfer(session, verb, send, late) {
                 }, node);
                 if (isDone) {
                     tell(agent ? t('transfer.done', { name, agent })
-                        : t('transfer.doneAnyone', { name }));
+                        : t('transfer.doneAnyone', { name }), { subject: session.id });
                 }
                 return true;
             } catch (problem) {

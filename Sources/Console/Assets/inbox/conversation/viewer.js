@@ -2,7 +2,9 @@
 
 import { dialog } from '../../lib/dialog.js';
 import { h, iconButton, loadStyles, set } from '../../lib/dom.js';
+import { concerning } from '../../lib/erasure.js';
 import { loadTexts, t } from '../../lib/i18n.js';
+import { state } from '../../state/store.js';
 import { openZoom } from './zoom.js';
 
 await Promise.all([loadStyles('/assets/inbox/conversation/viewer.css'), loadTexts('viewer')]);
@@ -36,7 +38,7 @@ export function openViewer(photos, start) {
     const node = dialog('', stage, caption, h('footer',
         h('div', { hidden: photos.length < 2 }, previous, count, next),
         h('div', smaller, percent, larger), save));
-    node.classList.add('viewer');
+    concerning(state.route.id, node).classList.add('viewer');
     node.addEventListener('keydown', keyed);
     const close = () => node.close();
     addEventListener('hashchange', close);

@@ -83,14 +83,14 @@ export function mayApply({ code, agent }, session) {
  * Saves an edit for the customer `name`. Returns the notice action that undoes it, unless it is
  * changed again first.
  */
-async function save({ path, etag, before, after }, name) {
+async function save({ path, etag, before, after }, name, subject) {
     const { data } = await put(path, after, etag);
     const saved = Array.isArray(after) ? data.membersETag : data.etag;
     const run = () => put(path, before, saved).then(
         () => tell(t('why.undone')),
         (problem) => (problem.status === 412
-            ? inform(about(name, t('why.notUndone')), { detail: t('why.changedAgain') })
-            : alertOf(problem, t('why.notUndone'), name)));
+            ? inform(about(name, t('why.notUndone')), { detail: t('why.changedAgain'), subject })
+            : alertOf(problem, t('why.notUndone'), name, subject)));
     return { name: t('common.undo'), run };
 }
 
@@ -103,7 +103,7 @@ export async function applyRelease(release, session, text) {
     const isOffered = data.releases?.some(({ code, agent, limit }) => code === release.code
         && agent?.id === release.agent?.id && limit === release.limit);
     if (!isOffered) throw new Problem(409, { code: 'version_conflict' });
-    tell(t('why.applied'), { detail: text, action: await save(edit, name) });
+    tell(t('why.applied'), { detail: text, action: await save(edit, name, session.id) });
 }
 
 async function transfer({ id, version }, to, confirm) {
@@ -121,7 +121,7 @@ export async function assign(session, agent, isOverride) {
 export async function joinAndTake(session) {
     const { id } = state.me.agent;
     const name = customerName(session.id);
-    const action = await save(await editMember(session.project, id, withReply), name);
+    const action = await save(await editMember(session.project, id, withReply), name, session.id);
     tell(t('why.joined'), { action });
     const { data } = await get(`/sessions/${session.id}`);
     if (data.state === 'unassigned') await transfer(data, id, true);

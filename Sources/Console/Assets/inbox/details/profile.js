@@ -44,12 +44,12 @@ function whenWritable(agent) {
 }
 
 /** Sends a change. Returns the response, or null if only the fact of its success is known. */
-function send(path, change, text) {
+function send(session, path, change, text) {
     const agent = state.me.agent.id;
     unsaved += 1;
     const sent = lastChange.then(async () => {
         await whenWritable(agent);
-        const result = await conclusively({ kind: 'profile', text },
+        const result = await conclusively({ session, kind: 'profile', text },
             (key) => call('PATCH', path, change, { key }));
         return result.data ? result : null;
     }).finally(() => { unsaved -= 1; });
@@ -110,7 +110,7 @@ export function profileCard({ id, project: projectID, customer }) {
         saving += 1;
         changed();
         try {
-            const answer = await send(path, change, text);
+            const answer = await send(id, path, change, text);
             if (answer) absorb(answer);
             else await load();
             clearTimeout(savedTimer);
@@ -156,8 +156,9 @@ export function profileCard({ id, project: projectID, customer }) {
     }
 
     function draw(each, schema) {
-        // A changed schema can rename tags and drop values.
-        const wanted = `${revisionOf(each)} ${schema.etag} ${state.link}`;
+        // A changed schema can rename tags and drop values. A project event reports a chat's tags.
+        const chatIndex = each.chat && project(projectID).index;
+        const wanted = `${revisionOf(each)} ${schema.etag} ${chatIndex} ${state.link}`;
         if (requested !== wanted && (!requested || state.link === 'live')) load();
         requested = wanted;
         const mayEdit = manages(projectID) || may(projectID, 'reply');

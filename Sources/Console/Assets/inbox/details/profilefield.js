@@ -56,7 +56,7 @@ export function fieldRow(field, { work, save, name }) {
         const { value, error } = readValue(field, control);
         if (error) {
             keep({ ...edit, error, canRetry: false });
-            if (!node.isConnected) warn(notSaved, error);
+            if (!node.isConnected) warn(notSaved, error, work.id);
             return;
         }
         if (value === stored && edit.sent === undefined) {
@@ -72,7 +72,7 @@ export function fieldRow(field, { work, save, name }) {
             if (work.state.isErased) return;
             const failure = { isSaving: false, error: explain(problem), canRetry: true };
             if (isNewest()) keep({ ...current(), ...failure });
-            if (state.me && !node.checkVisibility()) alertOf(problem, notSaved);
+            if (state.me && !node.checkVisibility()) alertOf(problem, notSaved, null, work.id);
         }
     }
 

@@ -37,8 +37,8 @@ function confirm(each, verb) {
     const text = customer.unsubscribedBy === 'import' ? t('panel.resubscribeImportedText')
         : t(`panel.${verb}Text`);
     formDialog(t(`panel.${verb}Title`, customer), h('p', text), {
-        verb: t(`panel.${verb}`),
-        late: (problem) => alertOf(problem, null, customer.name),
+        verb: t(`panel.${verb}`), subject: each.id,
+        late: (problem) => alertOf(problem, null, customer.name, each.id),
         submit: async () => {
             await put(`/projects/${each.project}/customers/${customer.id}/subscription`,
                 { isUnsubscribed: verb === 'unsubscribe' });

@@ -57,11 +57,12 @@ export function waitingCard(host, redraw) {
         if (view.isBusy) return;
         view.isBusy = true;
         const [name, alert] = [customerName(), alertsAbout()];
+        const outdated = { detail: t('why.outdated'), subject: state.route.id };
         try {
             await fix();
         } catch (failure) {
             const isOutdated = ['version_conflict', 'needs_confirmation'].includes(failure.code);
-            if (isOutdated) inform(about(name, t('why.notApplied')), { detail: t('why.outdated') });
+            if (isOutdated) inform(about(name, t('why.notApplied')), outdated);
             else alert(failure, failure.isUncertain ? undefined : t('why.notApplied'));
         }
         await load();

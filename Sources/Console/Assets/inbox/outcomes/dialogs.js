@@ -10,7 +10,7 @@ import { tell, warn } from '../../lib/notice.js';
 import { choice, choose } from '../../lib/theme.js';
 import { plain } from '../../lib/typed.js';
 import { conclusively } from '../../state/outcome.js';
-import { changed } from '../../state/store.js';
+import { changed, state } from '../../state/store.js';
 import { readOutcomes } from './read.js';
 import { remainder, surplus } from './remainder.js';
 import { outcomeText } from './words.js';
@@ -45,7 +45,7 @@ const FIELD_ERRORS = {
  */
 function changeDialog(title, content, { request, done, refused, repeated, ...options }) {
     let key = newKey();
-    const alert = alertsAbout();
+    const [alert, subject] = [alertsAbout(), state.route.id];
     let isInDoubt = false;
     const earlier = new Map(seen);
 
@@ -61,10 +61,11 @@ function changeDialog(title, content, { request, done, refused, repeated, ...opt
             if (data) seen.set(id, data);
             if (repeated?.(data ?? earlier.get(id), earlier.has(id), said)) {
                 [key, isInDoubt] = [newKey(), false];
-                if (!node.open) warn(t('sales.notSaved', { outcome: text }), said.textContent);
+                const notSaved = t('sales.notSaved', { outcome: text });
+                if (!node.open) warn(notSaved, said.textContent, subject);
                 return false;
             }
-            tell(done, { detail: data ? outcomeText(data) : text });
+            tell(done, { detail: data ? outcomeText(data) : text, subject });
             return true;
         } catch (problem) {
             // An attempt that may still arrive shares its key with all later ones.
@@ -76,7 +77,7 @@ function changeDialog(title, content, { request, done, refused, repeated, ...opt
         }
     }
 
-    const node = formDialog(title, content, { ...options, submit });
+    const node = formDialog(title, content, { ...options, submit, subject });
     node.classList.add('outcome-dialog');
     node.querySelector(':checked, [type=submit]').focus();
 }

@@ -31,7 +31,7 @@ const tidied = (typed) => typed.replace(/\p{Cf}/gu, '').trim().replace(
 /** Calls `apply` on submission, after closing: an open dialog makes the text field inert. */
 function prompt(title, fields, apply) {
     const node = formDialog(title, fields, {
-        verb: t('editor.apply'),
+        verb: t('editor.apply'), subject: 'editor',
         submit: () => {
             node.close();
             apply();

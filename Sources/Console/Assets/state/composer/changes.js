@@ -21,6 +21,7 @@ import { editable, EMPTY, joined } from '../../lib/richtext/entities.js';
  * @property {Problem} [problem]
  * @typedef {API.Reply & SendingState} PendingReply
  * @typedef {{ key: string, text: string, isPrivate: boolean, isSaving: boolean }} PendingNote
+ * @typedef {{ path: string, base: string, words: FormattedText }} Revision
  *
  * @typedef {object} Fields
  * @property {Mode | null} mode Null until the agent has chosen a tab or typed.
@@ -31,6 +32,7 @@ import { editable, EMPTY, joined } from '../../lib/richtext/entities.js';
  * @property {readonly PendingReply[]} replies Sent, but not in the history yet.
  * @property {readonly PendingNote[]} notes Likewise.
  * @property {ReadonlyMap<string, object>} profileEdits By the key of the field.
+ * @property {Revision | null} revision The unsaved edit of a sent message or note.
  * @property {boolean} stepsIn Whether a manager replies without taking the session.
  * @property {number} edits Counts the agent's changes to the reply.
  * @property {number} discards Counts the sent replies that the agent has taken back.
@@ -48,7 +50,7 @@ import { editable, EMPTY, joined } from '../../lib/richtext/entities.js';
 export const BLANK = {
     mode: null, reply: EMPTY, quote: null, preview: null, note: '', isPrivate: false, files: [],
     caption: null, replies: [], notes: [], profileEdits: new Map(), stepsIn: false, edits: 0,
-    discards: 0, settledSuggestion: null, isErased: false,
+    discards: 0, settledSuggestion: null, revision: null, isErased: false,
 };
 
 /**
@@ -56,7 +58,8 @@ export const BLANK = {
  * @param {Work} work
  */
 export const hasContent = (work) => Boolean(work.reply.text || work.quote || work.note
-    || work.files.length || work.replies.length || work.notes.length || work.profileEdits.size);
+    || work.files.length || work.replies.length || work.notes.length || work.profileEdits.size
+    || work.revision);
 
 /** @type {Change} */
 export const erase = () => ({ ...BLANK, isErased: true });
@@ -231,6 +234,9 @@ export function failNote(work, key, mayArrive) {
     const to = { isSaving: false, key: mayArrive ? key : `${key}r` };
     return { ...work, notes: updated(work.notes, [key], to) };
 }
+
+/** @type {Change<[Revision | null]>} */
+export const setRevision = (work, revision) => ({ ...work, revision });
 
 /**
  * Sets the unsaved edit of a profile field, or ends it.

@@ -12,6 +12,7 @@ import { joined } from '../../lib/richtext/entities.js';
  * @property {Work['preview']} [preview]
  * @property {string} [about] The note's text.
  * @property {Work['mode']} [mode]
+ * @property {Work['revision']} [revision]
  * @property {boolean} [isPrivate]
  * @property {boolean} [stepsIn]
  * @property {string} [settledSuggestion]
@@ -34,12 +35,12 @@ export function toStored(work) {
     const notes = work.notes.map(({ isSaving: _, ...note }) => note);
     const { text: draft, entities: draftEntities } = caption ? joined(caption, reply) : reply;
     const hasText = draft || about || replyTo || pending.length || notes.length;
-    const { settledSuggestion } = work;
-    if (!hasText && mode !== 'note' && !isPrivate && !settledSuggestion) return null;
+    const { settledSuggestion, revision } = work;
+    if (!hasText && mode !== 'note' && !isPrivate && !settledSuggestion && !revision) return null;
     const preview = work.preview?.state === 'ready' ? work.preview : undefined;
     return {
         draft, draftEntities, about, replyTo, preview, mode, isPrivate, stepsIn, pending, notes,
-        ...(settledSuggestion ? { settledSuggestion } : {}),
+        ...(settledSuggestion ? { settledSuggestion } : {}), ...(revision ? { revision } : {}),
     };
 }
 
@@ -57,6 +58,7 @@ export const loadDrafts = (work, stored) => ({
     isPrivate: Boolean(stored.isPrivate),
     stepsIn: work.stepsIn || Boolean(stored.stepsIn),
     settledSuggestion: stored.settledSuggestion ?? null,
+    revision: stored.revision ?? null,
 });
 
 /**
