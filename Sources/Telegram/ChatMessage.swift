@@ -40,6 +40,12 @@ public struct ChatMessage: Hashable, Sendable {
     public var repliedSender: Int64
     /// Who first wrote a forwarded message or story; 0 if unknown.
     public var forwardedSender: Int64
+    /// Whose contact card or story a forward holds; 0 if unknown.
+    public var forwardedSubject: Int64 = 0
+    /// The same for the message, in another chat or topic, that this one replies to.
+    public var repliedSubject: Int64 = 0
+    /// The first sender's name, if this message replies to a forward that hides their account.
+    public var repliedHiddenName: Text = ""
     /// The sender of the message that this one replies to, and the people whom it mentions without
     /// a username.
     public var addressees: [ChatParty] = []
@@ -91,6 +97,9 @@ public struct ChatMessage: Hashable, Sendable {
         forwardedSender =
             Self.senderID(of: object["forward_origin"])
             ?? ChatParty(object["story"]["chat"])?.id ?? 0
+        if object.has("forward_origin") { forwardedSubject = Self.subject(of: object) }
+        repliedSubject = Self.subject(of: LazyObject(object.scanner(at: "external_reply")))
+        repliedHiddenName = replied["forward_origin"].field("sender_user_name")
         if let event = Self.event(in: object, of: chat) {
             content = event
             return
@@ -132,6 +141,10 @@ public struct ChatMessage: Hashable, Sendable {
     /// With `sender_chat`, `from` is a placeholder that all such senders share.
     private static func sender(of message: LazyObject) -> ChatParty? {
         ChatParty(message["sender_chat"]) ?? ChatParty(message["from"])
+    }
+
+    private static func subject(of message: LazyObject) -> Int64 {
+        message["contact"]["user_id"]?.int ?? ChatParty(message["story"]["chat"])?.id ?? 0
     }
 
     private static func sender(ofOrigin origin: JSONValue?) -> ChatParty? {

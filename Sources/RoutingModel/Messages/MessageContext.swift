@@ -42,6 +42,12 @@ public struct MessageContext: Hashable, Sendable {
     public var fileKey: UInt64 = 0
     /// Whom the message is meant for.
     public var addressing = Addressing.unchecked
+    /// The Telegram ID of the person whose contact card or story a forward holds; 0 without one.
+    public var forwardedSubject: Int64 = 0
+    /// The same for the message that `repliedSummary` describes.
+    public var repliedSubject: Int64 = 0
+    /// The first sender's name, if this message replies to a forward that hides their account.
+    public var repliedHiddenName: Text = ""
 
     /// An empty context.
     public init() {}
@@ -55,7 +61,10 @@ public struct MessageContext: Hashable, Sendable {
     }
 
     /// Whether it has a field that level 5 cannot encode.
-    var needsSixthLevel: Bool { !repliedText.isEmpty || fileKey != 0 || addressing != .unchecked }
+    var needsSixthLevel: Bool {
+        !repliedText.isEmpty || fileKey != 0 || addressing != .unchecked || forwardedSubject != 0
+            || repliedSubject != 0 || !repliedHiddenName.isEmpty
+    }
 
     /// Its text for search and moderation. `repliedText` is left out, as the customer did not
     /// choose it.
@@ -97,6 +106,8 @@ extension MessageContext: Coded {
     private static let extras = ExtraFields<MessageContext>([
         .init(1, \.repliedText, default: ""), .init(2, \.fileKey, default: 0),
         .init(3, \.addressing, default: .unchecked),
+        .init(6, \.forwardedSubject, default: 0), .init(7, \.repliedSubject, default: 0),
+        .init(8, \.repliedHiddenName, default: ""),
     ])
 
     package func encode(into writer: inout ByteWriter) {

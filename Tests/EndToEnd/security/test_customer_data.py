@@ -356,6 +356,23 @@ def shared_contact(member, marker):
         member.group.write(sender, kind="contact", value=card)
 
 
+def indirect_copies(member, marker):
+    member.is_named(marker)
+    member.writes("Hi")
+    bob = {"id": member.other, "first_name": "Bob"}
+    chat = {"id": member.group.chat_id, "type": "supergroup", "title": "Acme", "is_forum": True}
+    origin = {"type": "user", "date": 1, "sender_user": {"id": new_user(), "first_name": "Cleo"}}
+    card = {"phone_number": marker, "first_name": marker, "user_id": member.user}
+    story = {"id": 1, "chat": {"id": member.user, "type": "private", "first_name": marker}}
+    for content in {"contact": card}, {"story": story}:
+        member.sends(sender=bob, chat=chat, forward_origin=origin, **content)
+        member.sends(
+            sender=bob, chat=chat, text="Look", external_reply={"origin": origin, **content})
+    member.sends(sender=bob, chat=chat, text="True?", quote={"text": marker}, reply_to_message={
+        "message_id": 999_999, "from": bob, "text": marker,
+        "forward_origin": {"type": "hidden_user", "date": 1, "sender_user_name": marker}})
+
+
 def group_translation(member, marker):
     desk, service = member.desk, FakeTranslator(member.desk.standin)
     desk.admin.put(f"{member.project}/translation", service.settings())
@@ -394,6 +411,7 @@ IN_CHATS = {
     "another member's forward, and a quote of it": forward,
     "another member's forward of a story": forwarded_story,
     "contact, also from another member": shared_contact,
+    "forwarded or quoted contact and story, and a quoted hidden forward": indirect_copies,
     "author's name, and a forward under it": hidden_forward,
     "author's username, and a mention": mention,
     "translation in a group": group_translation,

@@ -87,7 +87,8 @@ public struct HistoryRedaction: Sendable {
     }
 
     private func isForward(_ context: MessageContext) -> Bool {
-        context.forwardedAuthor == person || isHiddenPerson(context.forwardedFrom)
+        context.forwardedAuthor == person || context.forwardedSubject == person
+            || isHiddenPerson(context.forwardedFrom)
     }
 
     /// An origin that hides its account is recognised by the name alone.
@@ -110,9 +111,12 @@ public struct HistoryRedaction: Sendable {
             (text, fileID, extras) = ("", "", MessageExtras())
             // A shared contact has no origin.
             if context.forwardedFrom != nil { context.forwardedFrom = Self.erasedOrigin }
-            (context.forwardedAuthor, context.fileKey) = (0, 0)
+            (context.forwardedAuthor, context.forwardedSubject, context.fileKey) = (0, 0, 0)
         }
-        if context.repliedAuthor == person || isHiddenPerson(context.repliedOrigin) {
+        if context.repliedAuthor == person || context.repliedSubject == person
+            || isHiddenPerson(context.repliedOrigin)
+            || names.fullNames.contains(context.repliedHiddenName)
+        {
             context.forgetQuote()
         }
         text = names.masked(text)
@@ -162,6 +166,6 @@ extension HistoryItem {
 extension MessageContext {
     fileprivate mutating func forgetQuote() {
         (quote, repliedSummary, repliedOrigin, repliedAuthor) = ("", "", nil, 0)
-        repliedText = ""
+        (repliedText, repliedSubject, repliedHiddenName) = ("", 0, "")
     }
 }

@@ -56,6 +56,11 @@ struct ChatConversion {
             context.forwardedAuthor =
                 message.forwardedSender != 0
                 ? message.forwardedSender : written.contact?.userID ?? 0
+            if state.level >= .sixth {
+                context.forwardedSubject = message.forwardedSubject
+                context.repliedSubject = message.repliedSubject
+                context.repliedHiddenName = message.repliedHiddenName
+            }
             return content(inbound, context, in: message.chat, by: staff, isEdit: isEdit)
         case .reaction(let group, let member, let reaction):
             let inbound = InboundMessage(
