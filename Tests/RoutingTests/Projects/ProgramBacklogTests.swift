@@ -265,6 +265,21 @@ import Wire
         #expect(shop.status.isConnected && shop.stranded == [])
     }
 
+    @Test func `A poller that never confirms an update strands its customer`() {
+        var shop = Shop()
+        shop.send("poison")
+        let taken = shop.program.lastID
+        for _ in 1...14 {
+            #expect(shop.stranded == [])
+            shop.world.pass(milliseconds: 10_000)
+            shop.poll { $0.taken = taken }
+        }
+        shop.send("recent", user: 2)
+        #expect(shop.stranded == [1])
+        shop.poll { $0.confirmed = taken }
+        #expect(shop.stranded == [])
+    }
+
     @Test func `A webhook is unreachable by its failures, and every new update gets a try`() {
         var shop = Shop()
         shop.setWebhook()

@@ -13,8 +13,9 @@ extension RoutingState {
         var due = level >= .fifth ? abandoned(in: project, at: time) : []
         if status.isEnabled, status.mode == .webhook {
             due += undelivered(in: project, isUnreachable: status.isUnreachable, at: time)
-        } else if status.isUnreachable, couldPoll {
-            due += unfetched(in: project, at: time)
+        } else if status.isEnabled, couldPoll {
+            if status.isUnreachable { due += unfetched(in: project, at: time) }
+            due += unconfirmed(in: project, at: time)
         }
         var examined: Set<Int64> = []
         var chats: [Chat] = []
@@ -48,6 +49,19 @@ extension RoutingState {
         return (program.backlog.page() + program.backlog.lapsed).filter {
             $0.awaitsAnswer && ($0.id > program.takenThrough || !mayBeWorking)
         }
+    }
+
+    /// What a poller leaves unanswered although it calls, as one does that crashes on an update and
+    /// fetches it again after each restart. It has the time for two attempts.
+    private func unconfirmed(in project: Project, at time: LogTime) -> [QueuedUpdate] {
+        let backlog = program(of: project.id).backlog
+        let timeout =
+            project.settings.botProgram.unreachableMilliseconds + 2 * Program.workMilliseconds
+        func isDue(_ queued: QueuedUpdate) -> Bool {
+            queued.at.adding(milliseconds: timeout) <= time
+        }
+        guard backlog.first.map(isDue) == true else { return [] }
+        return backlog.page().filter { isDue($0) && ($0.awaitsAnswer || $0.update.isEdit) }
     }
 
     /// What a webhook leaves unanswered, because it fails for all updates or for those of a queue.
