@@ -122,6 +122,9 @@ final class DeliveryScheduler {
     }
 
     /// A chosen message was not started. The bot pauses for so many nanoseconds.
+    ///
+    /// If the start only timed out, a file's node may still send it, uncounted. At worst, Telegram
+    /// then makes the bot wait.
     func cancel(_ message: OutboxMessage, pause: Int64) {
         pace.hold(message.project, until: node.loop.now + pause)
         if message.file == nil {
