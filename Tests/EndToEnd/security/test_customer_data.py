@@ -361,7 +361,7 @@ def indirect_copies(member, marker):
     member.writes("Hi")
     bob = {"id": member.other, "first_name": "Bob"}
     chat = {"id": member.group.chat_id, "type": "supergroup", "title": "Acme", "is_forum": True}
-    origin = {"type": "user", "date": 1, "sender_user": {"id": new_user(), "first_name": "Cleo"}}
+    origin = {"type": "user", "date": 1, "sender_user": {"id": 42, "first_name": "Cleo"}}
     card = {"phone_number": marker, "first_name": marker, "user_id": member.user}
     story = {"id": 1, "chat": {"id": member.user, "type": "private", "first_name": marker}}
     for content in {"contact": card}, {"story": story}:

@@ -132,6 +132,30 @@ def test_a_token_without_manage_sees_only_the_hosts_of_urls(node, standin):
         assert shop.admin.attempt("PUT", path, {"url": read(path).json()["url"]}).status == 422
 
 
+def test_a_handovers_message_is_in_no_pin_and_no_result(node, standin):
+    shop = Shop(node, standin)
+    known = shop.says("Hello")
+    shop.program.call("requestAgent", chat_id=shop.user)
+    secret = shop.says("hunter2")
+    session = shop.session()
+    shop.admin.post(f"{V1}/sessions/{session['id']}/return-to-bot", {"version": session["version"]})
+    pinned = {known: "Hello", secret: "hunter2"}
+    for number, text in pinned.items():
+        shop.send("message", shop.message(
+            new_update_id(), pinned_message=shop.message(number, text=text)))
+    assert [update["message"]["pinned_message"] for update in shop.program.poll()] == [
+        shop.message(known, text="Hello"), shop.message(secret)]
+
+    def reply_to(number):
+        return shop.program.call(
+            "sendMessage", chat_id=shop.user, text="Noted", reply_parameters={"message_id": number})
+
+    assert reply_to(secret)["reply_to_message"].keys() == {"message_id", "date", "chat", "from"}
+    own = reply_to(known)
+    assert own["reply_to_message"]["text"] == "Hello"
+    assert reply_to(own["message_id"])["reply_to_message"]["text"] == "Noted"
+
+
 def test_the_program_gets_a_limited_customer_within_the_limit_and_a_blocked_ones_payment(
         node, standin):
     shop = Shop(node, standin, messagesPerMinute=3)

@@ -16,7 +16,8 @@ import Wire
     }
 
     @Test func `Edits, reactions and presses share one limit without a session too`() {
-        var shop = Shop(limit: 3)
+        // From level 6, a program gets no edit without a session.
+        var shop = Shop(level: .fifth, limit: 3)
         let passed = [Action.edit, .reaction, .move, .press].map { shop.passes($0, count: 2) }
         #expect(passed == [2, 1, 0, 0])
     }
@@ -104,9 +105,10 @@ import Wire
     func `A limited customer stays within the limit`(action: Action, hasSession: Bool) throws {
         var shop = Shop(limit: 3)
         if hasSession { shop.write() }
+        let editsUnknownMessage = !hasSession && [.edit, .move].contains(action)
         for _ in 0..<2 {
             shop.world.pass(milliseconds: 60_000)
-            #expect(shop.passes(action, count: 40) == 3)
+            #expect(shop.passes(action, count: 40) == (editsUnknownMessage ? 0 : 3))
         }
         shop.world.state.checkInvariants()
         #expect(try shop.world.rebuilt() == shop.world.state)

@@ -180,6 +180,7 @@ extension RoutingState {
                 session.choose(language: previous.chosenLanguage)
             }
             session.toldClosedAt = previous.toldClosedAt
+            session.packedKnownMessages = previous.packedKnownMessages
             session.reportedClickAt = previous.reportedClickAt
             if rooms[roomSlots[session.project]!].project.settings.preferPreviousAgent {
                 session.previousAgent = previous.lastOwner ?? previous.previousAgent

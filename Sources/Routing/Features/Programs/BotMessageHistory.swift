@@ -41,6 +41,9 @@ extension RoutingState {
         in session: inout Session
     ) {
         guard level >= .fifth else { return }
+        if level >= .sixth, session.chatKind == .bot, [.sent, .edited].contains(message.action) {
+            session.addKnownMessage(message.messageID)
+        }
         session.recentBotMessages.note(
             message, replacing: old, historyCount: session.historyCount, at: now.time)
         if message.action == .sent, old == nil {

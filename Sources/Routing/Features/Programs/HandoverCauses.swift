@@ -26,7 +26,10 @@ extension RoutingState {
             else { return nil }
             // A completed session's last agent is notified of the edit.
             let reachesAgent = session.state == .completed && lastAgentCanSee(session)
-            if !reachesAgent, session.withholds(editOf: message.messageID) { return .freeText }
+            let isRequest = level < .sixth || isEditedRequest(update)
+            if isRequest, !reachesAgent, !programGets(editOf: message.messageID, in: session) {
+                return .freeText
+            }
             return rooms[slot].project.settings.hasHandoverCommand(message) ? .command : nil
         case .callback(_, let data): return data == BotButton.agent ? .button : nil
         case .blocked, .unsupported, .staff, .deletion: return nil

@@ -14,7 +14,11 @@ extension RoutingState {
         guard receipt.outcome.isDone, hasProgram(project), var update,
             receipt.isForBot || !update.isConversation, admit(update, of: inbound)
         else { return receipt.outcome }
-        removeWithheldQuote(from: &update, of: inbound)
+        if level >= .sixth {
+            hideUnknownMessages(in: &update, of: project)
+        } else {
+            removeWithheldQuote(from: &update, of: inbound)
+        }
         let proposed = inbound.updateID <= Self.maxUpdateID ? inbound.updateID : 0
         let id = max(proposed, program(of: project).lastID + 1)
         // The agent who has the chat cannot see whether the program accepts a payment.

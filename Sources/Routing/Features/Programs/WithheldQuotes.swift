@@ -1,11 +1,8 @@
 import Wire
 
 // Telegram puts a copy of the quoted message into a reply, which would show a program what the
-// customer wrote to a person.
+// customer wrote to a person. This is the frozen rule of level 5; see `ProgramDisclosure.swift`.
 extension RoutingState {
-    /// The members that remain of the quoted message. They include all that the Bot API requires.
-    private static let quoteEnvelope: Set<Text> = ["message_id", "date", "chat", "from", "origin"]
-
     /// Empties the quoted message in a customer's reply, if it is their own and the program would
     /// not get an edit of it either (level 5). Call it after `inbound` was applied.
     func removeWithheldQuote(from update: inout ProgramUpdate, of inbound: InboundUpdate) {

@@ -103,9 +103,12 @@ final class EditCheck {
     }
 
     /// Once any message was withheld, an edit could be of that message or could quote it.
-    private func passesToProgram(_ session: Session, isBlocked: Bool) -> Bool {
+    private func passesToProgram(_ edit: InboundMessage, _ session: Session, isBlocked: Bool)
+        -> Bool
+    {
         session.chatKind != .bot
             || (session.hasEnded && !session.withholds(editOf: 1) && !isBlocked
+                && node.state.programGets(editOf: edit.messageID, in: session)
                 && !node.state.isBarred(session.user, of: session.project))
     }
 
@@ -130,7 +133,8 @@ final class EditCheck {
                 guard let (session, stored) = found else { return completion(.news) }
                 guard let stored else { return completion(.noOriginal) }
                 guard edit.hasContent(of: stored) else { return completion(.news) }
-                completion(.unchanged(isForProgram: passesToProgram(session, isBlocked: isBlocked)))
+                completion(
+                    .unchanged(isForProgram: passesToProgram(edit, session, isBlocked: isBlocked)))
             }
             if !isStarted { completion(.news) }
         }

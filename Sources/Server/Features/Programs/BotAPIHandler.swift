@@ -241,7 +241,7 @@ final class BotAPIHandler: ContextUser {
                 history.record(message, in: Chat(project: bot.project, user: user))
             }
             recordInServedChat(method, arguments, response, in: bot.project)
-            respond(response.relayed)
+            disclose(response.relayed, for: arguments.customer, in: bot.project, respond: respond)
         }
         // Telegram sells a higher rate to a bot that asks for it.
         if method.isRateLimited, !arguments.bool("allow_paid_broadcast") {

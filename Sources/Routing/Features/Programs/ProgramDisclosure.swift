@@ -1,0 +1,110 @@
+import Wire
+
+// Telegram repeats a message in its edits, and copies it into replies, pins and the results of
+// calls. From level 6, a program sees a private chat's message there only if it is known to have
+// got or sent that message. Whatever else became of a message needs no record.
+extension RoutingState {
+    /// The members that remain of a hidden copy. They include all that the Bot API requires.
+    static let quoteEnvelope: Set<Text> = ["message_id", "date", "chat", "from", "origin"]
+    /// How the name of a member with a copy or an excerpt ends.
+    private static let copySuffixes = ["_message", "external_reply", "quote"].map { Array($0.utf8) }
+
+    /// Whether the project's program has got or sent a message of a private chat. False unless the
+    /// customer's latest session is in memory or borrowed.
+    private func programKnows(_ messageID: Int64, in chat: Chat) -> Bool {
+        let session = latestSession(project: chat.project, user: chat.user).flatMap { sessions[$0] }
+        return session?.knownMessages.contains(messageID) ?? false
+    }
+
+    /// Whether a program may get an edit, given the customer's latest session. An edit of a message
+    /// from before a handover is for the team, even if the program knows that message.
+    public func programGets(editOf messageID: Int64, in session: Session?) -> Bool {
+        guard let session else { return level < .sixth }
+        return !session.withholds(editOf: messageID)
+            && (level < .sixth || session.knownMessages.contains(messageID))
+    }
+
+    /// Whether JSON from Telegram can hold a copy of a message. This spares most of it the parsing.
+    public static func mayCopyMessage(_ json: [UInt8]) -> Bool {
+        json.indices.contains { json[$0] == UInt8(ascii: "\"") && endsLikeCopy(json[..<$0]) }
+    }
+
+    private static func endsLikeCopy(_ name: ArraySlice<UInt8>) -> Bool {
+        copySuffixes.contains { $0.last == name.last && name.suffix($0.count).elementsEqual($0) }
+    }
+
+    /// An update or a Bot API response as the project's program may see it.
+    public func disclosed(_ document: JSONValue, toProgramOf project: ProjectID) -> JSONValue {
+        guard let members = document.members else { return document }
+        return .object(members.map { .init($0.name, disclosed($0.value, in: nil, of: project)) })
+    }
+
+    /// Empties the copies in an update that the program must not see.
+    func hideUnknownMessages(in update: inout ProgramUpdate, of project: ProjectID) {
+        guard Self.mayCopyMessage(update.fields), let whole = UpdateRedaction.parse(update.fields)
+        else { return }
+        let shown = disclosed(whole, toProgramOf: project)
+        if shown != whole { update.fields = Array(shown.serialized().dropFirst().dropLast()) }
+    }
+
+    private enum MessagePlace: Equatable {
+        case privateChat(TelegramID)
+        /// A group, a channel or a Business chat, where no handover keeps anything from a program.
+        case shared
+
+        /// Nil if the message names no chat.
+        init?(of message: JSONValue) {
+            guard let id = message["chat"]?["id"]?.int else { return nil }
+            let isShared = id < 0 || message["business_connection_id"]?.text?.isEmpty == false
+            self = isShared ? .shared : .privateChat(TelegramID(id))
+        }
+    }
+
+    /// `outer` is the place of the message around `value`.
+    private func disclosed(_ value: JSONValue, in outer: MessagePlace?, of project: ProjectID)
+        -> JSONValue
+    {
+        if let elements = value.elements {
+            return .array(elements.map { disclosed($0, in: outer, of: project) })
+        }
+        guard var members = value.members else { return value }
+        let place = outer ?? MessagePlace(of: value)
+        var (hasSource, hidesCopy) = (false, false)
+        for index in members.indices {
+            let (name, part) = (members[index].name, members[index].value)
+            // Telegram identifies its original only in a supergroup or a channel.
+            let isExternal = name == "external_reply"
+            let isCopy =
+                isExternal || (Self.endsLikeCopy(name.utf8[...]) && part["message_id"]?.int != nil)
+            let source = isExternal ? MessagePlace(of: part) : place ?? MessagePlace(of: part)
+            hasSource = hasSource || isCopy
+            if isCopy, !mayShow(part, from: source, of: project) {
+                let kept = (part.members ?? []).filter { Self.quoteEnvelope.contains($0.name) }
+                (members[index].value, hidesCopy) = (.object(kept), true)
+            } else {
+                members[index].value = disclosed(part, in: source, of: project)
+            }
+        }
+        // A copy keeps its `quote`, but not the `reply_to_message` that would identify the source.
+        if hidesCopy || (!hasSource && place != .shared && value["message_id"]?.int != nil) {
+            members.removeAll { $0.name == "quote" }
+        }
+        return .object(members)
+    }
+
+    private func mayShow(_ copy: JSONValue, from place: MessagePlace?, of project: ProjectID)
+        -> Bool
+    {
+        // Every message in a topic replies to the topic's creation.
+        if copy["forum_topic_created"]?.members != nil { return true }
+        switch place {
+        case nil: return false
+        case .shared?:
+            let author = copy["from"]?["id"]?.int ?? copy["origin"]?["sender_user"]?["id"]?.int
+            return !isBarred(TelegramID(author ?? 0), of: project)
+        case .privateChat(let user)?:
+            let id = copy["message_id"]?.int ?? 0
+            return programKnows(id, in: Chat(project: project, user: user))
+        }
+    }
+}
