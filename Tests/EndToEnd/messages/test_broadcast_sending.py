@@ -184,6 +184,24 @@ def test_no_session_is_restored_until_its_customer_answers_or_sends_stop(new_clu
     assert (above["kind"], above["text"], below["text"]) == ("broadcast", "Sale", "How much?")
 
 
+@pytest.mark.parametrize("limit", [1024, 4096])
+def test_a_long_text_loses_only_the_name_or_fails(desk, limit):
+    rest = "é" * (limit - 40) + " Ends today"
+    picture = {"fileId": store_picture(desk.admin, desk.id, "sale.png")} if limit == 1024 else {}
+    mailing = Mailing(desk, 4, text="{customer|Hi}{customer.code} " + rest, **picture)
+    desk.admin.put(f"{mailing.project}/customer-schema", {
+        "tags": [{"name": "buyer"}], "fields": [{"key": "code", "type": "text"}]})
+    for user, name in zip(mailing.users, ["Ada Byron", "Ada " + "B" * 50, "A" * 50], strict=False):
+        desk.write(user, "Hello", name=name)
+    desk.admin.patch(f"{mailing.project}/customers/{mailing.users[3]}/profile",
+                     {"fields": {"code": "7" * 50}})
+    mailing.do("start")
+    mailing.wait_state("done")
+    assert mailing.report() == {"sent": 3, "failed": 1}
+    assert [each["text"] for user in mailing.users for each in desk.standin.chat(desk.bot, user)
+            if each["from"] == "bot"] == [f"{name} {rest}" for name in ("Ada Byron", "Ada", "Hi")]
+
+
 def test_what_only_a_person_can_repair_pauses_it(desk):
     mailing = Mailing(desk, 8, fileId=store_picture(desk.admin, desk.id, "sale.png"))
     for problem, count, code, description in [

@@ -106,6 +106,22 @@ extension RoutingState {
     /// `{project}`, and `{minutes}` for the expected wait. While that is unknown, the lines that
     /// name it without a fallback are left out.
     func automatic(_ text: FormattedText, for session: Session) -> [FormattedText] {
+        if level >= .third { return filled(text, for: session).messageParts }
+        // Level 2 has no limit, and its log may hold a name of a megabyte.
+        let (lines, placeholders) = template(text, for: session)
+        return Text.leadingMessageParts(of: lines.text.pieces(placeholders, at: level))
+            .map { FormattedText($0) }
+    }
+
+    /// The same text before it is split into messages.
+    func filled(_ text: FormattedText, for session: Session) -> FormattedText {
+        let (text, placeholders) = template(text, for: session)
+        return text.filled(placeholders, at: level)
+    }
+
+    private func template(_ text: FormattedText, for session: Session)
+        -> (FormattedText, [Placeholder])
+    {
         var text = text
         var placeholders = [
             Placeholder("customer", session.name),
@@ -119,9 +135,6 @@ extension RoutingState {
             text = text.withoutLines(of: "minutes")
             if level >= .fifth { placeholders.append(Placeholder("minutes", "")) }
         }
-        if level >= .third { return text.filled(placeholders, at: level).messageParts }
-        // Level 2 has no limit, and its log may hold a name of a megabyte.
-        return Text.leadingMessageParts(of: text.text.pieces(placeholders, at: level))
-            .map { FormattedText($0) }
+        return (text, placeholders)
     }
 }

@@ -53,15 +53,35 @@ extension RoutingState {
         return .done(id: session.rawValue)
     }
 
-    /// The text of a broadcast for a customer. It is cut if its placeholders make it too long.
+    /// The text of a broadcast for a customer. Below level 6, it is cut if it is too long.
     func text(of broadcast: Broadcast, for session: Session) -> FormattedText {
         let own = broadcast.content.text.formatted(for: session.spokenLanguage)
+        if level >= .sixth {
+            let isCaption = broadcast.content.file != nil
+            let whole = fitted(own, to: isCaption ? Menu.Limits.caption : Menu.Limits.text, session)
+            return whole.messageParts.isEmpty
+                ? FormattedText(isCaption ? "" : Self.blankPrompt) : whole
+        }
         let first = automatic(own, for: session).first
         guard broadcast.content.file != nil else { return first ?? FormattedText(Self.blankPrompt) }
         let caption = first ?? FormattedText("")
         let starts = caption.text.utf8.indices.filter { caption.text.utf8[$0] & 0xc0 != 0x80 }
         guard starts.count > Menu.Limits.caption else { return caption }
         return caption.characterPrefix(bytes: starts[Menu.Limits.caption])
+    }
+
+    /// Fills in a text with the customer's whole name, its first word or no name, whichever fits.
+    /// Part of a field's value would be a wrong code or amount, so a text that is still too long
+    /// stays whole. Telegram refuses it, and the report counts the failure.
+    private func fitted(_ text: FormattedText, to limit: Int, _ session: Session) -> FormattedText {
+        var (named, result) = (session, filled(text, for: session))
+        let firstWord = Text(Array(session.name.utf8.prefix { $0 != UInt8(ascii: " ") }))
+        for name in [firstWord, ""] {
+            guard result.text.utf8.count(where: { $0 & 0xc0 != 0x80 }) > limit else { break }
+            named.name = name
+            result = filled(text, for: named)
+        }
+        return result
     }
 
     /// Returns the session that has the message, or nil if the customer is skipped.
