@@ -130,7 +130,9 @@ extension API {
             unsubscribeLabel = LocalizedText(content.unsubscribeLabel)
             startAt = content.startAt?.text
             self.state = broadcast.state.word
-            problem = broadcast.problem?.word
+            let isOutdated =
+                broadcast.state == .draft && broadcast.content.filter?.isOutdated == true
+            problem = (broadcast.problem ?? (isOutdated ? .segmentOutdated : nil))?.word
             let isHeld = broadcast.problem == .backupRestored && !broadcast.state.hasEnded
             warning = isHeld ? Broadcast.restoreWarning : nil
             createdBy = broadcast.createdBy.map(state.named)

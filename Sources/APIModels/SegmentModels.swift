@@ -190,7 +190,8 @@ extension Problem {
             case .outcome: (.reference, "The project has no outcome type \(part.name).")
             case .link: (.reference, "The project has no link \(part.name).")
             }
-        return .invalid(detail, rule, field: part.field)
+        let removal = "The \(part.kind) \(part.name) was removed or changed. Send a new filter."
+        return .invalid(filter.isOutdated ? removal : detail, rule, field: part.field)
     }
 
     /// A segment's filter no longer fits the project.

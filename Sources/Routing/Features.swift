@@ -589,6 +589,7 @@ extension RoutingState {
 
     mutating func didChangeCustomerSchema(of project: ProjectID, from old: CustomerSchema) {
         if level >= .fifth { markOutdatedBroadcasts(of: project, after: old) }
+        if level >= .sixth { interruptCustomerAction(of: project, after: old) }
     }
 
     /// A connected chat is deleted.

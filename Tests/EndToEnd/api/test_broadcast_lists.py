@@ -94,6 +94,9 @@ def test_deleted_values_stop_a_scheduled_broadcast_although_its_filter_fits(shop
     define([{"name": "vip"}, {"name": "new"}], "number", ["Pro", "Free"])
     wait_until("they stop", lambda: set(map(status, stopped)) == {("draft", "segmentOutdated")})
     assert status(kept) == ("scheduled", None)
+    for path in stopped:
+        assert shop.refusal("POST", f"{path}/start")[:2] == (409, "segment_outdated")
+    shop.admin.put(stopped[0], {"filter": {"withoutTags": ["vip"]}})
     shop.admin.post(f"{stopped[0]}/start")
     assert status(stopped[0]) == ("scheduled", None)
 

@@ -138,17 +138,25 @@ extension RoutingState {
         }
     }
 
-    /// Marks the started broadcasts whose filter has lost values, which a tag or field of the same
-    /// name does not bring back. The leader then halts them, because the journal has no filters.
+    /// Marks the filters that have lost values (level 6), and the started broadcasts that use them.
+    /// The leader then halts those, because the journal has no filters.
     mutating func markOutdatedBroadcasts(of project: ProjectID, after old: CustomerSchema) {
         guard hasBroadcasts(project) else { return }
         let removals = old.removals(by: customerSchema(of: project))
         for var broadcast in broadcasts(of: project) {
-            guard broadcast.state != .draft, broadcast.problem == nil,
-                let filter = broadcast.filter,
-                removals.contains(where: { filter.isAffected(by: $0, from: old) })
-            else { continue }
-            broadcast.problem = .segmentOutdated
+            let before = broadcast
+            if broadcast.state != .draft,
+                let filter = broadcast.filter?.outdated(by: removals, from: old)
+            {
+                broadcast.problem = broadcast.problem ?? .segmentOutdated
+                if level >= .sixth { broadcast.filter = filter }
+            }
+            if level >= .sixth, !broadcast.state.hasEnded,
+                let filter = broadcast.content.filter?.outdated(by: removals, from: old)
+            {
+                broadcast.content.filter = filter
+            }
+            guard broadcast != before else { continue }
             store(broadcast)
             draft.applied.events.append(.broadcastChanged(broadcast.id))
         }

@@ -106,6 +106,15 @@ extension RoutingState {
         return .done(id: id.rawValue)
     }
 
+    /// Ends the running action if its filter has lost values in a change of the schema.
+    mutating func interruptCustomerAction(of project: ProjectID, after old: CustomerSchema) {
+        guard let action = customerActions(of: project).first,
+            let filter = action.selection?.filter,
+            filter.outdated(by: old.removals(by: customerSchema(of: project)), from: old) != nil
+        else { return }
+        _ = endCustomerAction(action.id, by: nil)
+    }
+
     /// Deletes all but a project's latest actions.
     mutating func forgetCustomerActions(of project: ProjectID, keeping count: Int) {
         for action in customerActions(of: project).dropFirst(count) {

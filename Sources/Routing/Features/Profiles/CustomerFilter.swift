@@ -22,11 +22,15 @@ public struct CustomerFilter: Hashable, Sendable {
         /// The tag's number; 0 until the filter is resolved.
         public internal(set) var number: UInt32 = 0
 
+        /// The number of a tag that was removed, which a new one does not replace (level 6).
+        static let removed = UInt32.max
+
         /// The tag with this name.
         public init(_ name: Text) { self.name = name }
 
         func find(in schema: CustomerSchema) -> CustomerTag? {
-            schema.tags.first(where: { $0.number == number }) ?? schema.tag(name)
+            guard number != Self.removed else { return nil }
+            return schema.tags.first(where: { $0.number == number }) ?? schema.tag(name)
         }
     }
 
@@ -80,6 +84,8 @@ public struct CustomerFilter: Hashable, Sendable {
         public var comparison: Comparison
         /// Empty if the comparison takes no value.
         public var value: Text
+        /// Whether values on which it depends were deleted after it was saved (level 6).
+        var isOutdated = false
 
         /// A condition of these parts.
         public init(_ key: Text, _ comparison: Comparison, _ value: Text = "") {
@@ -91,7 +97,7 @@ public struct CustomerFilter: Hashable, Sendable {
     public enum Mismatch: Hashable, Sendable {
         /// The project has no such tag.
         case tag(Int, isExcluded: Bool)
-        /// The project has no such field.
+        /// The project has no such field, or has deleted values of it.
         case field(Int)
         /// The field's type does not allow the comparison.
         case comparison(Int)
@@ -125,6 +131,12 @@ public struct CustomerFilter: Hashable, Sendable {
 
     /// A filter that selects every customer.
     public init() {}
+
+    /// Whether a change of the schema has deleted values on which the filter depends.
+    public var isOutdated: Bool {
+        fields.contains(where: \.isOutdated)
+            || (tags + withoutTags).contains { $0.number == Tag.removed }
+    }
 
     var isWithinLimits: Bool {
         [tags.count, withoutTags.count, fields.count].allSatisfy { $0 <= Limits.conditions }
@@ -188,6 +200,7 @@ extension RoutingState {
                 filter.fields[place].value = value ?? condition.value
                 if value == nil { mismatches.append(.value(place)) }
             }
+            if condition.isOutdated { mismatches.append(.field(place)) }
         }
         let types = outcomeTypes(of: project)
         if let place = filter.outcomes.firstIndex(where: { types.type($0) == nil }) {
@@ -217,14 +230,22 @@ extension CustomerFilter.Tag: Coded {
 }
 
 extension CustomerFilter.Condition: Coded {
+    /// Precedes an outdated condition, in the place of a key.
+    private static let outdatedMark: Text = "!"
+
     package func encode(into writer: inout ByteWriter) {
+        if isOutdated { writer.put(Self.outdatedMark) }
         writer.put(key)
         writer.put(comparison)
         writer.put(value)
     }
 
     package init(from reader: inout ByteReader) throws(WireError) {
-        self.init(try reader.take(), try reader.takeCase(), try reader.take())
+        var key: Text = try reader.take()
+        let isMarked = key == Self.outdatedMark
+        if isMarked { key = try reader.take() }
+        self.init(key, try reader.takeCase(), try reader.take())
+        isOutdated = isMarked
     }
 }
 

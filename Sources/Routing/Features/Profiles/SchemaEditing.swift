@@ -81,6 +81,7 @@ extension RoutingState {
             features.profiles.schemas[id] = schema
             draft.applied.write(.customerSchema, id.rawValue, as: schema.encodedAlone())
             if level >= .fifth { purgeQueuedEvents(of: id, after: old) }
+            if level >= .sixth { markOutdatedSegments(of: id, after: old) }
             didRenameCustomerTags(of: id, schema.newTagNames(since: old))
             didChangeCustomerSchema(of: id, from: old)
         }

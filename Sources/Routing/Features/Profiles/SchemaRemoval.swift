@@ -30,19 +30,35 @@ extension CustomerSchema {
 }
 
 extension CustomerFilter {
-    /// Whether a removal from `schema` can change which customers the filter selects.
-    func isAffected(by removal: SchemaRemoval, from schema: CustomerSchema) -> Bool {
-        switch removal {
-        case .field(let field):
-            return fields.contains { $0.key == field.key }
-        case .choice(let choice, let field):
-            return fields.contains { condition in
-                guard condition.key == field.key else { return false }
-                return !condition.comparison.takesValue
-                    || field.value(of: condition.value) == choice
+    /// The filter with a mark on each part whose values these removals from `schema` delete. A tag
+    /// or field of the same name does not bring them back, so the mark lasts until somebody
+    /// replaces the filter. Nil if no further part is affected.
+    func outdated(by removals: [SchemaRemoval], from schema: CustomerSchema) -> CustomerFilter? {
+        func mark(_ tags: inout [Tag]) {
+            for (place, tag) in tags.enumerated() {
+                guard let known = tag.find(in: schema), removals.contains(.tag(known)) else {
+                    continue
+                }
+                (tags[place].name, tags[place].number) = (known.name, Tag.removed)
             }
-        case .tag(let removed):
-            return (tags + withoutTags).contains { $0.find(in: schema) == removed }
+        }
+        var filter = self
+        mark(&filter.tags)
+        mark(&filter.withoutTags)
+        for place in fields.indices where removals.contains(where: fields[place].isAffected) {
+            filter.fields[place].isOutdated = true
+        }
+        return filter == self ? nil : filter
+    }
+}
+
+extension CustomerFilter.Condition {
+    fileprivate func isAffected(by removal: SchemaRemoval) -> Bool {
+        switch removal {
+        case .field(let field): key == field.key
+        case .choice(let choice, let field):
+            key == field.key && (!comparison.takesValue || field.value(of: value) == choice)
+        case .tag: false
         }
     }
 }

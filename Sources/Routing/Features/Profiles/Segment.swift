@@ -24,7 +24,7 @@ public struct Segment: Hashable, Sendable {
     /// Unique in the project.
     public let name: Text
     /// As it was saved. Pass it through `RoutingState.resolve` before use.
-    public let filter: CustomerFilter
+    public internal(set) var filter: CustomerFilter
 }
 
 extension Segment {
@@ -80,6 +80,17 @@ extension RoutingState {
         features.profiles.put(segment)
         draft.applied.write(.segment, segment.id.rawValue, as: segment.encoded())
         return .done(id: segment.id.rawValue)
+    }
+
+    /// Marks the segments that have lost values in a change of the schema.
+    mutating func markOutdatedSegments(of project: ProjectID, after old: CustomerSchema) {
+        let removals = old.removals(by: customerSchema(of: project))
+        for var segment in segments(of: project) {
+            guard let filter = segment.filter.outdated(by: removals, from: old) else { continue }
+            segment.filter = filter
+            features.profiles.put(segment)
+            draft.applied.write(.segment, segment.id.rawValue, as: segment.encoded())
+        }
     }
 
     mutating func removeSegment(_ id: SegmentID, of project: ProjectID, by: AgentID?) -> Outcome {

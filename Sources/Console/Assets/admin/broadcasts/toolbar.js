@@ -12,7 +12,7 @@ import { updateChildren } from '../refresh.js';
 import { act, confirmStart, deleteBroadcast, trialDialog } from './actions.js';
 import { fromDocument, toDocument } from './draft.js';
 import { placeholderWarning } from './placeholders.js';
-import { addressOf, pathOf } from './words.js';
+import { addressOf, hasOutdatedFilter, pathOf } from './words.js';
 
 await loadTexts('menu');
 
@@ -70,7 +70,7 @@ export function toolbar(editor, stored) {
             isEdited() && pill(t('menu.status.unsaved'), 'warn'));
         setText(buttons.start, draft.isLater ? t('broadcast.schedule') : t('broadcast.send'));
         buttons.remove.hidden = !stored;
-        buttons.save.disabled = Boolean(stored) && !isEdited();
+        buttons.save.disabled = Boolean(stored) && !isEdited() && !hasOutdatedFilter(stored);
         if (hadFocus && !node.querySelector(':focus:enabled:not([hidden])')) node.focus();
     }
 
@@ -118,6 +118,7 @@ export function toolbar(editor, stored) {
         }
         [unanswered, saved] = [null, request.body];
         if (!node.isConnected) return;
+        if (!stored.problem) editor.node.querySelector(':scope > .alarm')?.remove();
         setText(editor.head.querySelector('h1'), stored.name);
         history.replaceState(null, '', addressOf(project, stored.id));
         editor.guard();
@@ -138,6 +139,7 @@ export function toolbar(editor, stored) {
 
     async function save() {
         if (!await editor.isReady()) return;
+        if (stored && hasOutdatedFilter(stored)) saved = '';
         await store();
         tell(t('menu.saved'));
     }

@@ -28,10 +28,18 @@ export function statePill(broadcast) {
     return pill(t(`broadcast.state.${state}`), broadcast.problem ? 'bad' : TONES[state]);
 }
 
+/**
+ * Whether a broadcast's own filter has lost a tag or field. Saving a draft accepts the present one.
+ * @param {{ problem?: string | null, audience?: string }} broadcast
+ */
+export const hasOutdatedFilter = ({ problem, audience }) =>
+    problem === 'segmentOutdated' && audience === 'filter';
+
 /** Why the cluster stopped a broadcast, if it did. One that had not begun is a draft again. */
-export function problemNote({ problem, warning, audience }) {
-    const key = problem === 'segmentOutdated' && audience === 'filter'
-        ? 'broadcast.problem.filterOutdated' : `broadcast.problem.${problem}`;
+export function problemNote({ problem, warning, audience, state: stage }) {
+    const isOutdated = hasOutdatedFilter({ problem, audience });
+    if (isOutdated && stage === 'draft') return h('p.alarm', t('broadcast.outdatedDraft'));
+    const key = isOutdated ? 'broadcast.problem.filterOutdated' : `broadcast.problem.${problem}`;
     if (problem === 'backupRestored') return warning && h('p.alarm', t(key));
     return problem && h('p.alarm', t('broadcast.stopped', { reason: textOr(key, problem) }));
 }

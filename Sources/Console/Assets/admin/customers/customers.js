@@ -153,7 +153,8 @@ function showCustomers(project, { actions, controls, content, reopen }) {
         const [text, unsubscribed] = [search.value.trim(), subscription.value];
         const isChanged = !error && filterStamp(filter) !== filterStamp(segment()?.filter ?? {});
         buttons.create.hidden = !isChanged || !Object.keys(filter).length;
-        for (const each of [buttons.update, buttons.revert]) each.hidden = !segment() || !isChanged;
+        buttons.revert.hidden = !segment() || !isChanged;
+        buttons.update.hidden = buttons.revert.hidden && (Boolean(error) || !segment()?.problem);
         for (const each of [buttons.rename, buttons.remove]) each.hidden = !segment() || isChanged;
         setParameters({ project: id, segment: chooser.value, text, unsubscribed });
         // With an error, the address keeps the last filter that had all of its conditions.
