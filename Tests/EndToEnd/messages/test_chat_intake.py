@@ -223,6 +223,18 @@ def test_moderation_reads_a_clients_message(new_desk):
     assert not on_disk(desk.cluster, {"blocked": marker})
 
 
+def test_a_rule_removes_a_quoted_excerpt_and_keeps_the_reply(new_desk):
+    desk = new_desk("Ana")
+    desk.admin.put(f"/api/v1/projects/{desk.id}/moderation", {"rules": [
+        {"text": "casino", "match": "word", "direction": "in", "action": "block"}]})
+    group, marker = client_group(desk, anonymousAdministrators="staff"), new_marker()
+    spam = group.write(new_person(desk), f"casino {marker}")
+    group.write(new_person(desk), "Is this yours?", reply_to=spam, quote=f"casino {marker}")
+    group.write_anonymously("No", reply_to=spam, quote=marker)
+    assert lines(desk, group.session()) == [("customer", "Is this yours?"), ("staff", "No")]
+    assert not on_disk(desk.cluster, {"blocked": marker})
+
+
 @pytest.mark.quick
 def test_each_topic_is_a_customer(desk):
     group, ada = forum(desk), new_person(desk)

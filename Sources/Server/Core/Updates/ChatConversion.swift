@@ -51,7 +51,7 @@ struct ChatConversion {
             context.addressing = addressing(of: message, by: staff)
             context.repliedAuthor = message.repliedSender
             if state.isBarred(TelegramID(message.repliedSender), of: chat.project) {
-                context.repliedText = ""
+                (context.repliedText, context.quote) = ("", "")
             }
             context.forwardedAuthor =
                 message.forwardedSender != 0

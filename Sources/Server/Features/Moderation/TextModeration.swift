@@ -20,27 +20,37 @@ final class TextModeration {
         count(moderator(of: project).verdict(on: text, way))
     }
 
-    /// Gives an update the verdict on what its customer wrote. The text that a message replies to
-    /// is dropped if a rule discards or hides it, so that a reply is no way around the rule.
+    /// Gives an update the verdict on what its customer wrote or brought from another chat. The
+    /// text that a message replies to and its quoted excerpt are dropped if a rule discards or
+    /// hides them, so that a reply is no way around the rule and is not lost for another's words.
     func moderate(_ update: inout InboundUpdate) {
         let project = update.project
-        func withoutHiddenQuote(_ message: InboundMessage) -> InboundMessage {
-            guard let text = message.extras.context?.repliedText, !text.isEmpty,
-                let found = moderator(of: project).verdict(on: text, .inbound),
-                found.action != .flag
+        func withoutHiddenQuote(_ message: InboundMessage, isStaff: Bool = false) -> InboundMessage
+        {
+            guard isStaff || message.extras.replyTo != 0, let context = message.extras.context
             else { return message }
+            let isHidden = [context.repliedText, context.quote].contains { text in
+                guard !text.isEmpty, let found = moderator(of: project).verdict(on: text, .inbound)
+                else { return false }
+                return found.action != .flag
+            }
+            guard isHidden else { return message }
             var message = message
             message.extras.context?.repliedText = ""
+            message.extras.context?.quote = ""
             return message
         }
         var text: Text?
         switch update.content {
         case .message(let message):
-            (text, update.content) = (message.moderatedText, .message(withoutHiddenQuote(message)))
+            let kept = withoutHiddenQuote(message)
+            (text, update.content) = (kept.moderatedText, .message(kept))
         case .edit(let message):
-            (text, update.content) = (message.moderatedText, .edit(withoutHiddenQuote(message)))
+            let kept = withoutHiddenQuote(message)
+            (text, update.content) = (kept.moderatedText, .edit(kept))
         case .staff(let message, let sender, let isEdit):
-            update.content = .staff(withoutHiddenQuote(message), sender, isEdit: isEdit)
+            let kept = withoutHiddenQuote(message, isStaff: true)
+            update.content = .staff(kept, sender, isEdit: isEdit)
         case .blocked, .callback, .unsupported, .deletion: break
         }
         update.verdict = text.flatMap { verdict(on: $0, .inbound, in: project) }
