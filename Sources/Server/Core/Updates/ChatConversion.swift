@@ -31,7 +31,8 @@ struct ChatConversion {
         case .connection, .membership: return nil
         case .deletion(_, _, let ids): return .deletion(user, messageIDs: ids)
         case .message(let message, let isEdit):
-            guard isRecorded(message), case .written(let written) = message.content else {
+            // An owner can edit a reply too. `EditCheck` recognises the bot's own edits.
+            guard isEdit || isRecorded(message), case .written(let written) = message.content else {
                 return nil
             }
             let staff = staff(of: message)

@@ -125,14 +125,17 @@ final class EditCheck {
         services.stores.awaitState(through: node.appliedIndex, on: loop) { [self] isWritten in
             guard isWritten else { return completion(.news) }
             let isStarted = services.workers.queries.submit(on: loop) {
-                () -> (Session, HistoryItem.Edited?)? in
+                () -> (Session, (content: HistoryItem.Edited, isSent: Bool)?)? in
                 // The scrub reports damaged rows.
                 guard let session = try? reader.storedSession(id) else { return nil }
                 return try? (session, reader.newestVersion(of: edit.messageID, from: session))
             } completion: { [self] found in
                 guard let (session, stored) = found else { return completion(.news) }
                 guard let stored else { return completion(.noOriginal) }
-                guard edit.hasContent(of: stored) else { return completion(.news) }
+                let isSame =
+                    stored.isSent
+                    ? edit.hasContent(ofSent: stored.content) : edit.hasContent(of: stored.content)
+                guard isSame else { return completion(.news) }
                 completion(
                     .unchanged(isForProgram: passesToProgram(edit, session, isBlocked: isBlocked)))
             }
@@ -154,6 +157,15 @@ extension InboundUpdate {
 }
 
 extension InboundMessage {
+    /// Telegram trims the text of a reply and adds entities to it. A caption's edit has no file.
+    fileprivate func hasContent(ofSent reply: HistoryItem.Edited) -> Bool {
+        func words(_ text: Text, _ extras: MessageExtras) -> [ArraySlice<UInt8>] {
+            text.withAddresses(of: extras.entities).utf8.split { $0 <= UInt8(ascii: " ") }
+        }
+        return words(text, extras) == words(reply.text, reply.extras)
+            && (reply.fileID.isEmpty || fileID == reply.fileID)
+    }
+
     fileprivate func hasContent(of stored: HistoryItem.Edited) -> Bool {
         let key = extras.context?.fileKey ?? 0
         let isSameFile =
