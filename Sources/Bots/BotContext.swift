@@ -56,7 +56,12 @@ extension RoutingState {
 
     /// The kinds of updates to request from Telegram: those for agents, and a bot program's.
     func updateKinds(of project: ProjectID) -> [Text] {
-        let needed = neededUpdateKinds(of: project)
+        var needed = neededUpdateKinds(of: project)
+        // An owner can change the bot's rights while Business accounts are turned off.
+        let rights: Text = "business_connection"
+        if !needed.contains(rights), connectedChatCount(.business, in: project) > 0 {
+            needed.append(rights)
+        }
         return needed + programUpdateKinds(of: project).filter { !needed.contains($0) }
     }
 }

@@ -287,6 +287,39 @@ def test_the_webhook_follows_the_setting(cluster, standin):
     bot.desk.close()
 
 
+def test_rights_are_followed_while_accounts_are_turned_off(cluster, standin):
+    bot = Intake(cluster, standin)
+    bot.register()
+    account = business_account(bot.desk, rights=["can_read_messages"], webhook=True)
+    before = account.listed()["rights"]
+    enable_chats(bot.desk, business=False)
+    bot.wait_synced()
+    assert set(bot.info()["allowed_updates"]) == NEEDED | {"business_connection"}
+    account.connect()
+    wait_until("the new rights are known", lambda: account.listed()["rights"] != before)
+    bot.desk.close()
+
+
+def test_a_message_reveals_a_right_to_reply_whose_update_was_missed(desk):
+    account, ada = business_account(desk, rights=["can_read_messages"]), new_person(desk)
+    account.connect(announce=False)
+    account.customer_writes(ada, "Hello")
+    assert account.session(ada)["sending"]["canReply"]
+
+
+def test_a_topic_is_followed_while_its_group_is_not_approved(desk):
+    group = forum(desk)
+    topic = group.create_topic("Bills")
+    group.write(new_person(desk), "Hello", topic=topic)
+    group.close_topic(topic)
+    desk.admin.post(f"{group.path}/decline", {})
+    group.reopen_topic(topic)
+    group.rename_topic(topic, "Invoices")
+    group.approve()
+    session = group.session(topic)
+    assert session["sending"]["canReply"] and session["chat"]["topic"]["name"] == "Invoices"
+
+
 def test_polled_messages_survive_the_leaders_death(new_cluster):
     cluster = new_cluster(nodes=3, own_telegram=True)
     bot = Intake(cluster, cluster.standin, webhookSecret=None)

@@ -51,7 +51,7 @@ extension RoutingState {
         let customer = Chat(project: update.project, user: message.user)
         guard var address = address(of: customer) else { return }
         address.isPaused = false
-        // A deletion is only inferred, and a reopening can be missed while the chat is not served.
+        // A deletion is only inferred, and an archived project misses a reopening.
         // If an administrator wrote in a closed topic, the next refused reply closes it again.
         if !update.updateID.isUpdate(before: address.topicUpdate) { address.topicState = .open }
         if address.person != nil {

@@ -56,7 +56,10 @@ struct PendingChatUpdate {
         }
         let chat = connectedChat(in: state)
         if let step = stepToLearn(about: chat, in: state) { return step }
-        guard let chat, state.isServed(chat) else { return .ignore(isServed: false) }
+        guard let chat else { return .ignore(isServed: false) }
+        guard state.isServed(chat) else {
+            return stepToFollowTopic(of: chat, in: state) ?? .ignore(isServed: false)
+        }
         guard let place = place(in: chat) else { return .ignore(isServed: true) }
         let conversion = ChatConversion(chat: chat, state: state, now: now)
         guard let user = state.customer(at: chat.id, person: place.person, topic: place.topic)
@@ -109,9 +112,9 @@ struct PendingChatUpdate {
 
     /// The step that brings the state's account or group up to date, if one is needed.
     private func stepToLearn(about chat: ConnectedChat?, in state: RoutingState) -> Step? {
-        // A message on a disconnected account suggests that an update about it was missed.
+        // If the account cannot reply to a message, an update about it may have been missed.
         if let connectionID, !hasLookedUp,
-            chat.map({ state.isServed($0) && !$0.isConnected }) ?? true,
+            chat.map({ state.isServed($0) && !$0.canReply }) ?? true,
             state.project(project)?.settings.chats.business == true
         {
             return .lookUp(connectionID)
@@ -121,6 +124,12 @@ struct PendingChatUpdate {
             state.connectedChat(telegramID: old, in: project)?.telegramID == old
         {
             return .submit(.migrate(project, from: old, to: new))
+        }
+        // A cached result must not override an update that is about to grant the right.
+        if let found = foundConnection, !found.canReply, chat?.isConnected == true,
+            found.id == chat?.connection?.id
+        {
+            return nil
         }
         guard !hasObserved, let sighting, state.isNews(sighting, in: project) else { return nil }
         return .submit(.observe(project, sighting))
@@ -165,6 +174,16 @@ struct PendingChatUpdate {
         }
     }
 
+    /// Keeps a known topic current while its group is not served, for when it is served again.
+    private func stepToFollowTopic(of chat: ConnectedChat, in state: RoutingState) -> Step? {
+        guard case .message(let message, _) = content,
+            let user = state.customer(at: chat.id, topic: message.topic)
+        else { return nil }
+        let customer = Routing.Chat(project: project, user: user)
+        let news = state.address(of: customer).map(facts(about:)) ?? []
+        return news.first { !noted.contains($0) }.map { .submit(.note(customer, $0, updateID: id)) }
+    }
+
     /// A mention has only a username, so a group that depends on mentions keeps them current.
     private func factsAboutSender(in chat: ConnectedChat, _ state: RoutingState) -> [CustomerFact] {
         guard chat.options.mentionsOnly, case .message(let message, _) = content,
@@ -186,6 +205,10 @@ struct PendingChatUpdate {
         return (name.isEmpty ? [] : [.topicName(name)])
             + (address.topicState == .deleted ? [.topic(.open)] : [])
     }
+}
+
+extension ConnectedChat {
+    fileprivate var canReply: Bool { isConnected && connection?.rights.contains(.reply) == true }
 }
 
 extension ChatMessage {
