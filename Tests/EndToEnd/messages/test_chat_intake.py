@@ -116,6 +116,23 @@ def test_a_customer_waits_again_when_the_answer_is_deleted_in_telegram(desk):
     assert account.session(ada).get("unansweredSince")
 
 
+def test_a_deletion_overtakes_a_first_message_and_its_answer(desk):
+    account, ada, held = business_account(desk), new_person(desk), []
+    account.deliver = held.append
+    wrong = account.customer_writes(ada, "Wrong chat")
+    account.customer_writes(ada, "Is it in stock?")
+    account.delete(ada, wrong, account.owner_writes(ada, "Lunch at one?"))
+    first, second, answer, deletion = held
+    for update in (deletion, first):
+        account.relay(update)
+    assert account.session(ada)["lastMessage"]["kind"] == "deleted"
+    for update in (second, answer):
+        account.relay(update)
+    session = account.session(ada)
+    assert [item.get("deleted", False) for item in items(desk, session)] == [True, False, True]
+    assert session["unansweredSince"]
+
+
 def test_retention_counts_from_what_the_owner_wrote_last(new_cluster, new_desk):
     limits = {"evictionSeconds": 1, "clickSweepSeconds": 1, "erasureMinutes": 0}
     cluster = new_cluster(own_telegram=True, changes={"limits": limits})

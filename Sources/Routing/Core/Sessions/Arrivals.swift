@@ -308,9 +308,6 @@ extension RoutingState {
             if session.language != message.language, level >= .second { session.fixLanguage() }
             session.language = message.language
         }
-        if session.chatKind == .business, !arrival.isEdit {
-            session.deletedMessages.noteMessage(message.messageID)
-        }
         session.unreachable = nil
         let slot = roomSlots[session.project]!
         resumeReply(&session, in: slot)
@@ -322,6 +319,9 @@ extension RoutingState {
         noteWriting(in: &session)
         session.last = Session.Preview(of: message, verdict, at: now.time, level: level)
         if level >= .fourth { session.lastKey = message.messageID }
+        if session.chatKind == .business, !arrival.isEdit {
+            noteBusinessMessage(message.messageID, in: &session)
+        }
         // Once there is a boundary, it must also advance while the bot is switched off.
         if session.withheldThrough != 0, session.state != .bot,
             !(arrival.isEdit && session.withholdsAllEdits)

@@ -34,6 +34,12 @@ extension RoutingState {
         var ids = Array(messageIDs.prefix(DeletedMessages.Limits.perUpdate))
         guard let oldest = ids.min() else { return .done(id: 0) }
         let reached = sessionsReached(byDeleting: oldest, in: chat).inMemory
+        if level >= .sixth, var address = address(of: chat) {
+            let early = ids.filter { reached.first?.deletedMessages.isAhead($0) ?? true }
+            let all = Set(address.earlyDeletions + early).sorted()
+            address.earlyDeletions = Array(all.suffix(DeletedMessages.Limits.early))
+            store(address, of: chat)
+        }
         for var session in reached {
             let new = ids.filter { session.deletedMessages.insertExisting($0) }
             ids = ids.filter(session.deletedMessages.mayPrecede)
@@ -45,6 +51,21 @@ extension RoutingState {
             store(session)
         }
         return .done(id: reached.first?.id.rawValue ?? 0)
+    }
+
+    /// Notes a new message of a Business chat, once the preview is set. Telegram keeps a chat's
+    /// messages in order, but a deletion can overtake them.
+    mutating func noteBusinessMessage(_ id: Int64, in session: inout Session) {
+        session.deletedMessages.noteMessage(id)
+        guard var address = address(of: session.chat), !address.earlyDeletions.isEmpty else {
+            return
+        }
+        if address.earlyDeletions.contains(id) {
+            _ = session.deletedMessages.insertExisting(id)
+            session.withholdPreview(of: id)
+        }
+        address.earlyDeletions.removeAll { $0 <= id }
+        store(address, of: session.chat)
     }
 
     /// The sessions from the customer's latest back to the one in which a message arrived. The walk

@@ -18,7 +18,7 @@ extension RoutingState {
             // Retention counts from the preview.
             show(item, at: now.time, in: &session)
         }
-        if session.chatKind == .business { session.deletedMessages.noteMessage(item.messageID) }
+        if session.chatKind == .business { noteBusinessMessage(item.messageID, in: &session) }
         willRecord(item, in: session)
         record(.staff(item), in: &session)
         store(session)

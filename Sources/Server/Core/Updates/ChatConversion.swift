@@ -50,6 +50,11 @@ struct ChatConversion {
                 }
             }
             context.addressing = addressing(of: message, by: staff)
+            // A message that is already deleted answers nobody.
+            let address = state.address(of: Routing.Chat(project: chat.project, user: user))
+            if staff != nil, address?.earlyDeletions.contains(written.messageID) == true {
+                context.addressing = .aside
+            }
             context.repliedAuthor = message.repliedSender
             if state.isBarred(TelegramID(message.repliedSender), of: chat.project) {
                 (context.repliedText, context.quote) = ("", "")

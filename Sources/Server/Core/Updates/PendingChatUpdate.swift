@@ -64,6 +64,10 @@ struct PendingChatUpdate {
         let conversion = ChatConversion(chat: chat, state: state, now: now)
         guard let user = state.customer(at: chat.id, person: place.person, topic: place.topic)
         else {
+            // A deletion can overtake a customer's first message.
+            if case .deletion = content, state.level >= .sixth {
+                return .submit(.register(chat.id, person: place.person, topic: 0, topicName: ""))
+            }
             guard case .message(let message, let isEdit) = content,
                 !isEdit || conversion.isEditedRequest(content),
                 conversion.isRecorded(message) || !message.announcedTopicName.isEmpty
