@@ -367,25 +367,20 @@ def test_a_segment_that_changes_during_the_confirmation_needs_a_new_one(office):
 
 
 def test_a_filter_takes_a_tag_that_was_added_again_only_when_it_is_saved(office):
-    office.add_agent("Bo", permissions=["broadcast", "manage"])
     project, wanted = f"/api/v1/projects/{office.project}", {"withoutTags": ["vip"]}
     office.admin.put(f"{project}/customer-schema", {"tags": [{"name": "vip"}]})
     segment = office.admin.post(f"{project}/segments", {"name": "Others", "filter": wanted})["id"]
-    office.admin.post(f"{project}/broadcasts", {"name": "Spring", "text": "Hi", "filter": wanted})
+    draft = office.admin.post(f"{project}/broadcasts", {
+        "name": "Spring", "text": "Hi", "filter": wanted})["id"]
     for tags in ([], [{"name": "vip"}]):
         office.admin.put(f"{project}/customer-schema", {"tags": tags})
-    page = office.page()
-    office.sign_in(page, office.agents["Bo"], f"{office.agents['Bo']}-password")
-    team = page.get_by_role("group", name="Team")
-    team.get_by_role("link", name="Broadcasts").click()
-    page.get_by_role("link", name="Spring").click()
+    page = office.desk_of_admin(at=f"#/admin/broadcasts/{draft}?project={office.project}")
     warning = page.get_by_text("check the filter and save the draft")
     expect(warning).to_be_visible()
     button(page, "Save draft").click()
     expect(warning).to_be_hidden()
 
-    team.get_by_role("link", name="Customers").click()
-    label(page, "Segment").select_option(label="Others (out of date)")
+    page = office.desk_of_admin(at=f"#/admin/customers?project={office.project}&segment={segment}")
     button(page, "Update segment").click()
     button(page.get_by_role("dialog"), "Save").click()
     expect(page.get_by_text("Segment saved")).to_be_visible()

@@ -5,9 +5,10 @@ import datetime
 import shutil
 
 import pytest
-from desk import Desk, new_user
+from desk import Desk, new_update_id, new_user
 from driver.api import request
 from driver.menus import store_picture
+from driver.telegram import message_update
 from driver.waiting import wait_until
 from hurrying import button, hurry_until, log_time
 from setup_folders import roundhouse
@@ -192,7 +193,8 @@ def test_a_long_text_loses_only_the_name_or_fails(desk, limit):
     desk.admin.put(f"{mailing.project}/customer-schema", {
         "tags": [{"name": "buyer"}], "fields": [{"key": "code", "type": "text"}]})
     for user, name in zip(mailing.users, ["Ada Byron", "Ada " + "B" * 50, "A" * 50], strict=False):
-        desk.write(user, "Hello", name=name)
+        update = message_update(new_update_id(), user, "Hello", name=name)
+        assert desk.post_update(update).status == 200
     desk.admin.patch(f"{mailing.project}/customers/{mailing.users[3]}/profile",
                      {"fields": {"code": "7" * 50}})
     mailing.do("start")
