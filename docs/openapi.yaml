@@ -10827,7 +10827,8 @@ components:
           $ref: '#/components/schemas/LocalizedText'
           description: >-
             Up to 4,096 characters, or 1,024 as the caption of a file, which may be empty. It can have the placeholders
-            of automatic messages, and is cut if they make it too long.
+            of automatic messages. If they make it too long, the customer's name is shortened or left out. A message
+            that is still too long fails.
         formatting:
           $ref: '#/components/schemas/Formatting'
           description: The formatting of `text`. If it is omitted, the versions whose text is unchanged keep theirs.
@@ -10900,6 +10901,7 @@ components:
           description: >-
             Why the cluster paused the broadcast, or made it a draft again before it began. `roundhouse restore` and
             `roundhouse recover` set `backupRestored` on every unfinished broadcast, including drafts.
+            A draft whose filter has lost a tag or field has `segmentOutdated` until the filter is saved again.
           type: [string, 'null']
           enum: [segmentMissing, segmentOutdated, botUnavailable, fileRejected, messageRejected, projectArchived,
             backupRestored, walletBlocked, null]
