@@ -95,3 +95,12 @@ def test_assignment_records_are_paged_filtered_explained_and_exported(office):
     page.get_by_label("Cause").select_option("transfer")
     page.reload()
     expect(page.get_by_text("No assignments found")).to_be_visible()
+
+
+def test_an_erasure_closes_the_dialog_that_names_the_customer(office):
+    user = office.customer_writes("Jon Berg", "Hello")
+    page = office.desk_of_admin(at="#/admin/board")
+    page.get_by_role("button", name="Assign Jon Berg").click()
+    expect(page.get_by_role("dialog")).to_contain_text("Jon Berg")
+    office.admin.send("DELETE", f"/api/v1/projects/{office.project}/customers/{user}")
+    expect(page.get_by_role("dialog")).to_have_count(0)

@@ -150,6 +150,7 @@ def test_files_notes_and_edits_are_settled_at_once(desk, office):
     bubble.get_by_role("button", name="Edit").click()
     held, dialog = Held(office, desk, "**/messages/*"), desk.get_by_role("dialog")
     for text in ("500", "50"):
+        expect(dialog.get_by_role("button", name="Save")).to_be_enabled()
         dialog.get_by_label("Text").fill(text)
         dialog.get_by_role("button", name="Save").click()
     expect(dialog).to_have_count(0)

@@ -197,7 +197,7 @@ def test_the_drafts_of_release_0_4_0_are_kept(desk, office):
 def test_an_edit_outlasts_the_sign_in_until_it_is_cancelled(desk, office):
     def edit():
         desk.locator(".message.ours").hover()
-        desk.get_by_role("button", name="Edit", exact=True).click()
+        desk.locator(".message.ours").get_by_role("button", name="Edit").click()
         return desk.locator("dialog rich-text")
 
     send(desk, "On Monday")
@@ -205,6 +205,10 @@ def test_an_edit_outlasts_the_sign_in_until_it_is_cancelled(desk, office):
     edit().fill("On Tuesday")
     office.api_of("Ana").send("DELETE", "/api/v1/me/sign-ins")
     sign_in(office, desk, "Ana")
+    open_note(desk).fill("Another text")
+    desk.keyboard.press("Control+Enter")
+    desk.locator(".note-tools").get_by_role("button", name="Edit").click()
+    desk.get_by_role("button", name="Cancel").click()
     expect(edit()).to_have_js_property("value", "On Tuesday")
     desk.get_by_role("button", name="Cancel").click()
     expect(edit()).to_have_js_property("value", "On Monday")

@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 
 from accessibility import violations
 from playwright.sync_api import expect
-from steps import open_session, send, shows, wait_connected
+from steps import open_session, read_session, send, shows, wait_connected
 
 
 def snooze_dialog(page):
@@ -107,3 +107,15 @@ def test_below_level_5_a_snooze_that_buried_a_message_is_undone(new_office):
     office.customer_writes("Marta Kowalska", "It is urgent", user=77)
     dialog.get_by_role("button", name="Tomorrow").click()
     expect(page.locator(".log")).to_contain_text("Woken by you")
+
+
+def test_an_hour_is_counted_by_the_clock_of_the_node(office):
+    office.add_agent("Ana")
+    now = datetime.now(UTC)
+    page = office.desk_of("Ana", prepare=lambda page: page.clock.install(time=now + timedelta(1)))
+    marta = office.customer_writes("Marta Kowalska", "Hello")
+    read_session(page, "Marta Kowalska")
+    snooze_dialog(page).get_by_role("button", name="In 1 hour").click()
+    expect(page.locator(".head")).to_contain_text("Snoozed until")
+    until = datetime.fromisoformat(office.session_of(marta)["snoozedUntil"])
+    assert timedelta(minutes=59) < until - now < timedelta(minutes=70)

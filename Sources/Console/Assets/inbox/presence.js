@@ -3,6 +3,7 @@
 import { get, put } from '../lib/api.js';
 import { h, set, setText } from '../lib/dom.js';
 import { has, t } from '../lib/i18n.js';
+import { nodeTime } from '../lib/node.js';
 import { queued } from '../lib/modules.js';
 import { alertNotLoaded, alertOf } from '../lib/notice.js';
 import { moment } from '../lib/words.js';
@@ -144,7 +145,7 @@ export function openStatus() {
     function untilNextRead() {
         const waits = (status?.projects ?? [])
             .flatMap((each) => [each.rateLimitedUntil, each.opensAt])
-            .map((at) => Date.parse(at) - Date.now()).filter((wait) => wait > -READ_EVERY);
+            .map((at) => Date.parse(at) - nodeTime()).filter((wait) => wait > -READ_EVERY);
         return Math.max(READ_PAUSE, Math.min(READ_EVERY, ...waits));
     }
 

@@ -13,7 +13,7 @@ const OUTDATED = ['version_conflict', 'wrong_state', 'owned'];
 
 /** Opens the dialog. `members` are the board's, and `done` is called when it closes. */
 export function reassign(session, members, done) {
-    const { owner, customer: { name } } = session;
+    const { id: subject, owner, customer: { name } } = session;
     const verb = t(owner ? 'board.transfer' : 'board.assign');
     const targets = members
         .filter((each) => each.agent.id !== owner?.id && isAssignable(each))
@@ -35,7 +35,7 @@ export function reassign(session, members, done) {
             const { data } = await post(`/sessions/${session.id}/transfer`, {
                 to, version: session.version, remark: remark.value.trim(), confirm: !warning.hidden,
             });
-            tell(t('board.assigned', { name, agent: data.owner?.name }));
+            tell(t('board.assigned', { name, agent: data.owner?.name }), { subject });
         } catch (problem) {
             if (problem.code === 'no_candidate') {
                 said.textContent = t('board.noCandidate');
@@ -56,7 +56,8 @@ export function reassign(session, members, done) {
     }
 
     const node = formDialog(t(owner ? 'board.transferNamed' : 'board.assignNamed', { name }),
-        [choices, field(t('board.note'), remark, t('board.noteHint')), warning], { verb, submit });
+        [choices, field(t('board.note'), remark, t('board.noteHint')), warning],
+        { verb, submit, subject });
     node.addEventListener('close', done);
     choices.querySelector('input').focus();
 }

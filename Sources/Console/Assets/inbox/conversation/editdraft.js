@@ -20,6 +20,8 @@ export function editDraft(session, path, base = '') {
         /** @param {import('../../state/composer/changes.js').FormattedText} words */
         keep: (words) => work.applyQuietly(setRevision, { path, base, words }),
         /** The end of a sign-in stores the drafts before it closes the dialogs. */
-        drop: () => work.apply(setRevision, null),
+        drop() {
+            if (work.state.revision?.path === path) work.apply(setRevision, null);
+        },
     };
 }

@@ -4,6 +4,7 @@ import { field, formDialog } from '../../lib/dialog.js';
 import { h, loadStyles } from '../../lib/dom.js';
 import { dayAndTime, localValue } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
+import { nodeTime } from '../../lib/node.js';
 
 await Promise.all([loadTexts('snooze'), loadStyles('/assets/inbox/conversation/snooze.css')]);
 
@@ -13,7 +14,7 @@ const MORNING_HOUR = 9;
 const MAX_DAYS = 366;
 
 function morningIn(days) {
-    const date = new Date();
+    const date = new Date(nodeTime());
     date.setDate(date.getDate() + days);
     date.setHours(MORNING_HOUR, 0, 0, 0);
     return date;
@@ -21,11 +22,11 @@ function morningIn(days) {
 
 /** Each is computed again when it is chosen, because the dialog may have been open for a while. */
 const QUICK = {
-    hour: () => new Date(Date.now() + HOUR),
-    threeHours: () => new Date(Date.now() + 3 * HOUR),
+    hour: () => new Date(nodeTime() + HOUR),
+    threeHours: () => new Date(nodeTime() + 3 * HOUR),
     tomorrow: () => morningIn(1),
     // The first Monday after tomorrow.
-    nextWeek: () => morningIn(8 - new Date().getDay()),
+    nextWeek: () => morningIn(8 - new Date(nodeTime()).getDay()),
 };
 
 /** Shows the dialog. `send` takes the chosen time and the dialog, and may throw a Problem. */
@@ -45,7 +46,7 @@ export function openSnooze(session, send, late) {
     async function submit({ said }) {
         const until = quick ?? new Date(time.value);
         quick = null;
-        const ahead = until - Date.now();
+        const ahead = until - nodeTime();
         try {
             const isInRange = ahead > 0 && ahead <= MAX_DAYS * 24 * HOUR;
             if (isInRange) return await send(until.toISOString(), node);
