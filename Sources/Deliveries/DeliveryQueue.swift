@@ -15,6 +15,13 @@ final class DeliveryQueue {
         static let commitAgain: Duration = .milliseconds(500)
     }
 
+    /// See `OutgoingRequest.overwrites`.
+    private struct RemoteValue: Hashable {
+        let endpoint: Int64
+        let name: Text
+    }
+    private typealias Write = (request: OutgoingRequest, key: DeliveryKey, sequence: Int64)
+
     /// Called for each attempt that ends, before it is committed.
     var onAttempt: ((FinishedAttempt) -> Void)?
     private let destination: any Destination
@@ -25,6 +32,8 @@ final class DeliveryQueue {
     private var schedule: DeliverySchedule
     private var clients: [Int64: ServiceClient] = [:]
     private var timers: [DeliveryKey: LoopTimer] = [:]
+    /// The requests for each value, of which the first is in flight.
+    private var writes: [RemoteValue: [Write]] = [:]
     private var isRunDue = false
 
     /// Starts with the pending deliveries. Nothing is sent or committed once `isLeading` is false.
@@ -82,15 +91,32 @@ final class DeliveryQueue {
         destination.prepare(key, sequence: sequence) { [weak self] prepared in
             guard let self, isLeading() else { return }
             switch prepared {
-            case .success(let request): send(request, key, sequence)
+            case .success(let request): sendInTurn(request, key, sequence)
             case .failure(let failure): finish(key, sequence, failure.result)
             }
+        }
+    }
+
+    private func sendInTurn(_ request: OutgoingRequest, _ key: DeliveryKey, _ sequence: Int64) {
+        guard let name = request.overwrites else { return send(request, key, sequence) }
+        let value = RemoteValue(endpoint: key.endpoint, name: name)
+        writes[value, default: []].append((request, key, sequence))
+        if writes[value]?.count == 1 { send(request, key, sequence) }
+    }
+
+    private func endWrite(of value: RemoteValue) {
+        writes[value]?.removeFirst()
+        if let next = writes[value]?.first {
+            send(next.request, next.key, next.sequence)
+        } else {
+            writes[value] = nil
         }
     }
 
     private func send(_ request: OutgoingRequest, _ key: DeliveryKey, _ sequence: Int64) {
         let client = client(of: key.endpoint, for: request.server)
         let started = loop.now
+        let value = request.overwrites.map { RemoteValue(endpoint: key.endpoint, name: $0) }
         let isWanted = { [isLeading, destination] in
             isLeading() && destination.isWanted(key, sequence: sequence)
         }
@@ -107,6 +133,7 @@ final class DeliveryQueue {
                     key, sequence, destination.interpret(response, for: key, sequence: sequence),
                     status: UInt32(clamping: response.status), milliseconds: milliseconds)
             }
+            if let value { loop.later { [weak self] in self?.endWrite(of: value) } }
         }
     }
 

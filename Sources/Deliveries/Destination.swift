@@ -108,6 +108,9 @@ package struct OutgoingRequest {
     let server: ServiceURL
     /// Already has its `Host` header.
     package var http: HTTPRequest
+    /// Names a value that the request overwrites at its endpoint. Requests for one value are sent
+    /// one at a time, in the order in which they were built, even if their keys differ.
+    package var overwrites: Text?
 
     package init(_ method: HTTPMethod, _ server: ServiceURL, target: String, body: [UInt8] = []) {
         var headers = HTTPHeaders()

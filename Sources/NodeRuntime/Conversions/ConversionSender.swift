@@ -140,6 +140,7 @@ struct ConversionSender: Destination {
             } else if let template {
                 request = OutgoingRequest(
                     .get, template.url.service, target: try template.target(for: facts))
+                if others != nil { request?.overwrites = facts.tracking[.custom] }
             }
         } catch {
             throw RequestFailure(skipping: Text(error.word))

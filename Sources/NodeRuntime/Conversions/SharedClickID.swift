@@ -14,11 +14,12 @@ struct SharedClickID: Sendable {
     private let project: ProjectID
     private let user: TelegramID
     /// The log index that reports.db must include. Only outcomes are worth hurrying the indexer.
+    /// Other events wait only for its first pass.
     private let index: UInt64
 
     init(_ id: Text, of conversion: Conversion, in session: Session) {
         (self.id, project, user) = (id, session.project, session.user)
-        index = conversion.kind == .outcome ? conversion.logIndex : 0
+        index = conversion.kind == .outcome ? conversion.logIndex : 1
     }
 
     /// Finds the other customers with the ID; nil if the report index cannot tell yet.

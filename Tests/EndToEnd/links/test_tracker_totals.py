@@ -1,11 +1,14 @@
 """Trackers and the Google Ads file end up with the amounts of the reports."""
 
 import contextlib
+import sqlite3
+import threading
 
 import pytest
 from ad_platform import AdPlatform
 from desk import new_user
 from driver import outcomes
+from driver.waiting import wait_until
 from test_conversions import SALE
 from test_dated_outcomes import LateShop
 
@@ -81,6 +84,53 @@ def test_the_orders_of_customers_with_one_click_id_are_added(shop, tracker):
     assert tracker()["one"] == ("sale", "40.00", "140.00")
     shop.refund(first, transactionId="A")
     assert tracker() == {"one": ("sale", "95.00", "135.00"), "two": ("sale", "7.00", "7.00")}
+
+
+def test_the_sums_of_one_click_id_cannot_overtake_each_other(shop, tracker, platform, monkeypatch):
+    users = [shop.visit(subid=name)[0] for name in ("one", "one", "two")]
+    release = threading.Event()
+
+    def answer(target):
+        release.wait(20)
+        return 200, {}
+
+    def sums():
+        return [call.query["click"] for call in platform.received(shop.prefix)]
+
+    monkeypatch.setattr(platform, "answer", answer)
+    shop.sell(users[0], "100")
+    platform.wait(shop.prefix, 1)
+    shop.sell(users[1], "40")
+    shop.sell(users[2], "7")
+    wait_until("the other click ID is sent", lambda: "7.00" in sums())
+    assert sums() == ["100.00", "7.00"]
+    release.set()
+    assert tracker()["one"] == ("sale", "40.00", "140.00")
+
+
+def test_erasure_and_retention_remove_click_ids_from_the_index(new_cluster, standin, platform):
+    cluster = new_cluster(nodes=1, telegram=standin.url, changes=platform.settings)
+    shop = LateShop(cluster, standin, platform)
+    path = shop.add(shop.postback(NET))
+
+    def indexed():
+        shop.revenue()
+        file = f"file:{cluster[1].data}/reports.db?mode=ro"
+        with contextlib.closing(sqlite3.connect(file, uri=True)) as database:
+            return database.execute("SELECT count(*) FROM tracker_clicks").fetchone()[0]
+
+    erased, expired = (shop.visit(subid="one")[0] for _ in range(2))
+    shop.visit()
+    shop.sell(erased, "100")
+    shop.drain(path)
+    assert indexed() == 2
+    shop.admin.send("DELETE", f"{shop.project}/customers/{erased}")
+    shop.sell(expired, "40")
+    assert shop.sent(path)[-1]["click"] == "40.00"
+    cluster.advance_until("the erased ID is removed", lambda: indexed() == 1)
+    shop.complete(expired)
+    shop.admin.put(shop.project, {"reopenSeconds": 0, "sessionRetentionSeconds": 1})
+    cluster.advance_until("the expired ID is removed", lambda: indexed() == 0, within=120)
 
 
 def test_sales_of_one_click_and_second_get_different_times_for_google(shop):
