@@ -15,6 +15,7 @@ from driver.seeding import SECRET
 from driver.waiting import wait_until
 from fixture_level_4 import evicted_sessions, facts_since_level_4
 from fixture_level_5 import facts_since_level_5
+from fixture_level_6 import LONG_AGO, facts_since_level_6
 from held_levels import NEWEST
 from make_fixture import cluster_over, facts_of, facts_since_level_3, make
 from node_control import new_joiner
@@ -248,7 +249,32 @@ def test_the_features_since_level_4_are_found_before_and_after_the_raise(old_nod
             old_node.wait_settled(int(old_node.status()["commit"]))
             found = facts_since_level_5(admin, kept["made5"])
             assert without_new_fields(found, kept["since5"]) == kept["since5"]
+        if "since6" in kept:
+            found = facts_since_level_6(admin, kept["made6"])
+            assert without_new_fields(found, kept["since6"]) == kept["since6"]
         assert level(old_node, "raise").returncode == 0
+    if "since6" in kept:
+        check_level_6(old_node, kept["made6"]["projects"], kept["since6"])
+
+
+def check_level_6(node, made, facts):
+    """The recording has the level's features, including those that only an agent can see."""
+    assert facts["inbox"]["customers"]["served"]["suggestion"]["text"] == "Tomorrow"
+    group = facts["group"]["customers"]["group"]
+    assert group["owner"] == "Gus"
+    assert "Chairs" in [each.get("repliedText") for each in group["history"]]
+    assert len(facts["revenue"]["spend/campaigns"]["items"]) == len(facts["events"]) == 1
+    assert LONG_AGO in facts["activity"]
+    assert len(facts["changed"]) == 4
+    assert {each["act"] for each in facts["signIns"]} == {"signedIn", "signedOut", "failedSignIns"}
+
+    nia = Api(node.url)
+    nia.sign_in(made["inbox"]["login"], "password of Nia")
+    assert [each["text"] for each in nia.get("/api/v1/notes")["items"]] == ["Edited"]
+    blocked = facts["inbox"]["customers"]["blocked"]
+    nia.post(f"/api/v1/sessions/{blocked['id']}/reopen", {"version": blocked["version"]})
+    # She is no manager, so this succeeds only if the block is still hers.
+    nia.post(made["inbox"]["block"], {"blocked": False})
 
 
 @pytest.mark.quick

@@ -40,6 +40,12 @@ def wait_evicted(project, role):
         wait_until(f"{role!r} is evicted", lambda: file.execute(query).fetchall(), 60)
 
 
+def import_file(project, target, text):
+    headers = {**project.admin.browser_headers(), "Content-Type": "text/csv"}
+    answer = request(project.admin.url, "POST", f"{project.url}/{target}", headers, text.encode())
+    assert answer.status == 200, answer.body
+
+
 def use_chats(cluster, standin):
     """A Business account, groups in each state, and the team's own Telegram accounts."""
     project = tagged_project(cluster, standin, "Cho")
@@ -86,9 +92,7 @@ def use_customers(cluster, standin, waits_for_jobs):
     project.users = {role: new_user() for role in ("imported", "unsubscribed")}
     standin.customer_opens(*project.chat("imported"))
     file = "telegramId,fields.order\n" + "".join(f"{user},7\n" for user in project.users.values())
-    headers = {**admin.browser_headers(), "Content-Type": "text/csv"}
-    answer = request(admin.url, "POST", f"{project.url}/customers/import", headers, file.encode())
-    assert answer.status == 200, answer.body
+    import_file(project, "customers/import", file)
     project.arrives("reader")
     project.arrives("stopped", "/stop please")
     subscriptions = [
@@ -193,10 +197,14 @@ def use_program(cluster, standin):
 
 def use_company_sign_in(cluster, project, waits_for_jobs):
     """An account that a rule has created. The leader's checks, which are 15 seconds apart, add a
-    renewed token, a suspended account and a failure. Returns the first account's cookie."""
+    renewed token, a permission (level 6), a suspended account and a failure. Returns the first
+    account's cookie."""
     with contextlib.closing(Provider()) as provider:
         admin = set_up(cluster, provider, claim="groups", rules=[
-            {"value": "support", "project": project, "permissions": ["view"]}])
+            {"value": "support", "project": project, "permissions": ["view"]},
+            {"value": "senior", "project": project, "permissions": ["transfer"]}])
+        # A sign-in prefers the ID token's groups, and a check prefers these.
+        provider.faults.userinfo = {"groups": ["support", "senior"]}
 
         def enter(login):
             browser = Browser(provider, cluster[1].url, admin.seen)
@@ -209,6 +217,9 @@ def use_company_sign_in(cluster, project, waits_for_jobs):
             provider.people["leo"].is_enabled = False
             wait_until("the first checks", lambda: provider.people["eve"].refreshes
                        and leaver.attempt("GET", "/api/v1/me").status == 401, 60)
+            eve = Browser(provider, cluster[1].url, cookie=cookie)
+            wait_until("the second rule applies", lambda: (
+                "transfer" in eve.get("/api/v1/me")["projects"][0]["permissions"]))
             enter("una")
             provider.faults.is_down = True
             wait_until("a check fails", lambda: admin.get("/api/v1/sso")["checkFailure"], 60)
@@ -229,15 +240,14 @@ def use_level_5(cluster, standin, waits_for_jobs):
     return {"projects": projects, "cookie": cookie}
 
 
-def facts_since_level_5(admin, made):
-    """What a later release must find of `use_level_5`."""
+def facts_of_projects(admin, projects, session_fields):
     def customer(url):
         return {**facts_of_customer(admin, url),
-                **only(admin.get(f"{url}/summary")["session"], SESSION),
+                **only(admin.get(f"{url}/summary")["session"], session_fields),
                 "customerTags": admin.get(f"{url}/profile")["tags"]}
 
     facts = {}
-    for name, project in made["projects"].items():
+    for name, project in projects.items():
         url = f"/api/v1/projects/{project['id']}"
         facts[name] = {
             "settings": only(admin.get(url), ("chats", "features")),
@@ -245,8 +255,13 @@ def facts_since_level_5(admin, made):
                for part in project["parts"]},
             "customers": {role: customer(f"{url}/customers/{user}")
                           for role, user in project["customers"].items()}}
+    return facts
+
+
+def facts_since_level_5(admin, made):
+    """What a later release must find of `use_level_5`."""
     return {
-        **facts,
+        **facts_of_projects(admin, made["projects"], SESSION),
         # The node has a new address, and its next check replaces the failure.
         "sso": without(admin.get("/api/v1/sso"), "index", "redirectUris", "checkFailure"),
         "linked": {each["login"]: each["sso"] for each in admin.get("/api/v1/agents")["items"]

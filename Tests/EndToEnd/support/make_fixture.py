@@ -28,6 +28,7 @@ from driver.waiting import free_ports, wait_until  # noqa: E402
 from fixture_corner_cases import add_corner_cases  # noqa: E402
 from fixture_level_4 import facts_since_level_4, use_level_4  # noqa: E402
 from fixture_level_5 import facts_since_level_5, use_level_5  # noqa: E402
+from fixture_level_6 import facts_since_level_6, use_level_6  # noqa: E402
 
 # The cluster's key of every fixture.
 KEY = "6c6576656c2d312d666978747572652d6f662d74686520726f757465722121ab"
@@ -144,7 +145,7 @@ def facts_since_level_3(admin):
 
 
 def run_with_standin(directory, ports, has_corner_cases):
-    """Runs the node while Telegram responds, and returns the IDs made for levels 4 and 5."""
+    """Runs the node while Telegram responds, and returns the IDs made for levels 4 to 6."""
     [port] = free_ports(1)
     with StandIn(port, directory / "standin.log") as standin:
         make_cluster(directory, ports, name="fixture", telegram=standin.url,
@@ -154,9 +155,11 @@ def run_with_standin(directory, ports, has_corner_cases):
             cluster.start()
             if has_corner_cases:
                 add_corner_cases(cluster, standin)
-            made = use_level_4(cluster, standin), use_level_5(cluster, standin, has_corner_cases)
+            made4 = use_level_4(cluster, standin)
+            made5 = use_level_5(cluster, standin, has_corner_cases)
+            made6 = use_level_6(cluster, standin, made4["ratings"]["id"])
             cluster.stop()
-            return made
+            return made4, made5, made6
         finally:
             cluster.kill()
 
@@ -173,7 +176,7 @@ def make(base, has_corner_cases=True):
         write_secret(directory / "cluster.key", KEY)
         write_secret(directory / "admin.password", "password of admin")
         ports = [tuple(free_ports(3))]
-        made4, made5 = run_with_standin(directory, ports, has_corner_cases)
+        made4, made5, made6 = run_with_standin(directory, ports, has_corner_cases)
         # Telegram is unreachable from here on, so replies stay in the outbox.
         make_cluster(directory, ports, name="fixture", changes=SETTINGS)
         cluster = Cluster(directory, bound=True)
@@ -189,6 +192,8 @@ def make(base, has_corner_cases=True):
             kept["since3"] = facts_since_level_3(desk.admin)
             kept["made4"], kept["since4"] = made4, facts_since_level_4(desk.admin, made4)
             kept["made5"], kept["since5"] = made5, facts_since_level_5(desk.admin, made5)
+            node.wait_settled(int(node.status()["commit"]))
+            kept["made6"], kept["since6"] = made6, facts_since_level_6(desk.admin, made6)
             node.stop()
             kept["time"] = int(time.time()) + 1
             target = base / f"level-{level}"
