@@ -205,7 +205,7 @@ extension CommandSpec {
             "session return-to-bot SESSION", "Give a session back to the bot",
             example: "session return-to-bot 42"),
         .init(
-            "session snooze SESSION TIME", "Snooze a session until a time",
+            "session snooze SESSION UNTIL", "Snooze a session until an RFC 3339 time",
             example: "session snooze 42 2027-03-01T09:00:00+01:00"),
         .init("session wake SESSION", "Wake a snoozed session", example: "session wake 42"),
         .init("session complete SESSION", "Complete a session", example: "session complete 42"),

@@ -51,6 +51,7 @@ extension CommandSpec {
         ("FIELD", "An API field, as name=TEXT or name:=JSON"),
         ("MEMBER", "LOGIN[:PERMISSIONS], by default LOGIN:reply,transfer"),
         ("TIME", "An RFC 3339 timestamp, or a duration before now such as 90m, 24h or 7d"),
+        ("POINT", "A time with its zone such as 2026-11-21T10:00Z, entry:INDEX or latest"),
     ]
 
     static let environment =
@@ -129,7 +130,7 @@ extension CommandSpec {
                 config, forceNewCluster,
                 Option("--adopt-key", "Use a new cluster key because the backup's key is lost"),
                 Option("--rehearsal", "Restore a test copy that contacts no outside service"),
-                Option("--until TIME", "Apply the log archive up to a time, entry:INDEX or latest"),
+                Option("--until POINT", "Apply the log archive up to this point"),
                 Option("--accept-gaps", "Restore although the archive has gaps"),
                 Option("--undo-erasures", "Do not repeat the erasures after that time"),
                 Option("--undo-unsubscribes", "Do not repeat the unsubscribes after that time"),
