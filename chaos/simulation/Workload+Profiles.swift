@@ -49,6 +49,7 @@ extension Workload {
             row.isUnsubscribed = cluster.chance.happens(permille: 200)
             if view.state.level >= .sixth, row.language.isEmpty {
                 row.activeAt = LogTime(milliseconds: customer.rawValue)
+                row.checkedIndex = view.state.lastErasure
             }
             try submit(.profile(.recordImport(project, by: agents[0], rows: 1)))
             return try submit(.profile(.importCustomer(project, by: agents[0], row)))

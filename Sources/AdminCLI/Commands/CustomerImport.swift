@@ -119,6 +119,7 @@ struct CustomerImport {
         var rejected: [JSONValue] = []
         var warnings: [JSONValue] = []
         var processed: Int64 = 0
+        var checkedIndex: String?
     }
 
     /// Imports the file. Fails after the summary if any row was rejected.
@@ -173,10 +174,13 @@ struct CustomerImport {
             progress.clear()
             tally.rejected += rejected
             tally.processed = last["processed"]?.int ?? tally.processed
+            tally.checkedIndex = last["checkedIndex"]?.string ?? tally.checkedIndex
             for name in Self.counts { tally.counts[name, default: 0] += last[name]?.int ?? 0 }
         }
         progress.show("Reading the file")
-        try client.upload(path + "skip=\(tally.processed)", bytes, type: "text/csv") { line in
+        let checked = tally.checkedIndex.map { "checkedIndex=\($0)&" } ?? ""
+        try client.upload(path + checked + "skip=\(tally.processed)", bytes, type: "text/csv") {
+            line in
             last = line
             warnings = line["warnings"]?.elements ?? warnings
             rejected += line["rejected"]?.elements ?? []

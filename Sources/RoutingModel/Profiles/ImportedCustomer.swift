@@ -28,6 +28,12 @@ public struct ImportedCustomer: Hashable, Sendable {
     public var isUnsubscribed = false
     /// When the customer was last active elsewhere (level 6). The command encodes it.
     public var activeAt: LogTime?
+    /// The log index up to which the importing node has compared erasures with its list (level 6).
+    /// The command encodes it.
+    public var checkedIndex: Int64?
+
+    /// Whether it has a part that level 5 cannot encode.
+    package var needsSixthLevel: Bool { activeAt != nil || checkedIndex != nil }
 
     /// A row with only an ID.
     public init(user: TelegramID) { self.user = user }

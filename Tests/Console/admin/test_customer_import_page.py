@@ -150,7 +150,7 @@ def test_an_import_continues_after_a_broken_response_and_after_stop(office: Offi
         if len(skips) == 1:
             route.fulfill(body=json.dumps({
                 "total": 3, "processed": 1, "created": 1, "updated": 0, "unchanged": 0,
-                "rejected": [], "rejectedCount": 0, "done": False}) + "\n")
+                "rejected": [], "rejectedCount": 0, "checkedIndex": "1", "done": False}) + "\n")
         elif len(skips) == 3:
             route.continue_()
 
@@ -158,7 +158,7 @@ def test_an_import_continues_after_a_broken_response_and_after_stop(office: Offi
     choose(page, SHOP)
     page.get_by_label("Which column marks an opt-out?").select_option(label="No other column")
     expect(page.locator(".import-warnings")).to_have_count(0)
-    with page.expect_request("**/customers/import?*skip=1"):
+    with page.expect_request("**/customers/import?*checkedIndex=1&skip=1"):
         button(page, "Import 3 customers").click()
     expect(page.get_by_text("1 of 3 customers")).to_be_visible()
     button(page, "Stop").click()

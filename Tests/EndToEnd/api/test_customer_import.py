@@ -214,6 +214,17 @@ def test_an_erasure_ends_an_import_that_lists_the_customer(shop: Shop) -> None:
     assert shop.admin.attempt("GET", f"{shop.path}/customers/20099").status == 404
 
 
+def test_an_erasure_during_a_pause_ends_the_resumed_import(shop: Shop) -> None:
+    checked = shop.send(numbered(2))[0]["checkedIndex"]
+    assert counts(shop.send(numbered(2), skip=1, checkedIndex=checked)[-1]) == [0, 0, 1, 0]
+    shop.admin.send("DELETE", f"{shop.path}/customers/101")
+    wait_until("the erasure has finished",
+               lambda: shop.admin.get(f"{shop.path}/erasures")["items"][0]["finishedAt"])
+    last = json.loads(shop.attempt(numbered(2), skip=1, checkedIndex=checked).body.splitlines()[-1])
+    assert (last["error"]["code"], last["checkedIndex"]) == ("import_interrupted", checked)
+    assert shop.admin.attempt("GET", f"{shop.path}/customers/101").status == 404
+
+
 class InterruptedNode(http.server.BaseHTTPRequestHandler):
     """Responds like the node in the test above. A real import could end before the erasure."""
 

@@ -100,6 +100,18 @@ extension Mailing {
         #expect(mailing.world.apply(mailing.row(9, full)) == .refused(.wrongState))
     }
 
+    @Test func `A row that a whole erasure has overtaken is refused`() {
+        var mailing = Mailing.withSchema
+        mailing.take(9)
+        let erasure = mailing.world.done(
+            .erasure(.eraseCustomer(TelegramID(9), of: mailing.project, by: mailing.boss)))
+        mailing.world.forgetErased()
+        let late = mailing.row(9) { $0.checkedIndex = erasure - 1 }
+        #expect(mailing.world.apply(late) == .refused(.wrongState))
+        let result = mailing.take(9) { $0.checkedIndex = erasure }
+        #expect(result == .created)
+    }
+
     @Test func `A refused row leaves nothing behind`() {
         var mailing = Mailing.withSchema
         let long = Text([UInt8](repeating: 97, count: ProfileLimits.valueBytes))

@@ -48,6 +48,7 @@ extension RandomWorld {
             customer.isUnsubscribed = dice.once(in: 4)
             if world.state.level >= .sixth, customer.name.isEmpty {
                 customer.activeAt = LogTime(milliseconds: Int64(world.index))
+                customer.checkedIndex = Int64(world.index) / 2
             }
             return .profile(.importCustomer(project, by: agents[0], customer))
         }
@@ -63,6 +64,7 @@ extension Samples {
         customer.isUnsubscribed = true
         var active = ImportedCustomer(user: TelegramID(9))
         active.activeAt = LogTime(milliseconds: 4)
+        active.checkedIndex = 5
         return [
             .profile(.importCustomer(ProjectID(1), by: AgentID(2), customer)),
             .profile(.recordImport(ProjectID(1), by: AgentID(2), rows: 3)),

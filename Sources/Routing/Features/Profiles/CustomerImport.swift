@@ -34,8 +34,7 @@ extension RoutingState {
     ) -> Outcome {
         if let refusal = refusalOfImport(into: project, by: agent) { return .refused(refusal) }
         guard customer.isValid else { return .refused(.invalid("customer")) }
-        guard !erasures.list.contains(where: { $0.user == customer.user && $0.project == project })
-        else { return .refused(.wrongState) }
+        guard !mayBeErased(customer, in: project) else { return .refused(.wrongState) }
         let (chat, slot) = (Chat(project: project, user: customer.user), roomSlots[project]!)
         guard !isUnknownCustomerNumber(chat) else {
             return .refused(ImportedCustomer.unknownNumber)
@@ -63,6 +62,15 @@ extension RoutingState {
         let result: ImportResult =
             known == nil ? .created : isChanged || isChangedElsewhere ? .updated : .unchanged
         return .done(id: result.rawValue)
+    }
+
+    /// An erasure that began and finished while the row was on its way no longer says whose it was.
+    private func mayBeErased(_ customer: ImportedCustomer, in project: ProjectID) -> Bool {
+        let checked = customer.checkedIndex ?? .max
+        return erasures.list.contains { erasure in
+            guard erasure.project == project else { return false }
+            return erasure.user.map { $0 == customer.user } ?? (erasure.id.rawValue > checked)
+        }
     }
 
     /// Why an agent cannot import customers into a project; nil if they can.

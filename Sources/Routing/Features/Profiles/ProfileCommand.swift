@@ -34,7 +34,7 @@ extension ProfileCommand: CommandFamily {
         case .detach: CommandTraits(.fourth, isIdempotent: true)
         case .purge: CommandTraits(.fifth, isIdempotent: true)
         case .importCustomer(_, let by, let customer):
-            CommandTraits(customer.activeAt == nil ? .fifth : .sixth, by: by)
+            CommandTraits(customer.needsSixthLevel ? .sixth : .fifth, by: by)
         case .recordImport(let project, let by, let rows):
             Self.traits(ofImportInto: project, by: by, rows: rows)
         case .tagChat(let id, let by, _):
@@ -121,7 +121,7 @@ extension ProfileCommand: CommandFamily {
     }
 
     enum Tag: UInt8, CaseIterable {
-        case importActiveCustomer = 43
+        case importWithExtras = 43
         case importCustomer = 136
         case recordImport = 137
         case tagChat = 169
@@ -140,8 +140,10 @@ extension ProfileCommand: CommandFamily {
         case .purge(let ids): put(.purge, ids, into: &writer)
         case .tagChat(let id, let by, let tags): put(.tagChat, id, by, tags, into: &writer)
         case .importCustomer(let project, let by, let customer):
-            if let time = customer.activeAt {
-                put(.importActiveCustomer, project, by, customer, time, into: &writer)
+            if customer.needsSixthLevel {
+                put(
+                    .importWithExtras, project, by, customer, customer.activeAt,
+                    customer.checkedIndex, into: &writer)
             } else {
                 put(.importCustomer, project, by, customer, into: &writer)
             }
@@ -160,10 +162,13 @@ extension ProfileCommand: CommandFamily {
         case .purge: self = .purge(try r.take())
         case .tagChat: self = .tagChat(try r.take(), by: try r.take(), try r.take())
         case .importCustomer: self = .importCustomer(try r.take(), by: try r.take(), try r.take())
-        case .importActiveCustomer:
+        case .importWithExtras:
             let (project, by): (ProjectID, AgentID) = (try r.take(), try r.take())
             var customer: ImportedCustomer = try r.take()
-            customer.activeAt = try LogTime(from: &r)
+            (customer.activeAt, customer.checkedIndex) = (try r.take(), try r.take())
+            guard customer.needsSixthLevel else {
+                throw WireError(.badValue("imported customer"), offset: r.offset)
+            }
             self = .importCustomer(project, by: by, customer)
         case .recordImport: self = .recordImport(try r.take(), by: try r.take(), rows: try r.take())
         }

@@ -45,7 +45,8 @@ struct CustomerImportHandlers: Handlers {
             project: project, options: options,
             isPreview: try call.number("preview", default: 0, in: 0...1) == 1,
             skip: try call.number("skip", default: 0, in: 0...CustomerFile.maxRows),
-            receivedAt: Int64(appliedIndex.rawValue))
+            checkedIndex: try call.number(
+                "checkedIndex", default: Int(appliedIndex.rawValue), in: 0...Int.max))
         try call.hold(imports)
         call.exchange.suspendIdleTimeout()
         read(request, call)
@@ -56,8 +57,8 @@ struct CustomerImportHandlers: Handlers {
         let options: CustomerFile.Options
         let isPreview: Bool
         let skip: Int
-        /// The applied log index when the file had arrived.
-        let receivedAt: Int64
+        /// Erasures after this log index interrupt the import.
+        let checkedIndex: Int
     }
 
     private func read(_ request: Request, reading: Int = 1, _ call: APICall) {
@@ -108,7 +109,7 @@ struct CustomerImportHandlers: Handlers {
         commit(.profile(.recordImport(request.project, by: call.caller.agent, rows: rows)), call) {
             CustomerImportRun(
                 file, into: request.project, skipping: request.skip,
-                receivedAt: request.receivedAt, call
+                checkedThrough: Int64(request.checkedIndex), call
             ).start()
         }
     }

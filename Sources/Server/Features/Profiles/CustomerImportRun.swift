@@ -38,6 +38,8 @@ final class CustomerImportRun: ContextUser {
         var rejected: [API.RejectedRow] = []
         /// Only in the first line.
         var warnings: [API.ImportWarning]?
+        /// For the request that resumes the import.
+        var checkedIndex = ""
         var done = false
         var error: Problem?
     }
@@ -67,7 +69,8 @@ final class CustomerImportRun: ContextUser {
     private var failingSince: Int64?
 
     init(
-        _ file: CustomerFile, into project: ProjectID, skipping skip: Int, receivedAt index: Int64,
+        _ file: CustomerFile, into project: ProjectID, skipping skip: Int,
+        checkedThrough index: Int64,
         _ call: APICall
     ) {
         (self.call, self.project, checkedErasures) = (call, project, index)
@@ -122,8 +125,9 @@ final class CustomerImportRun: ContextUser {
         let erased = state.erasureList.filter {
             $0.project == project && $0.id.rawValue > checkedErasures
         }
+        if erased.contains(where: { $0.user.map(users.contains) ?? true }) { return Self.erasure }
         checkedErasures = Int64(appliedIndex.rawValue)
-        return erased.contains { $0.user.map(users.contains) ?? true } ? Self.erasure : nil
+        return nil
     }
 
     private func attempt() {
@@ -189,8 +193,9 @@ final class CustomerImportRun: ContextUser {
         }
         guard !rows.isEmpty else { return proceed() }
         for row in rows {
-            let command = ProfileCommand.importCustomer(
-                project, by: call.caller.agent, row.customer)
+            var customer = row.customer
+            if node.level >= .sixth { customer.checkedIndex = checkedErasures }
+            let command = ProfileCommand.importCustomer(project, by: call.caller.agent, customer)
             node.submit(.profile(command)) { [self] answer in
                 switch answer {
                 case .applied(_, .done(let id)):
@@ -254,6 +259,7 @@ final class CustomerImportRun: ContextUser {
     }
 
     private func report(then next: (() -> Void)?) {
+        progress.checkedIndex = "\(checkedErasures)"
         let line = progress
         (progress.rejected, progress.warnings) = ([], nil)
         let send = { [call] (json: [UInt8]) in

@@ -44,13 +44,15 @@ async function attempt({ url, body }, tally, signal, changed) {
         last = line;
         for (const name of COUNTS) tally[name] = before[name] + line[name];
         Object.assign(tally, { total: line.total, processed: line.processed });
+        tally.checkedIndex = line.checkedIndex;
         tally.rejected.push(...line.rejected);
         changed();
     }
 
+    const checked = tally.checkedIndex ? `&checkedIndex=${tally.checkedIndex}` : '';
     signal.addEventListener('abort', abort);
     try {
-        await call('POST', `${url}&skip=${tally.processed}`, body, {
+        await call('POST', `${url}${checked}&skip=${tally.processed}`, body, {
             timeout: REQUEST_TIMEOUT, signal: control.signal,
             read: (response) => readLines(response, take),
         });
