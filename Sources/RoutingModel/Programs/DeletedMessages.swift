@@ -24,6 +24,8 @@ package struct DeletedMessages: Hashable, Sendable {
     /// Ascending, with a gap after each.
     private var runs: [ClosedRange<Int64>] = []
 
+    package init() {}
+
     package var isEmpty: Bool { last == 0 && runs.isEmpty }
 
     package func contains(_ id: Int64) -> Bool { runs.contains { $0.contains(id) } }
@@ -59,6 +61,17 @@ package struct DeletedMessages: Hashable, Sendable {
         if place > 0, runs[place - 1].upperBound == id - 1 { joinRuns(at: place - 1) }
         if runs.count > Limits.runs { joinRuns(at: 0) }
         return true
+    }
+
+    /// Repeats the effect of an item of the session's own history, or of a later session's.
+    package mutating func replay(_ item: HistoryItem, isOwn: Bool) {
+        if case .bot(let message) = item.what {
+            if message.action == .deleted { _ = insert(message.messageID) }
+        } else if case .messagesDeleted(let ids) = item.what {
+            for id in ids { _ = insertExisting(id) }
+        } else if isOwn, case .inbound(let message) = item.content {
+            noteMessage(message.messageID)
+        }
     }
 
     private mutating func joinRuns(at place: Int) {

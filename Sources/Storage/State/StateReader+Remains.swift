@@ -3,6 +3,8 @@ import Routing
 extension StateReader {
     /// The sessions that one query of `remains` reads.
     private static let scannedSessions = 1_000
+    /// The history items that one query reads.
+    private static let scannedItems = 200
 
     /// Collects what other rows say about a session whose own row is lost. Reads every session.
     /// `user` is known for a customer's latest session. Nil if no row names the customer.
@@ -15,8 +17,15 @@ extension StateReader {
         }
         guard let user = named else { return nil }
         var remains = SessionRemains(user: user)
+        var fromLost = [id]
         try forEachSession(in: project) {
             if $0.user == user, $0.id < id { remains.previous = $0.id }
+            if $0.user == user, $0.id > id { fromLost.append($0.id) }
+        }
+        for session in fromLost.prefix(DeletedMessages.Limits.sessions) {
+            try forEachItem(in: session) {
+                remains.deletedMessages.replay($0, isOwn: session == id)
+            }
         }
         let first = try rows(.history, major: id.rawValue, limit: 1).first
         let last = try rows(.history, major: id.rawValue, descending: true, limit: 1).first
@@ -25,6 +34,22 @@ extension StateReader {
         remains.firstAt = first.flatMap { try? HistoryItem(value: $0.value) }?.at
         remains.lastAt = last.flatMap { try? HistoryItem(value: $0.value) }?.at
         return remains
+    }
+
+    /// Visits the items of a history that can be decoded, oldest first.
+    private func forEachItem(in session: SessionID, _ visit: (HistoryItem) -> Void)
+        throws(StorageError)
+    {
+        var from: Int64 = 0
+        while true {
+            let page = try rows(
+                .history, major: session.rawValue, minorIn: from ... .max, limit: Self.scannedItems)
+            guard let last = page.last else { return }
+            for row in page {
+                if let item = try? HistoryItem(value: row.value) { visit(item) }
+            }
+            from = last.minor + 1
+        }
     }
 
     /// Visits the sessions of a project that can be decoded, oldest first.

@@ -10,6 +10,8 @@ public struct SessionRemains: Sendable {
     public var firstAt: LogTime?
     /// The time of the last history item.
     public var lastAt: LogTime?
+    /// The deletions that its history and those of the following sessions record.
+    package var deletedMessages = DeletedMessages()
 
     /// The remains of a customer's only session, without a history.
     public init(user: TelegramID) { self.user = user }
@@ -40,6 +42,7 @@ extension RoutingState {
         (session.lastOwner, session.isBotOnly) = (stub.lastOwner, stub.isBotOnly)
         (session.previous, session.historyCount) = (remains.previous, remains.historyCount)
         session.chatKind = connectedChat(of: session.chat)?.kind ?? .bot
+        session.deletedMessages = remains.deletedMessages
         // Any item may be a translation, which must not be paid for again.
         session.translatedThrough = remains.historyCount
         return EvictedSession(id, row: session.encoded(), tags: nil)
