@@ -4795,6 +4795,10 @@ paths:
           in: query
           description: Resumes an import of the same file. Pass the last `processed` that it reported.
           schema: {type: integer, minimum: 0, maximum: 500000, default: 0}
+        - name: checkedIndex
+          in: query
+          description: When you resume, pass the last one reported, so that an erasure since then ends the import.
+          schema: {type: integer, minimum: 0}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       requestBody:
@@ -13590,6 +13594,7 @@ components:
       properties:
         total: {type: integer, description: The file's valid rows.}
         processed: {type: integer, description: 'The valid rows that are finished, including the skipped ones.'}
+        checkedIndex: {type: string, description: The log index up to which erasures were compared with the file.}
         created: {type: integer}
         updated: {type: integer}
         unchanged: {type: integer}
@@ -13923,6 +13928,10 @@ components:
             The JSON of the customer's updates in the bot program's backlog. Only on the last page, if any wait.
             A nested message that somebody else wrote outside the customer's own chat has at most `message_id`, `date`
             and `chat`, and its `quote` is omitted.
+        parkedUpdates:
+          type: array
+          items: {type: string}
+          description: Like `programUpdates`, for the updates that wait for the repair of a damaged session.
         sessions:
           type: array
           items:

@@ -346,6 +346,16 @@ extension RoutingState {
 
     func willChangeLanguage(of session: inout Session) { dropDetectedLanguage(of: &session) }
 
+    /// The fields of the Telegram updates that features have held since before an erasure.
+    func heldUpdates(before erasure: Erasure) -> [[UInt8]] {
+        updatesQueued(before: erasure).map(\.update.fields)
+    }
+
+    /// The leader has found more names of a person who is being erased.
+    mutating func didFindNames(_ redaction: UpdateRedaction, for erasure: Erasure) {
+        redactQueued(updatesQueued(before: erasure), of: erasure.project, with: redaction)
+    }
+
     mutating func didCompleteForErasure(_ chat: Chat) { eraseHandoverUpdates(of: chat) }
 
     /// From now on, the press that brought a person is a new request and no double tap.

@@ -38,6 +38,9 @@ extension Workload {
         for erasure: Erasure, _ state: RoutingState, _ disk: SimulatedDisk
     ) throws {
         guard let person = erasure.user, !person.isOfConnectedChat else { return }
+        if state.level >= .sixth {
+            try submit(.erasure(.redactUpdates(erasure.id, names: ["Ada"], usernames: ["ada"])))
+        }
         let redaction = HistoryRedaction(of: person, before: erasure.id.rawValue)
         for number in chatCustomers(of: erasure.project, state) {
             guard let id = state.latestSession(project: erasure.project, user: number) else {

@@ -192,10 +192,8 @@ package final class ClickIntake: Job, @unchecked Sendable {
     /// brought along, however little of it is taken when it is applied.
     static func cleared(_ clicks: [Click], in state: RoutingState) -> [Click] {
         clicks.map { click in
-            guard let session = state.session(startedBy: click.key),
-                state.isErased(session) == true
-            else { return click }
-            return click.withoutVisitor
+            let isErased = state.session(startedBy: click.key).flatMap(state.isErased) == true
+            return isErased || state.hasSeen(click.key) ? click.withoutVisitor : click
         }
     }
 

@@ -86,7 +86,7 @@ final class Forgetting: Job {
             return read { reader throws(StorageError) in
                 try reader.verifySums(of: [.history, .click])
             } then: { [self] _ in
-                eraseNext(erasure, node.state.sessions(of: erasure)[...])
+                begin(erasure)
             }
         }
         if let project = node.state.projectWithTotalsToDrop { return dropTotals(of: project) }
@@ -162,6 +162,26 @@ final class Forgetting: Job {
 
     // MARK: Customers
 
+    /// Uses the names in the customer's earlier sessions before it erases them.
+    private func begin(_ erasure: Erasure) {
+        let sessions = node.state.sessions(of: erasure)
+        var found = HistoryRedaction(
+            of: erasure.user ?? erasure.pseudonym, before: erasure.id.rawValue)
+        for id in sessions.reversed() {
+            if let session = node.state.session(id) { found.learnNames(from: session) }
+        }
+        redactUpdates(erasure, found) { [self] in eraseNext(erasure, sessions[...]) }
+    }
+
+    private func redactUpdates(
+        _ erasure: Erasure, _ found: HistoryRedaction, then next: @escaping () -> Void
+    ) {
+        guard let command = node.state.redactionOfUpdates(for: erasure, found) else {
+            return next()
+        }
+        put(command, then: next)
+    }
+
     private func eraseNext(_ erasure: Erasure, _ sessions: ArraySlice<SessionID>) {
         guard let session = sessions.first else {
             return redactSharedHistories(erasure) { [self] in finish(erasure) }
@@ -199,9 +219,11 @@ final class Forgetting: Job {
         scan(SharedHistoryScan(erasure.project, for: unnamed)) { _, resume in
             isNamed = true
             resume()
-        } then: { redaction in
+        } then: { [self] redaction in
             guard isNamed else { return next() }
-            pass(redaction, own: false) { pass(redaction, own: true, then: next) }
+            redactUpdates(erasure, redaction) {
+                pass(redaction, own: false) { pass(redaction, own: true, then: next) }
+            }
         }
     }
 

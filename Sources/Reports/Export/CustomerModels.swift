@@ -90,6 +90,8 @@ extension API {
         var sessions: [OneSession]
         /// The JSON of the updates that wait for the bot program; on the last page, if any wait.
         var programUpdates: [String]?
+        /// The same for the updates that wait for the repair of a damaged session.
+        var parkedUpdates: [String]?
     }
 }
 
@@ -151,8 +153,9 @@ extension API.CustomerData {
         unsubscribedBy = state.unsubscribedCustomers(of: scan.project)[scan.user]?.word
         isUnsubscribed = unsubscribedBy == nil ? nil : true
         let chat = Chat(project: scan.project, user: scan.user)
+        let parked = state.updatesParked(of: chat)
         guard
-            !scan.sessions.isEmpty || !queued.isEmpty || isUnsubscribed == true
+            !scan.sessions.isEmpty || !queued.isEmpty || !parked.isEmpty || isUnsubscribed == true
                 || scan.isContinued || state.hasChatData(of: chat),
             let project = state.project(scan.project)
         else { return nil }
@@ -194,8 +197,12 @@ extension API.CustomerData {
         let shown = schema.values(of: stored).map(\.field.number)
         let removed = stored.values.filter { !shown.contains($0.field) }
         if !removed.isEmpty { removedValues = removed.map(\.text.string) }
-        let updates: [String] = whole ? queued.compactMap { $0.exported(for: scan.user) } : []
-        if !updates.isEmpty { programUpdates = updates }
+        guard whole else { return }
+        let exported = { (updates: [[UInt8]]) -> [String]? in
+            updates.isEmpty ? nil : updates.compactMap { UpdateExport.text(of: $0, for: scan.user) }
+        }
+        programUpdates = exported(queued.filter { !$0.isLapsed }.map(\.json))
+        parkedUpdates = exported(parked.map(\.body))
     }
 }
 

@@ -8,6 +8,7 @@ import threading
 import time
 
 import pytest
+from connected_chats import client_group, new_person
 from desk import Desk, new_update_id, new_user
 from driver import telegram
 from driver.api import request
@@ -623,6 +624,17 @@ def test_an_export_omits_other_peoples_nested_messages(nodes, standin):
     assert texts(map(json.loads, updates)) == ["Mine"] * 6
     assert json.loads(updates[-1]) == own
     assert "secret" not in str(updates)
+
+
+def test_erasure_masks_a_username_that_only_a_groups_history_has(nodes, standin):
+    shop = Shop(nodes, standin)
+    group, user = client_group(shop), new_person(shop, "Ada", "ada_l")
+    group.write(user, "Hi")
+    last = shop.program.call("getUpdates")[-1]["update_id"]
+    assert shop.program.call("getUpdates", offset=last + 1) == []
+    group.write(new_user(), "Ask @ada_l")
+    assert shop.admin.attempt("DELETE", f"{shop.url}/customers/{user}").status == 202
+    wait_until("it is masked", lambda: texts(shop.program.call("getUpdates")) == ["Ask @*****"])
 
 
 def test_erasure_removes_quotes_whose_author_is_not_named(nodes, standin):

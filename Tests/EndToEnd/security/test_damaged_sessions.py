@@ -8,6 +8,7 @@ from connected_chats import client_group
 from desk import new_update_id, new_user
 from driver import telegram
 from driver.api import request
+from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.waiting import wait_until
 from markers import back_up
 from test_customer_data import Customer, erase, expire
@@ -276,6 +277,8 @@ def test_a_groups_updates_are_parked_and_delivered_in_order(new_cluster, standin
     group.write(client, "Line 2")
     group.write_anonymously("Line 3")
     assert metric(node, "updates_parked") == 2
+    [own] = desk.admin.get(f"/api/v1/projects/{desk.id}/customers/{client}")["parkedUpdates"]
+    assert "Line 2" in own
     desk.close()
     node.stop()
     put(node, SESSIONS, session, row)
@@ -299,6 +302,37 @@ def test_a_single_node_rebuilds_a_lost_session_when_told_to(alone):
     erase(alone.customer)
     desk.cluster.advance_until("both sessions are erased", lambda: not any(
         texts(desk.admin, session) for session in (alone.earlier, alone.session)), within=30)
+
+
+def test_a_rebuilt_session_hides_what_the_program_deleted(new_cluster, standin):
+    cluster = new_cluster(nodes=1, telegram=standin.url, changes=SHORT_LOG)
+    [node], desk = cluster.nodes, tagged_desk(cluster, standin)
+    customer = Customer(desk)
+    customer.opens_chat()
+    program = BotApi(node.url + PROGRAM_PATH, desk.token)
+    for number in (1, 2):
+        customer.sends(text=f"Line {number}", message_id=number)
+    session = customer.session()["id"]
+    customer.complete()
+    compact(desk, node)
+    desk.admin.put(customer.project, {"botProgram": {"enabled": True}})
+    program.call("deleteMessages", chat_id=customer.user, message_ids=[1])
+
+    def hidden():
+        return [item["text"] for item in desk.admin.history(session)
+                if item.get("deleted") and item.get("text")]
+
+    wait_until("it is hidden", lambda: hidden() == ["Line 1"])
+    wait_evicted(cluster, 1)
+    stored(cluster, node, SESSIONS, session)
+    desk.close()
+    node.stop()
+    delete(node, SESSIONS, session)
+    node.start({"ROUNDHOUSE_REBUILD_DAMAGED_SESSIONS": "true"})
+    node.wait_ready()
+    wait_until("it is readable", lambda: texts(desk.admin, session), 30)
+    node.wait_logged("damaged session rebuilt")
+    assert hidden() == ["Line 1"]
 
 
 def test_a_single_node_erases_and_expires_others_despite_damaged_rows(alone):

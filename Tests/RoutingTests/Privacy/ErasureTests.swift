@@ -33,6 +33,7 @@ extension World {
         }
         var redaction = HistoryRedaction(of: erasure.user!, before: erasure.id.rawValue)
         for item in shared.flatMap(history) { redaction.learnNames(from: item) }
+        if let command = state.redactionOfUpdates(for: erasure, redaction) { done(command) }
         for includesOwn in [false, true] {
             redaction.includesOwnMessages = includesOwn
             for id in shared {
@@ -182,6 +183,23 @@ extension World {
         let kept = keys.compactMap { desk.world.click($0) }
         #expect(kept.count == Touch.limit - 1)
         #expect(kept.allSatisfy { $0 == $0.withoutVisitor })
+    }
+
+    @Test func `Late clicks of more links than a session keeps are only counted`() throws {
+        var desk = Desk()
+        let keys = (1...UInt64(Touch.limit + 3)).map { ClickKey(epoch: 9, sequence: $0) }
+        for key in keys {
+            let start = Start.click(link: desk.link, key: key, clickedAt: desk.world.time)
+            desk.world.write(desk.project, user: 4711, start: start)
+        }
+        _ = desk.erase()
+        desk.world.forgetErased()
+        let clicks = keys.map { desk.world.visit(desk.link, $0) }
+        desk.world.done(.clicks(clicks))
+        #expect(!desk.world.says("203.0.113.77"))
+        let link = try #require(desk.world.state.link(desk.link))
+        #expect(Int(link.humanClicks) == keys.count)
+        #expect(try desk.world.rebuilt() == desk.world.state)
     }
 
     @Test func `An open session ends, nothing more is sent, and capacity is free again`() {

@@ -110,6 +110,7 @@ enum Samples {
         return [
             .erasure(.eraseChat(TelegramID(5), of: ProjectID(8), within: ErasureID(90))),
             .erasure(.redactSession(ErasureID(90), SessionID(40), [RedactedItem(item, at: 2)])),
+            .erasure(.redactUpdates(ErasureID(90), names: ["n"], usernames: ["u"])),
         ]
     }
 

@@ -22,6 +22,14 @@ public struct ParkedUpdate: Hashable, Sendable {
     public init(_ chat: Chat, updateID: Int64, body: [UInt8]) {
         (self.chat, self.updateID, self.body) = (chat, updateID, body)
     }
+
+    /// The body without its outer braces.
+    var fields: [UInt8] {
+        guard let start = body.firstIndex(of: UInt8(ascii: "{")),
+            let end = body.lastIndex(of: UInt8(ascii: "}")), start < end
+        else { return [] }
+        return Array(body[start + 1..<end])
+    }
 }
 
 extension ParkedUpdate: Coded {
@@ -55,6 +63,15 @@ extension RoutingState {
         parked.values.contains { $0.chat == chat }
     }
 
+    /// The parked updates of a customer's chats, and those that they sent in others, oldest first.
+    public func updatesParked(of chat: Chat) -> [ParkedUpdate] {
+        let names = UpdateRedaction(of: chat.user, nil)
+        return parkedUpdates.map(\.update).filter {
+            $0.chat.project == chat.project
+                && (person(behind: $0.chat) == chat.user || names.isSender(of: $0.fields))
+        }
+    }
+
     /// Applies `ParkingCommand.park`.
     mutating func park(_ update: ParkedUpdate) -> Outcome {
         guard roomSlots[update.chat.project] != nil else { return .refused(.notFound) }
@@ -80,23 +97,23 @@ extension RoutingState {
     /// Removes an erased customer's parked updates, and the customer from those of others.
     /// `session` is the customer's latest.
     mutating func eraseFromParkedUpdates(_ chat: Chat, _ session: Session?) {
-        var redaction = UpdateRedaction(of: chat.user, session)
+        let all = parkedUpdates.filter { $0.update.chat.project == chat.project }
+        var redaction = UpdateRedaction(
+            of: chat.user, session, seenIn: level >= .sixth ? all.map(\.update.fields) : [])
         redaction.removesUnattributedQuotes = true
-        let (open, close) = (UInt8(ascii: "{"), UInt8(ascii: "}"))
-        for (id, update) in parkedUpdates where update.chat.project == chat.project {
-            var fields: [UInt8] = []
-            if let start = update.body.firstIndex(of: open),
-                let end = update.body.lastIndex(of: close), start < end
-            {
-                fields = Array(update.body[start + 1..<end])
-            }
-            if update.chat == chat || redaction.isSender(of: fields) {
+        for (id, update) in all {
+            if update.chat == chat || redaction.isSender(of: update.fields) {
                 removeParkedUpdate(id)
-            } else if let fields = redaction.redacted(fields) {
-                let body = [open] + fields + [close]
-                keep(ParkedUpdate(update.chat, updateID: update.updateID, body: body), as: id)
+            } else {
+                redact(update, parkedAs: id, with: redaction)
             }
         }
+    }
+
+    mutating func redact(_ update: ParkedUpdate, parkedAs id: Int64, with names: UpdateRedaction) {
+        guard let fields = names.redacted(update.fields) else { return }
+        let body = [UInt8(ascii: "{")] + fields + [UInt8(ascii: "}")]
+        keep(ParkedUpdate(update.chat, updateID: update.updateID, body: body), as: id)
     }
 
     private mutating func keep(_ update: ParkedUpdate, as id: Int64) {

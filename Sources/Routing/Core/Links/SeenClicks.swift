@@ -105,6 +105,9 @@ extension RoutingState {
         return change.isDuplicate
     }
 
+    /// Whether a click would be ignored as a duplicate.
+    public func hasSeen(_ key: ClickKey) -> Bool { seenClicks.contains(key) }
+
     /// Whether the click was seen before; from now on it was.
     mutating func noteSeen(_ key: ClickKey) -> Bool {
         let (change, forgotten) = seenClicks.insert(key, at: now.time)

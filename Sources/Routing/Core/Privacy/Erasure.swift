@@ -253,6 +253,14 @@ extension RoutingState {
         draft.applied.write(
             .click, Int64(bitPattern: touch.key.epoch), Int64(bitPattern: touch.key.sequence),
             as: nil)
+        // A click that is still in a node's spool is counted now, and is a duplicate when it comes.
+        let horizon = now.time.adding(milliseconds: -SeenClicks.lifetimeMilliseconds)
+        guard level >= .sixth, touch.isPending, touch.clickedAt >= horizon, !hasSeen(touch.key)
+        else { return }
+        _ = noteSeen(touch.key)
+        guard let slot = linkSlots[touch.link] else { return }
+        linkList[slot].humanClicks += 1
+        draft.links.note(slot)
     }
 
     /// No row says anything of the customer any more.

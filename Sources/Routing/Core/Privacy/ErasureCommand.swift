@@ -10,6 +10,8 @@ public enum ErasureCommand: Hashable, Sendable {
     case eraseChat(TelegramID, of: ProjectID, within: ErasureID)
     /// Replaces items of a history that the erased person shares with others (level 5).
     case redactSession(ErasureID, SessionID, [RedactedItem])
+    /// Removes more names of the erased person from other people's waiting updates (level 6).
+    case redactUpdates(ErasureID, names: [Text], usernames: [Text])
     /// All of the customer's sessions and clicks have been redacted.
     case finishErasure(ErasureID)
     /// Replaces expired clicks, or an erased customer's, with clicks without their visitors.
@@ -33,6 +35,7 @@ extension ErasureCommand: CommandFamily {
         case .eraseSession, .finishErasure, .forgetClicks, .tellErased:
             CommandTraits(.second, isIdempotent: true)
         case .eraseChat, .redactSession: CommandTraits(.fifth, isIdempotent: true)
+        case .redactUpdates: CommandTraits(.sixth, isIdempotent: true)
         }
     }
 
@@ -42,7 +45,7 @@ extension ErasureCommand: CommandFamily {
         case .eraseCustomer, .eraseChat, .finishErasure: Command(self)
         case .eraseSession(let id, let session, _, _):
             .erasure(.eraseSession(id, session, from: 0, []))
-        case .redactSession, .forgetClicks, .tellErased: .advance
+        case .redactSession, .redactUpdates, .forgetClicks, .tellErased: .advance
         }
     }
 
@@ -54,6 +57,7 @@ extension ErasureCommand: CommandFamily {
             clicks.map { .forgottenClick($0.link, at: $0.at) }
                 + clicks.filter { $0.tracking != nil }.map { .sparedTracking($0.key, at: $0.at) }
         case .redactSession(_, let session, _): [.session(session)]
+        case .redactUpdates: [.unknown]
         case .eraseChat, .eraseSession, .finishErasure, .tellErased: []
         }
     }
@@ -73,7 +77,9 @@ extension ErasureCommand: CommandFamily {
         switch self {
         case .eraseCustomer(let user, let project, _), .eraseChat(let user, let project, _):
             Chat(project: project, user: user)
-        case .eraseSession, .redactSession, .finishErasure, .forgetClicks, .tellErased: nil
+        case .eraseSession, .redactSession, .redactUpdates, .finishErasure, .forgetClicks,
+            .tellErased:
+            nil
         }
     }
 
@@ -90,6 +96,8 @@ extension ErasureCommand: CommandFamily {
         case .eraseChat(let user, let project, let id):
             state.eraseChat(Chat(project: project, user: user), within: id)
         case .redactSession(let id, let session, let items): state.redactSession(id, session, items)
+        case .redactUpdates(let id, let names, let usernames):
+            state.redactUpdates(id, names: names, usernames: usernames)
         case .finishErasure(let id): state.finishErasure(id)
         case .forgetClicks(let clicks): state.forget(clicks)
         case .tellErased(let node, let index): state.tellErased(node, index)
@@ -102,6 +110,7 @@ extension ErasureCommand: CommandFamily {
         case finishErasure = 115
         case forgetClicks = 116
         case tellErased = 117
+        case redactUpdates = 231
         case eraseChat = 248
         case redactSession = 249
     }
@@ -116,6 +125,8 @@ extension ErasureCommand: CommandFamily {
             put(.eraseChat, user, project, id, into: &writer)
         case .redactSession(let id, let session, let items):
             put(.redactSession, id, session, items, into: &writer)
+        case .redactUpdates(let id, let names, let usernames):
+            put(.redactUpdates, id, names, usernames, into: &writer)
         case .finishErasure(let id): put(.finishErasure, id, into: &writer)
         case .forgetClicks(let clicks): put(.forgetClicks, clicks, into: &writer)
         case .tellErased(let node, let index): put(.tellErased, node, index, into: &writer)
@@ -129,6 +140,8 @@ extension ErasureCommand: CommandFamily {
             self = .eraseSession(try r.take(), try r.take(), from: try r.take(), try r.take())
         case .eraseChat: self = .eraseChat(try r.take(), of: try r.take(), within: try r.take())
         case .redactSession: self = .redactSession(try r.take(), try r.take(), try r.take())
+        case .redactUpdates:
+            self = .redactUpdates(try r.take(), names: try r.take(), usernames: try r.take())
         case .finishErasure: self = .finishErasure(try r.take())
         case .forgetClicks: self = .forgetClicks(try r.take())
         case .tellErased: self = .tellErased(node: try r.take(), try r.take())

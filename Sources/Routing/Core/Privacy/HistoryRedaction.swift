@@ -36,7 +36,7 @@ public struct HistoryRedaction: Sendable {
     public var includesOwnMessages = true
     private let person: Int64
     private let end: Int64
-    private var names: UpdateRedaction
+    private(set) var names: UpdateRedaction
 
     /// A redaction of the messages that arrived before a log index.
     public init(of person: TelegramID, before index: Int64) {
@@ -48,6 +48,12 @@ public struct HistoryRedaction: Sendable {
     public mutating func learnNames(from item: HistoryItem) {
         guard let author = item.author, author.id == person else { return }
         names.learn(name: author.name, username: author.username)
+    }
+
+    /// Notes the name and username in one of the person's own sessions.
+    public mutating func learnNames(from session: Session) {
+        guard session.user.rawValue == person else { return }
+        names.learn(name: session.name, username: session.username)
     }
 
     /// The item without the person; nil if it has nothing of theirs. `source` is the item at its

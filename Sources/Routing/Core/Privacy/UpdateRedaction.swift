@@ -24,7 +24,7 @@ struct UpdateRedaction {
     private let user: Int64
     private let digits: [UInt8]
     /// In lower case.
-    private var usernames: [[UInt8]] = []
+    private(set) var usernames: [[UInt8]] = []
     /// The names under which a forward can hide its sender's account.
     private(set) var fullNames: [Text] = []
     /// Whether to remove quotes that could be anybody's. Telegram omits `reply_to_message` from a

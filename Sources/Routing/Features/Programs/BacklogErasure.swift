@@ -28,12 +28,25 @@ extension RoutingState {
         }
         var redaction = UpdateRedaction(of: chat.user, session, seenIn: before.map(\.update.fields))
         redaction.removesUnattributedQuotes = true
-        for var queued in features.programs.all[chat.project]?.backlog.page() ?? [] {
+        let rest = features.programs.all[chat.project]?.backlog.page() ?? []
+        redactQueued(rest, of: chat.project, with: redaction)
+    }
+
+    /// The updates that were waiting when an erasure began. Any of the person's own is newer.
+    func updatesQueued(before erasure: Erasure) -> [QueuedUpdate] {
+        let all = features.programs.all[erasure.project]?.backlog.page() ?? []
+        return all.filter { $0.at <= erasure.askedAt && $0.update.user != erasure.user }
+    }
+
+    mutating func redactQueued(
+        _ updates: [QueuedUpdate], of project: ProjectID, with redaction: UpdateRedaction
+    ) {
+        for var queued in updates {
             guard let fields = redaction.redacted(queued.update.fields) else { continue }
             queued.update.fields = fields
-            store(queued, of: chat.project)
+            store(queued, of: project)
         }
         // A placeholder can be longer than the name that it replaces.
-        dropSurplus(of: chat.project)
+        dropSurplus(of: project)
     }
 }

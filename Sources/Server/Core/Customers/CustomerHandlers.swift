@@ -53,6 +53,7 @@ struct CustomerHandlers: Handlers {
     private func hasData(of user: TelegramID, in project: ProjectID) -> Bool {
         state.latestSession(project: project, user: user) != nil
             || state.hasProgramUpdates(of: Chat(project: project, user: user))
+            || !state.updatesParked(of: Chat(project: project, user: user)).isEmpty
             || state.isUnsubscribed(user, of: project)
             || state.hasChatData(of: Chat(project: project, user: user))
     }

@@ -1,17 +1,18 @@
 import Routing
 import Wire
 
-extension QueuedUpdate {
+/// A waiting Telegram update in a person's export.
+enum UpdateExport {
     /// The deepest update that a node accepts from Telegram.
     private static let exportDepthLimit = 256
     /// The members that remain of somebody else's message.
     private static let exportedEnvelope: Set<Text> = ["message_id", "date", "chat"]
 
     /// The JSON for a person's export, without the copies of other people's messages that Telegram
-    /// nests in a reply, a pin or a press. Nil for a lapsed update, which has no content.
-    func exported(for user: TelegramID) -> String? {
+    /// nests in a reply, a pin or a press.
+    static func text(of json: [UInt8], for user: TelegramID) -> String? {
         // The ingress queues only valid JSON.
-        guard !isLapsed, let whole = try? JSONValue.parse(json, depthLimit: Self.exportDepthLimit)
+        guard let whole = try? JSONValue.parse(json, depthLimit: Self.exportDepthLimit)
         else { return nil }
         let members: [JSONValue.Member] = (whole.members ?? []).map {
             JSONValue.Member($0.name, Self.ownPart(of: $0.value, user))
