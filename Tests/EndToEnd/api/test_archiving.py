@@ -91,7 +91,8 @@ def test_archiving_a_project_completes_its_sessions_and_restoring_resumes(desk, 
                lambda: not admin.get(f"{path}/webhook")["syncPending"])
     late = new_user()
     kept = telegram.message_update(new_update_id(), late, "Anybody there?")
-    assert desk.post_update(kept).status == 503
+    refused = desk.post_update(kept)
+    assert refused.status == 409 and "Retry-After" not in refused.headers
     assert desk.session_of(late) is None
 
     assert admin.post(f"{path}/restore")["status"] == "active"

@@ -455,7 +455,9 @@ def to_archived(customer, marker, delete=False):
     desk.wait_known()
     body = telegram.message_update(new_update_id(), customer.user, marker, name=marker)
     for node in (1, 2, 3):
-        assert desk.post_update(body, node).status == (200 if delete else 503)
+        # The response is 503 until the leader has removed the webhook.
+        wait_until("the response is final",
+                   lambda n=node: desk.post_update(body, n).status == (200 if delete else 409))
     return customer
 
 

@@ -246,7 +246,7 @@ final class UpdateHandler {
                 accept(from: source, with: sequel, of: project, .repeated)
             case .applied(_, .refused) where isKeptForRestore(project, from: source):
                 // Telegram keeps the update, and delivers it if the project is restored in time.
-                finish(source, Self.unavailable("the project is archived"))
+                finish(source, response(forArchived: project))
             case .applied(_, .refused(.wrongState)):
                 if chat?.user.isOfConnectedChat == false, state.hasMenu(project),
                     let update = try? Update.decode(body)
@@ -531,6 +531,14 @@ final class UpdateHandler {
     /// was not removed, as behind a proxy whose URL the cluster does not know.
     private func isKeptForRestore(_ id: ProjectID, from source: UpdateSource) -> Bool {
         !source.isParked && state.project(id)?.lifecycle == .archived
+    }
+
+    /// A webhook that stays must not get 503: proxies would take every node for failed, and
+    /// `Retry-After` would make Telegram repeat each update every second instead of backing off.
+    private func response(forArchived id: ProjectID) -> HTTPResponse {
+        state.project(id)?.intake.pendingSync != nil
+            ? Self.unavailable("the project is being archived")
+            : .text("the project is archived\n", status: 409)
     }
 
     private static func unavailable(_ why: String) -> HTTPResponse {
