@@ -45,7 +45,7 @@ package enum ConversionSkip: Error, Hashable, CaseIterable {
         case .notChosen: "the event was removed from the destination"
         case .tooOld: "Meta accepts no event older than 7 days"
         case .noAmount: "a Purchase needs an amount in an ISO 4217 currency, or a rate to one"
-        case .noRate: "the net amount needs an exchange rate to an ISO 4217 currency"
+        case .noRate: "the net amount needs an exchange rate to the reporting currency"
         case .alreadySent: "the destination already has this event for the outcome or its order"
         }
     }

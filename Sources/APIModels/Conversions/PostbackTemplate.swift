@@ -37,13 +37,8 @@ package struct PostbackTemplate {
             isOfClickNet ? facts.clickNet : isOfNet ? facts.orderNet : nil
         }
 
-        /// A tracker may take an amount in a currency that it does not know for dollars.
         func needsRate(in facts: ConversionFacts) -> Bool {
-            guard self == .netAmount || self == .clickNetAmount, let total = net(in: facts)?.total
-            else { return false }
-            let dollarCoins: [Text] = ["USDT", "USDC"]
-            return total.units != 0 && !total.currency.isISO
-                && !dollarCoins.contains(total.currency.code)
+            (self == .netAmount || self == .clickNetAmount) && net(in: facts)?.needsRate == true
         }
 
         func value(in facts: ConversionFacts) -> Text {

@@ -300,6 +300,14 @@ def test_stars_reach_a_tracker_only_with_a_rate(shop, platform):
     assert stars == "6.50USD" and float(coins.removesuffix("USDT")) == 5
 
 
+def test_a_project_that_reports_in_stars_sends_them_to_its_tracker(shop, platform):
+    outcomes.enable(shop.admin, shop.desk.id, reportingCurrency="XTR")
+    shop.add(shop.postback("id={click_id}&net={net_amount}{net_currency}"))
+    user, _ = shop.visit(subid="c1")
+    outcomes.record(shop.admin, shop.desk.id, user, amount="500", currency="XTR")
+    assert [call.query["net"] for call in platform.wait(shop.prefix, 1)] == ["500XTR"]
+
+
 def test_a_refund_waits_for_a_disabled_tracker(shop, platform):
     path = shop.add(shop.postback("id={click_id}&net={net_amount}"))
     user, _ = shop.visit(subid="c1")

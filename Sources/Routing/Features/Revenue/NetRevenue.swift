@@ -84,6 +84,15 @@ public struct NetRevenue: Sendable {
         }
         return open.count <= 1 ? (last.units, last.currency) : nil
     }
+
+    /// Whether a tracker might not know the total's currency, and wrongly take it for dollars. The
+    /// reporting currency is the project's own choice.
+    public var needsRate: Bool {
+        guard let total, total.units != 0, !total.currency.isISO else { return false }
+        let dollarCoins: [Text] = ["USDT", "USDC"]
+        return total.currency != types.exchange?.currency
+            && !dollarCoins.contains(total.currency.code)
+    }
 }
 
 extension ConversionSettings {
