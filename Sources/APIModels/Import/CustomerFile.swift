@@ -118,6 +118,7 @@ package struct CustomerFile: Sendable {
 
     private mutating func checkRows() throws(Problem) {
         var (table, firstLines) = (table, [TelegramID: Int]())
+        var rejected: Set<TelegramID> = []
         while let record = try table.next() {
             guard preview.rows < Self.maxRows else {
                 throw .invalidFile(
@@ -125,11 +126,15 @@ package struct CustomerFile: Sendable {
                     hint: "Split it into several files.")
             }
             preview.rows += 1
+            var optingOut: TelegramID?
             do throws(CustomerRowReader.Rejection) {
                 let user = try reader.user(of: record)
                 checkForTotal(record, of: user)
                 let (isOut, unclear) = optOuts.read(record, &warnings)
-                if isOut { optedOut.insert(user) }
+                if isOut {
+                    optedOut.insert(user)
+                    optingOut = user
+                }
                 if let first = firstLines[user] {
                     reject(record, .init(fault: .duplicateID, column: reader.idColumn), first)
                 } else if let unclear {
@@ -141,12 +146,27 @@ package struct CustomerFile: Sendable {
             } catch {
                 reject(record, error)
             }
+            // A short row may be rejected because its cells, the ID included, have shifted.
+            if let user = optingOut, firstLines[user] == nil,
+                table.header.cells.dropFirst(record.cells.count).allSatisfy(\.isEmpty)
+            {
+                rejected.insert(user)
+                checkID(record, of: user)
+            }
         }
-        rejectedOptOuts = optedOut.filter { firstLines[$0] == nil && !$0.isOfConnectedChat }
+        rejectedOptOuts = rejected.filter { firstLines[$0] == nil && !$0.isOfConnectedChat }
             .sorted()
         preview.unsubscribed = users.count(where: optedOut.contains) + rejectedOptOuts.count
         for place in preview.sample.indices {
             preview.sample[place].unsubscribed = optedOut.contains(users[place])
+        }
+    }
+
+    private mutating func checkID(_ record: CSVReader.Record, of user: TelegramID) {
+        if let column = reader.idColumn, !table.isCustomerExport, !user.isOfConnectedChat,
+            !CustomerColumns.plausibleIDs.contains(user.rawValue)
+        {
+            warn(.implausibleID, record, column)
         }
     }
 
@@ -172,11 +192,7 @@ package struct CustomerFile: Sendable {
         lines.append(line)
         preview.valid += 1
         for (doubt, column) in reader.doubts(about: row, in: record) { warn(doubt, record, column) }
-        if let column = reader.idColumn, !table.isCustomerExport, !customer.user.isOfConnectedChat,
-            !CustomerColumns.plausibleIDs.contains(customer.user.rawValue)
-        {
-            warn(.implausibleID, record, column)
-        }
+        checkID(record, of: customer.user)
         if let column = reader.activity?.column, customer.activeAt == nil,
             !CustomerCells.isMissing(record[column])
         {

@@ -187,6 +187,17 @@ def test_a_rejected_row_keeps_its_opt_out(shop: Shop) -> None:
     assert opted_out(shop) == [11, *users]
 
 
+def test_a_doubtful_id_in_a_rejected_opt_out_gets_a_warning(shop: Shop) -> None:
+    file = b"telegramId,language,unsubscribed\n584123456,en,no\n79161234567,?!,yes\n"
+    warnings = shop.attempt(file, preview=1).json()["warnings"]
+    assert [(each["code"], each["line"]) for each in warnings] == [("implausible_id", 3)]
+
+
+def test_a_resumed_import_does_not_repeat_the_opt_outs_of_rejected_rows(shop: Shop) -> None:
+    shop.send(b"telegramId,language,unsubscribed\n11,?!,yes\n12,en,no\n13,en,yes\n", skip=1)
+    assert opted_out(shop) == [13]
+
+
 def test_the_export_has_unsubscribes_that_outlasted_retention(
         new_cluster: Any, standin: Any) -> None:
     cluster = new_cluster(nodes=1, telegram=standin.url)
@@ -202,6 +213,8 @@ def test_the_export_has_unsubscribes_that_outlasted_retention(
                          ("&text=vip", 300)]:
         file = shop.admin.send("GET", f"{shop.path}/customers?format=csv{query}").body
         assert len(file.splitlines()) == 1 + count
+    shop.admin.send("DELETE", f"{shop.path}/customers/{users[-1]}")
+    assert opted_out(shop) == users[:-1]
 
 
 def test_an_erasure_ends_an_import_that_lists_the_customer(shop: Shop) -> None:

@@ -144,6 +144,14 @@ import Wire
         #expect(rejected.map(\.firstLine) == [nil, 3])
     }
 
+    @Test func `A rejected row whose cells may have shifted unsubscribes nobody`() throws {
+        let file = try read(
+            "telegramId,subscribed,born,city\n584123456,no,Oslo\n584123457,no,never,\n"
+                + "584123458,no,never,Oslo,Norway\n5.84123E+08,no,,")
+        #expect(file.preview.rejectedCount == 4)
+        #expect(file.rejectedOptOuts == [TelegramID(584_123_457)])
+    }
+
     @Test func `A rejected row still unsubscribes its customer`() throws {
         let file = try read(
             "id,subscribed,born\n1,yes\n1,no\n2,no,never\n2,yes\n3,no\n3,no\n4\n4,yes\n5,no,never")

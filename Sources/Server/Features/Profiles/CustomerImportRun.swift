@@ -61,7 +61,7 @@ final class CustomerImportRun: ContextUser {
     /// The rows of the current batch that are not finished.
     private var pending: [Row] = []
     /// The customers of rejected rows who are still to be unsubscribed. That happens before
-    /// `processed` advances, so that a client cannot skip them.
+    /// `processed` advances, so a resumed import has none, and brings back no erased customer.
     private var optOuts: [TelegramID]
     /// The applied log index up to which erasures were compared with the file.
     private var checkedErasures: Int64
@@ -75,7 +75,7 @@ final class CustomerImportRun: ContextUser {
     ) {
         (self.call, self.project, checkedErasures) = (call, project, index)
         users = file.users + file.rejectedOptOuts
-        optOuts = file.rejectedOptOuts
+        optOuts = skip == 0 ? file.rejectedOptOuts : []
         let columns = file.preview.columns.count { $0.target != "ignore" }
         batchRows = max(1, min(Self.maxBatchRows, Self.maxBatchCells / max(1, columns)))
         cursor = Cursor(file.rows(in: call.state.customerSchema(of: project)))
