@@ -65,7 +65,7 @@ struct OptOutColumn: Sendable {
 
     /// Counts a row's cell, and returns whether it means opted out; nil if it is not understood.
     mutating func read(_ record: CSVReader.Record) -> Bool? {
-        let value = Self.value(of: CSV.unguarded(record[column]))
+        let value = Self.value(of: CustomerCells.content(record[column]))
         let key = value.lowercased()
         let isOut: Bool?
         if let place = places[key] {

@@ -30,20 +30,20 @@ struct OptOutReader: Sendable {
     private func stands(
         _ optOut: OptOutColumn, in record: CSVReader.Record, _ warnings: inout ImportWarnings
     ) -> Bool {
-        let cell = record[optOut.column]
+        let cell = CustomerCells.content(record[optOut.column])
         let others = (columns + witnesses).filter {
             $0.column != optOut.column && ($0.kind == .optIn || $0.kind == .status)
         }
         guard !others.isEmpty, !optOut.isDecided(cell) else { return true }
         var doubt: Doubt?
         for other in others where doubt != .laterOptIn {
-            let value = OptOutColumn.value(of: record[other.column])
+            let value = OptOutColumn.value(of: CustomerCells.content(record[other.column]))
             guard !value.isEmpty, other.meaning(of: value) == false else { continue }
             guard value == DatedText.token else {
                 doubt = .contradictedOptOut
                 continue
             }
-            let isLater = comparisons(record[other.column], isAfter: cell)
+            let isLater = comparisons(CustomerCells.content(record[other.column]), isAfter: cell)
             if isLater.contains(true) {
                 doubt = isLater.contains(false) ? .contradictedOptOut : .laterOptIn
             }

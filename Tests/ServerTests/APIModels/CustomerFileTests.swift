@@ -88,6 +88,12 @@ import Wire
         #expect(try read("id\ttags\n584123456\t\(cell)").preview.sample.first?.tags == tags)
     }
 
+    @Test func readsAnOptOutInAFormula() throws {
+        let file = try read("id,unsubscribed\n584123456,=\"1\"\n584123457,=\"0\"")
+        #expect(customers(file).map(\.isUnsubscribed) == [true, false])
+        #expect(file.preview.warnings.isEmpty)
+    }
+
     @Test func correctsOrQuestionsOtherLanguageCodes() throws {
         let file = try read("id,language\n584123456,CN\n584123457,eng\n584123458,fil\n584123459,cz")
         #expect(customers(file).map(\.language) == ["zh", "en", "fil", "cz"])
