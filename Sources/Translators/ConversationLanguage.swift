@@ -79,6 +79,13 @@ package enum ConversationLanguage {
         return CodePoint.safe(text.string).contains { $0.isLetter && Script($0.scalar) == script }
     }
 
+    /// A message's vote. Without a detection, only a script other than Latin is evidence, which
+    /// counts as it does when a detector falls back on English.
+    package static func vote(of text: Text, detected: Text) -> Vote? {
+        let vote = Vote(text, detected: detected.isEmpty ? "en" : detected)
+        return detected.isEmpty && vote.script == .latin ? nil : vote
+    }
+
     /// The language of a conversation with these votes, oldest first; nil if there is no evidence.
     /// It has the app's script and region if it is the app's language.
     package static func decide(_ votes: [Vote], app tag: Text) -> Text? {

@@ -43,6 +43,15 @@ import Wire
         #expect(ConversationLanguage.isPlausible(detected, for: text) == fits)
     }
 
+    @Test func aMessageWithoutADetectionVotesByItsScript() {
+        let votes = [
+            ConversationLanguage.vote(of: "Посылка до сих пор не пришла", detected: ""),
+            ConversationLanguage.vote(of: "The tracking number was not found", detected: "en"),
+        ]
+        #expect(ConversationLanguage.decide(votes.compactMap { $0 }, app: "ru") == "ru")
+        #expect(ConversationLanguage.vote(of: "Wo ist mein Paket?", detected: "") == nil)
+    }
+
     @Test func punctuationAndEmojiAddLittleWeight() {
         for filler in ["!", "👍"] {
             let greeting = "it hello" + String(repeating: filler, count: 30)

@@ -43,7 +43,8 @@ import Wire
         "Prose and small numbers reach the service",
         arguments: [
             "In 2 days, e.g. on the 3rd at 5pm", "yes and/or no", "Hallo.Wie geht es?",
-            "a 30-day trial", "I WAITED 20 DAYS", "It is 2 DAYS LATE",
+            "a 30-day trial", "I WAITED 20 DAYS", "It is 2 DAYS LATE", "I waited 20 DAYS!",
+            "Buy 2, get 1 FREE", "Send 2 NOT three", "Open LINK 2", "I see 3 DOTS",
             "<b>bold</b> & [note]", "two\nlines", "我要2个", "I don`t know, it`s late", "a ` b\nc ` d",
         ])
     func leavesProse(_ text: String) { #expect(MaskedText(Text(text)).plain == text) }
@@ -89,6 +90,7 @@ import Wire
 
     @Test func aPhoneNumberEndsBeforeOtherNumbers() {
         #expect(MaskedText("Call 030 1234 5678 2 times").plain == "Call [1] 2 times")
+        #expect(MaskedText("Call 555 123 4567 24 hours a day").plain == "Call [1] 24 hours a day")
         #expect(MaskedText("Send 030 1234 5678 20 USD").plain == "Send [1] [2]")
         #expect(MaskedText("Call 030 1234 5678 10:30").plain == "Call [1] [2]")
         #expect(MaskedText("Order 12345 20 days ago").plain == "Order [1] 20 days ago")

@@ -20,14 +20,14 @@ struct LiteralScanner {
         JPY KES KRW KZT MXN MYR NGN NOK NZD PHP PKR PLN RMB RON RUB SAR SEK SGD SOL THB TON TRX \
         TRY TWD UAH USD USDC USDT UZS VND XTR ZAR
         """.split(separator: " ").map(String.init))
+    /// These count only after a number, because some are also words, as in `LINK 2`.
+    private static let coinCodes: Set<String> = Set(
+        """
+        AAVE ADA ALGO APT ARB ATOM AVAX BCH BUSD DAI DASH DOGE DOT FIL LINK LTC MATIC PEPE POL \
+        SHIB SUI TUSD UNI XLM XMR XRP ZEC
+        """.split(separator: " ").map(String.init))
 
     private let text: [CodePoint]
-    /// Whether a word in capitals stands out from the others.
-    private let hasOtherLetters: Bool
-
-    private init(text: [CodePoint]) {
-        (self.text, hasOtherLetters) = (text, text.contains { $0.isLetter && !$0.isUppercase })
-    }
 
     static func literals(in text: [CodePoint], keeping phrases: KeptPhrases) -> [Literal] {
         let scanner = LiteralScanner(text: text)
@@ -240,6 +240,7 @@ struct LiteralScanner {
     /// A phone number in groups, such as `+33 6 12 34 56 78` or `(030) 1234 5678`.
     private func phoneNumber(at start: Int) -> Int? {
         var (index, digits, found) = (text[start] == "+" ? start + 1 : start, 0, Int?.none)
+        var previousLength = 0
         for groups in 1...Self.maxPhoneGroups {
             let first = self[index] == "(" ? index + 1 : index
             let last = end(from: first, limit: Self.phoneDigits.upperBound, while: \.isDigit)
@@ -248,17 +249,19 @@ struct LiteralScanner {
             // A year or an order number can stand before another number.
             let isYear = length == 4 && ["19", "20"].contains(string(first..<first + 2))
             if first == start, isYear || length > 5 { break }
+            // In "555 123 4567 24 hours a day", the short number belongs to the words.
+            if found != nil, previousLength >= 4, length <= 2, self[index - 1] != "-" { break }
             let stop = first == index ? last : last + 1
             let next = self[stop].isOne(of: " \u{a0}-") ? stop + 1 : stop
             let startsOtherNumber =
                 self[last].isWordPart || (self[last].isOne(of: ".,:/") && self[last + 1].isDigit)
-                || self[next] == "%" || currency(at: next) != nil
+                || self[next] == "%" || amountUnit(at: next) != nil
             guard !startsOtherNumber else { break }
             digits += length
             if Self.phoneDigits.contains(digits), first == index, length >= (groups > 2 ? 2 : 3) {
                 found = stop
             }
-            index = next
+            (index, previousLength) = (next, length)
         }
         return found
     }
@@ -280,7 +283,7 @@ struct LiteralScanner {
         var stop = end(from: last, limit: 2) { $0.isOne(of: "十百千万萬亿億천만억") }
         let unit = self[stop].isOne(of: " \u{a0}\u{202f}") ? stop + 1 : stop
         // In "2 $50 vouchers", the currency belongs to the next number.
-        let unitEnd = self[unit] == "%" ? unit + 1 : currency(at: unit) ?? ticker(at: unit)
+        let unitEnd = self[unit] == "%" ? unit + 1 : amountUnit(at: unit)
         if let unitEnd, !self[unitEnd].isDigit { stop = unitEnd }
         // "2nd" and "5pm" are words; "5k" and "B7" are not.
         let digits = end(from: start, limit: 3, while: \.isDigit)
@@ -293,7 +296,7 @@ struct LiteralScanner {
     }
 
     /// A currency's symbol or code, or both, as in `US$`.
-    private func currency(at start: Int) -> Int? {
+    private func currency(at start: Int, among codes: Set<String> = currencyCodes) -> Int? {
         let letters = end(from: start, limit: 5) { $0.isASCII && $0.isUppercase }
         if letters - start <= 2, self[letters].isCurrencySymbol {
             return letters + 1
@@ -301,19 +304,12 @@ struct LiteralScanner {
         guard letters - start >= 3, !self[letters].isLetter || self[letters].isUnspaced else {
             return nil
         }
-        return Self.currencyCodes.contains(string(start..<letters)) ? letters : nil
+        return codes.contains(string(start..<letters)) ? letters : nil
     }
 
-    /// A single short word in capitals, which after a number is a unit, as in `20 DOT`.
-    private func ticker(at start: Int) -> Int? {
-        let stop = end(from: start, limit: 5) { $0.isASCII && $0.isUppercase }
-        guard hasOtherLetters, stop - start >= 3, !self[stop].isWordPart else { return nil }
-        let next = self[stop + 1]
-        let continues =
-            self[stop] == " "
-            ? next.isUppercase && !self[stop + 2].isLowercase
-            : self[stop].isOne(of: "-_/@:.") && (next.isWordPart || next == "/")
-        return continues ? nil : stop
+    /// The currency or coin after an amount.
+    private func amountUnit(at start: Int) -> Int? {
+        currency(at: start) ?? currency(at: start, among: Self.coinCodes)
     }
 
     /// Words joined by punctuation, one of which has a digit: `1,299.00`, `ORD-2024/17`, `B7`.

@@ -45,10 +45,9 @@ final class LanguageDetection {
             for row in rows {
                 // An item that cannot be read has no vote.
                 guard case .translation(let item)? = (try? HistoryItem(value: row.value))?.what,
-                    !item.sourceLanguage.isEmpty,
-                    let text = try reader.item(item.of, of: id)?.customerText?.text
+                    let text = try reader.item(item.of, of: id)?.customerText?.text,
+                    let vote = ConversationLanguage.vote(of: text, detected: item.sourceLanguage)
                 else { continue }
-                let vote = ConversationLanguage.Vote(text, detected: item.sourceLanguage)
                 found.append(Finding(message: item.of, target: item.language, vote: vote))
             }
             return found
