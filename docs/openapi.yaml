@@ -41,8 +41,9 @@ paths:
       summary: Sign in
       description: >-
         Checks the password and sets the sign-in cookie. The sign-in is valid on every node. It expires after 12 hours
-        without an open console that uses it, and after 7 days at the latest. Below feature level 6, any open console of
-        the account counts.
+        without an open console that uses it, and after 7 days at the latest. A push device's sign-in is also in use
+        while the agent has any console open or is available on their phone. Below feature level 6, any open console
+        counts for all the account's sign-ins, and availability for none.
         If the password is correct and the account uses two-factor sign-in,
         a request without `code` fails with 403 `code_required`. While passwords are off, only emergency administrators
         can sign in here, and every failed sign-in gets 401 `sso_required`.

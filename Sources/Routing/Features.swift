@@ -526,6 +526,8 @@ extension RoutingState {
 extension RoutingState {
     func canNotify(_ agent: AgentID) -> Bool { hasPushDevice(agent) }
 
+    func canNotify(_ signIn: SignIn) -> Bool { hasPushDevice(registeredBy: signIn) }
+
     mutating func notify(_ agent: AgentID, of notice: Notice, in session: Session) {
         push(notice, to: agent, in: session)
     }

@@ -15,8 +15,6 @@ package final class LiveHub {
     enum Limits {
         /// How often all leases are renewed, in one entry.
         static let renewal: Duration = .seconds(10)
-        /// How often the sign-in of an open console is reported as used.
-        static let signInUseMilliseconds: Int64 = 600_000
         /// The most sign-ins in one report. The next renewal reports the rest.
         static let signInsPerReport = 500
     }
@@ -221,7 +219,7 @@ package final class LiveHub {
     /// Keeps the sign-ins of these consoles from expiring as unused.
     private func reportSignIns(of list: [LiveConsole], holding ticket: Quota.Ticket?) {
         guard node.state.level >= .sixth else { return }
-        let due = node.logTime.adding(milliseconds: -Limits.signInUseMilliseconds)
+        let due = node.logTime.adding(milliseconds: -SignIn.reportMilliseconds)
         let hashes = list.compactMap { node.state.signIn(tokenHash: $0.caller.tokenHash) }
             .filter { $0.lastUsed <= due }.prefix(Limits.signInsPerReport)
             .map { Text($0.tokenHash) }

@@ -55,6 +55,9 @@ public struct Agent: Hashable, Sendable {
 
 /// A browser that signed in.
 public struct SignIn: Hashable, Sendable {
+    /// How often a node reports the sign-in of an open console as used (level 6).
+    public static let reportMilliseconds: Int64 = 600_000
+
     /// The log index of the sign-in; unique for the agent.
     public let id: Int64
     /// Whose.

@@ -179,6 +179,20 @@ import Wire
         #expect(try world.rebuilt() == world.state)
     }
 
+    @Test func `Signing out does not extend another browser's sign-in`() {
+        var world = World.newest
+        let (ana, hash) = (world.agent("ana"), [UInt8](repeating: 7, count: 32))
+        world.signIn(ana)
+        let forgotten = world.state.signIns(of: ana)
+        world.pass(milliseconds: 3_600_000)
+        world.done(
+            .signIn(ana, tokenHash: hash, idleMilliseconds: 1000, absoluteMilliseconds: 9000))
+        world.page(ana, isVisible: true)
+        world.done(.signOut(ana, tokenHash: hash))
+        world.hide(ana)
+        #expect(world.state.signIns(of: ana) == forgotten)
+    }
+
     @Test func `A page that renews without news changes nothing but its lease`() {
         var (world, ana, _) = desk()
         world.show(ana)

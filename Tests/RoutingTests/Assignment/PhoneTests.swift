@@ -38,6 +38,16 @@ private struct Team {
         }
     }
 
+    /// The first agent signs in for a day at most.
+    mutating func signIn(_ hash: [UInt8], idle: Int64) {
+        world.done(
+            .signIn(
+                agents[0], tokenHash: hash, idleMilliseconds: idle, absoluteMilliseconds: 86_400_000
+            ))
+    }
+
+    var signedIn: [[UInt8]] { world.state.signIns(of: agents[0]).map(\.tokenHash) }
+
     func isAvailable(_ agent: AgentID) -> Bool {
         world.state.phoneUntil(of: agent, at: world.time) != nil
     }
@@ -299,8 +309,37 @@ private struct Team {
         try team.check()
     }
 
+    @Test func `A phone stays signed in while its agent is at a console`() throws {
+        var team = Team(1)
+        let (phone, desk) = (team.world.cookie(team[0]), [UInt8](repeating: 7, count: 32))
+        team.signIn(phone, idle: 60_000)
+        team.world.takePhone(team[0], seconds: 0)
+        team.pass(seconds: 10)
+        team.signIn(desk, idle: 600_000)
+        team.pass(seconds: 100, team[0])
+        team.world.hide(team[0])
+        team.pass(seconds: 59)
+        #expect(team.signedIn == [phone, desk])
+        team.pass(seconds: 1)
+        #expect(team.signedIn == [desk] && team.world.state.hasPushDevice(team[0]))
+        try team.check()
+    }
+
+    @Test func `Availability keeps only the phone signed in`() throws {
+        var team = Team(1)
+        let (phone, desk) = (team.world.cookie(team[0]), [UInt8](repeating: 7, count: 32))
+        for hash in [phone, desk] { team.signIn(hash, idle: 60_000) }
+        team.world.takePhone(team[0], seconds: 150)
+        team.pass(seconds: 149)
+        #expect(team.signedIn == [phone])
+        try team.check()
+        team.pass(seconds: 60)
+        #expect(team.signedIn.isEmpty)
+    }
+
     @Test func `It outlives the sign-in`() {
         var team = Team(1) { $0.phoneAvailabilityMilliseconds = 86_400_000 }
+        team.signIn(team.world.cookie(team[0]), idle: 86_400_000)
         team.world.takePhone(team[0], seconds: 0)
         team.world.pass(milliseconds: 86_000_000)
         team.world.done(.phone(.setAvailable(team[0], seconds: 3600)))

@@ -224,27 +224,35 @@ extension RoutingState {
         for key in desks[desk].connections { drop(key) }
     }
 
-    /// A sign-in reached its idle or absolute end. An open console counts as use.
+    /// A sign-in reached its idle or absolute end. An open console counts as use, and from level 6
+    /// so does availability on the phone.
     mutating func endSignIn(_ agent: AgentID, _ id: Int64) {
         let desk = deskSlots[agent]!
         let hash = desks[desk].signIns.first { signIns[$0]!.id == id }!
-        var signIn = signIns[hash]!
-        if !desks[desk].connections.isEmpty, now.time < signIn.endsAt,
-            consoleSignIns(of: desk).contains(hash)
-        {
-            signIn.lastUsed = now.time
-            keep(signIn)
+        let signIn = signIns[hash]!
+        let isInUse =
+            desks[desk].connections.isEmpty
+            ? level >= .sixth && phoneUntil(of: agent, at: now.time) != nil && canNotify(signIn)
+            : consoleSignIns(of: desk).contains(hash)
+        if isInUse, now.time < signIn.endsAt {
+            noteUse(of: [hash])
         } else {
             removeSignIn(hash)
         }
     }
 
-    /// The sign-ins that an agent's leases keep alive. A lease names no sign-in, but from level 6
-    /// nodes report those of their consoles, so an abandoned one is never the most recently used.
-    func consoleSignIns(of desk: Int) -> [Text] {
+    /// The sign-ins that an agent's leases keep alive. From level 6, these are the console's own,
+    /// and those of push devices, where a notification must open without a password.
+    ///
+    /// A lease names no sign-in, but nodes report those of their consoles, so it is the one used
+    /// last. If that was long before a `closed` console's lease, the console has signed out.
+    func consoleSignIns(of desk: Int, closed: Connection? = nil) -> [Text] {
         let all = desks[desk].signIns
         guard level >= .sixth else { return all }
-        return all.max { signIns[$0]!.lastUsed < signIns[$1]!.lastUsed }.map { [$0] } ?? []
+        let earliest = closed?.expires.adding(milliseconds: -2 * SignIn.reportMilliseconds)
+        let own = all.filter { hash in earliest.map { $0 <= signIns[hash]!.lastUsed } ?? true }
+            .max { signIns[$0]!.lastUsed < signIns[$1]!.lastUsed }
+        return all.filter { $0 == own || canNotify(signIns[$0]!) }
     }
 
     /// Restarts the idle time of those of these sign-ins that still exist.

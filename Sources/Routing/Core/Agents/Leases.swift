@@ -109,7 +109,7 @@ extension RoutingState {
         let desk = deskSlots[connection.agent]!
         changePresence(of: desk) { $0.desks[desk].connections.removeAll { $0 == key } }
         if level >= .second, desks[desk].connections.isEmpty {
-            noteUse(of: consoleSignIns(of: desk))
+            noteUse(of: consoleSignIns(of: desk, closed: connection))
         }
         followUnconfirmed(of: connection.agent)
     }

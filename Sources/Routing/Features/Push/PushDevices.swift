@@ -78,6 +78,11 @@ extension RoutingState {
         return .done(id: id.rawValue)
     }
 
+    /// Whether a device's last registration came from this sign-in.
+    func hasPushDevice(registeredBy signIn: SignIn) -> Bool {
+        pushDevices(of: signIn.agent).contains { $0.signIn == signIn.id }
+    }
+
     /// Ends those of an agent's devices whose last registration came from certain sign-ins.
     mutating func endPushDevices(of agent: AgentID, whereSignIn isEnded: (Int64) -> Bool) {
         for device in pushDevices(of: agent) where isEnded(device.signIn) {
