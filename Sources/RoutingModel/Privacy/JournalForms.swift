@@ -190,7 +190,7 @@ extension Session {
         session.last?.isForwarded = false
         (session.topic, session.lastKey, session.withheldThrough) = (0, nil, 0)
         (session.translatedThrough, session.replyLanguage, session.noteChangedIndex) = (0, nil, 0)
-        (session.deletedMessages, session.packedKnownMessages) = (DeletedMessages(), [])
+        (session.deletedMessages, session.packedUnshared) = (DeletedMessages(), [])
         (session.recentBotMessages, session.hasMessageUnseenByProgram) = (.init(), false)
         session.menuProgress = menuProgress?.forJournal
         (session.reportedClickAt, session.changedAt, session.suggestion) = (nil, nil, nil)

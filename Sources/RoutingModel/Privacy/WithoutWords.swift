@@ -120,6 +120,6 @@ extension Session {
         (broadcastBox, replyLanguage, isImported) = (.none, nil, false)
         (chosenLanguage, importedActiveAt) = ("", nil)
         deletedMessages = DeletedMessages()
-        (recentBotMessages, packedKnownMessages) = (RecentBotMessages(), [])
+        (recentBotMessages, packedUnshared) = (RecentBotMessages(), [])
     }
 }

@@ -121,7 +121,7 @@ extension Session {
         static let fallbackTouches = Extras(rawValue: 1 << 45)
         static let awaitsColleague = Extras(rawValue: 1 << 35)
         static let agentTrail = Extras(rawValue: 1 << 36)
-        static let knownMessages = Extras(rawValue: 1 << 41)
+        static let unsharedMessages = Extras(rawValue: 1 << 41)
         static let importedActiveAt = Extras(rawValue: 1 << 38)
     }
 
@@ -155,7 +155,7 @@ extension Session {
         if !refusedCalls.isEmpty { extras.insert(.refusedCalls) }
         if !deletedMessages.isEmpty { extras.insert(.deletedMessages) }
         if !recentBotMessages.isEmpty { extras.insert(.recentBotMessages) }
-        if !packedKnownMessages.isEmpty { extras.insert(.knownMessages) }
+        if !packedUnshared.isEmpty { extras.insert(.unsharedMessages) }
         if isSilentSinceHandover { extras.insert(.silentSinceHandover) }
         if hasMessageUnseenByProgram { extras.insert(.messageUnseenByProgram) }
         if case .some = undelivered { extras.insert(.undelivered) }
@@ -197,7 +197,7 @@ extension Session {
         if writtenIndex != 0 { writer.put(writtenIndex) }
         if !deletedMessages.isEmpty { writer.put(deletedMessages) }
         if !recentBotMessages.isEmpty { writer.put(recentBotMessages) }
-        if !packedKnownMessages.isEmpty { writer.text(Text(packedKnownMessages)) }
+        if !packedUnshared.isEmpty { writer.text(Text(packedUnshared)) }
         if !chosenLanguage.isEmpty { writer.text(chosenLanguage) }
         if chatKind != .bot { encodeConnectedChat(into: &writer) }
         if noteChangedIndex != 0 { writer.put(noteChangedIndex) }
@@ -252,7 +252,7 @@ extension Session {
         if found.contains(.writtenIndex) { writtenIndex = try reader.zigzag() }
         if found.contains(.deletedMessages) { deletedMessages = try reader.take() }
         if found.contains(.recentBotMessages) { recentBotMessages = try reader.take() }
-        if found.contains(.knownMessages) { packedKnownMessages = try reader.text().utf8 }
+        if found.contains(.unsharedMessages) { packedUnshared = try reader.text().utf8 }
         if found.contains(.chosenLanguage) { chosenLanguage = try reader.text() }
         if found.contains(.connectedChat) { try takeConnectedChat(from: &reader) }
         if found.contains(.noteChanged) { noteChangedIndex = try reader.zigzag() }

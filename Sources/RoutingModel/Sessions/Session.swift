@@ -198,8 +198,8 @@ public struct Session: Hashable, Sendable {
     var packedOutcomes: [UInt8] = []
     /// The encoded `agentTrail`, likewise (level 6).
     var packedAgents: [UInt8] = []
-    /// The encoded `knownMessages`, likewise (level 6).
-    package var packedKnownMessages: [UInt8] = []
+    /// The encoded `unsharedMessages`, likewise (level 6).
+    package var packedUnshared: [UInt8] = []
     /// The number of the customer tag that `pool` and `prefer` come from.
     public package(set) var routingTag: UInt32?
     /// The storage of `rating`.

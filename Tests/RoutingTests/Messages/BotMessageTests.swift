@@ -31,7 +31,7 @@ import Wire
         world.done(.botCall(.record(chat, Self.message)))
         #expect(world.history(session).last?.what == .bot(Self.message))
         expected.historyCount += 1
-        expected.addKnownMessage(Self.message.messageID)
+        expected.unsharedMessages.remove(Self.message.messageID)
         expected.recentBotMessages.note(
             Self.message, replacing: nil, historyCount: expected.historyCount, at: world.time)
         #expect(world.state.session(session) == expected)

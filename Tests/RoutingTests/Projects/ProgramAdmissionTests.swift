@@ -16,8 +16,7 @@ import Wire
     }
 
     @Test func `Edits, reactions and presses share one limit without a session too`() {
-        // From level 6, a program gets no edit without a session.
-        var shop = Shop(level: .fifth, limit: 3)
+        var shop = Shop(limit: 3)
         let passed = [Action.edit, .reaction, .move, .press].map { shop.passes($0, count: 2) }
         #expect(passed == [2, 1, 0, 0])
     }
@@ -105,10 +104,9 @@ import Wire
     func `A limited customer stays within the limit`(action: Action, hasSession: Bool) throws {
         var shop = Shop(limit: 3)
         if hasSession { shop.write() }
-        let editsUnknownMessage = !hasSession && [.edit, .move].contains(action)
         for _ in 0..<2 {
             shop.world.pass(milliseconds: 60_000)
-            #expect(shop.passes(action, count: 40) == (editsUnknownMessage ? 0 : 3))
+            #expect(shop.passes(action, count: 40) == 3)
         }
         shop.world.state.checkInvariants()
         #expect(try shop.world.rebuilt() == shop.world.state)

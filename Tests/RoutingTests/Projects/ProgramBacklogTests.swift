@@ -265,6 +265,16 @@ import Wire
         #expect(shop.status.isConnected && shop.stranded == [])
     }
 
+    @Test func `An edit that waits for a poller does not strand its customer early`() {
+        var shop = Shop()
+        shop.send("live location")
+        let taken = shop.program.lastID
+        shop.poll { $0.confirmed = taken }
+        shop.send("moved", .change, kind: "edited_message")
+        shop.world.pass(milliseconds: 150_000)
+        #expect(shop.queued == ["moved"] && shop.stranded == [])
+    }
+
     @Test func `A poller that never confirms an update strands its customer`() {
         var shop = Shop()
         shop.send("poison")

@@ -29,7 +29,7 @@ extension ProgramBacklogTests.Shop {
     /// Whether the program sees the word "secret" in these members of a message.
     fileprivate func shows(_ members: String, chat: Int = 1) -> Bool {
         var copy = self
-        copy.send(#""message":{"chat":{"id":\#(chat)},\#(members)}"#, .other)
+        copy.send(#""message":{"chat":{"id":\#(chat)},"from":{"id":1},\#(members)}"#, .other)
         #expect(copy.queued.count == queued.count + 1)
         return copy.queued.last?.contains("secret") == true
     }
@@ -39,7 +39,7 @@ extension ProgramBacklogTests.Shop {
     }
 }
 
-/// A program sees a private chat's message again only if it has got or sent that message.
+/// A program sees no copy of a message that was kept from it, and every other copy.
 @Suite struct ProgramDisclosureTests {
     @Test(arguments: ["reply_to_message", "pinned_message", "checklist_message"])
     func `Only the program's own conversation is copied`(name: String) throws {
@@ -51,34 +51,83 @@ extension ProgramBacklogTests.Shop {
         shop.says(3)
         shop.world.done(.complete(session, by: shop.admin, version: shop.world.version(session)))
         shop.says(5)
-        let shown = (Int64(1)...6).filter { shop.shows(message: $0, as: name) }
+        let shown = (Int64(1)...5).filter { shop.shows(message: $0, as: name) }
         #expect(shown == [1, 2, 5])
         try shop.check()
     }
 
-    @Test(arguments: ["limit", "block", "erasure"])
-    func `A discarded or erased message stays hidden, and its edit reaches a person`(way: String) {
+    @Test(arguments: ["limit", "block"])
+    func `A discarded message stays hidden`(way: String) {
         var shop = Shop()
         let user = TelegramID(1)
         shop.world.change(shop.project) { $0.messagesPerMinute = way == "limit" ? 1 : 0 }
         shop.says(1)
         if way == "block" { shop.world.done(.bar(user, of: shop.project, by: shop.admin, true)) }
-        if way == "erasure" { _ = shop.handOver() }
         shop.says(2)
+        shop.says(4)
+        shop.world.done(.botCall(.record(shop.privateChat, BotMessage(.sent, messageID: 3))))
         if way == "block" { shop.world.done(.bar(user, of: shop.project, by: shop.admin, false)) }
-        if way == "erasure" {
-            shop.world.done(.erasure(.eraseCustomer(user, of: shop.project, by: shop.admin)))
-        }
         shop.world.change(shop.project) { $0.messagesPerMinute = 0 }
-        shop.says(3)
-        #expect(!shop.shows(message: 2) && shop.shows(message: 3))
-        let passed = [shop.says(3, isEdit: true), shop.says(2, isEdit: true)]
-        #expect(passed == [true, false] && shop.world.state.isWithPerson(shop.privateChat))
+        shop.says(5)
+        let shown = (Int64(1)...6).filter { shop.shows(message: $0) }
+        #expect(shown == [1, 3, 5, 6])
+    }
+
+    @Test func `Without a handover, old and unrecorded messages pass`() throws {
+        var shop = Shop(level: .fifth)
+        shop.says(10)
+        shop.world.done(.raiseLevel(to: .sixth))
+        shop.world.change(shop.project) { $0.messagesPerMinute = 0 }
+        for id in Int64(1)...250 { shop.says(id * 100) }
+        for id: Int64 in [1, 10, 100, 25_001] {
+            #expect(shop.shows(message: id))
+            let isPassed = shop.says(id, isEdit: true)
+            #expect(isPassed)
+        }
+        #expect(shop.shows(#""quote":{"text":"secret"},"external_reply":{"origin":{}}"#))
+        #expect(shop.shows(#""pinned_message":{"message_id":1,"quote":{"text":"secret"}}"#))
+        try shop.check()
+    }
+
+    @Test func `A bot that has just moved gets quotes and edits`() {
+        var shop = Shop()
+        #expect(shop.shows(message: 1))
+        let isPassed = shop.says(1, isEdit: true)
+        #expect(isPassed && !shop.world.state.isWithPerson(shop.privateChat))
+    }
+
+    @Test func `A handover from before level 6 stays hidden`() {
+        var shop = Shop(level: .fifth)
+        shop.says(1)
+        let session = shop.handOver()
+        shop.says(2)
+        shop.world.done(.complete(session, by: shop.admin, version: shop.world.version(session)))
+        shop.world.done(.raiseLevel(to: .sixth))
+        shop.says(4)
+        let shown = (Int64(2)...4).filter { shop.shows(message: $0) }
+        #expect(shown == [4])
+    }
+
+    @Test func `A pin restores the customer's evicted session`() {
+        var shop = Shop()
+        shop.says(1)
+        let session = shop.handOver()
+        shop.world.done(.complete(session, by: shop.admin, version: shop.world.version(session)))
+        shop.world.pass(milliseconds: 30 * 86_400_000)
+        shop.world.done(.eviction(.evict(shop.world.evictable)))
+        let inbound = InboundUpdate(
+            project: shop.project, updateID: 99, content: .unsupported(kind: "message"))
+        let pin = ProgramUpdate(
+            kind: "message", role: .other, lane: 1, user: TelegramID(1),
+            fields: Array(#""message":{"pinned_message":{}}"#.utf8))
+        let command = Command.program(.update(inbound, asks: nil, pin))
+        #expect(shop.world.state.evictedSessions(neededBy: command) == [session])
     }
 
     @Test func `An excerpt whose source is not identified is hidden`() {
         var shop = Shop()
         shop.says(1)
+        _ = shop.handOver()
         let nested = #""pinned_message":{"message_id":1,"quote":{"text":"secret"}}"#
         #expect(!shop.shows(nested) && shop.shows(nested, chat: -5))
         let external = #""quote":{"text":"secret"},"external_reply":{"origin":{}"#
@@ -97,9 +146,15 @@ extension ProgramBacklogTests.Shop {
         #expect(!shop.shows(reply, chat: -5))
     }
 
-    @Test func `The oldest message is forgotten first`() {
+    @Test func `The oldest ranges are joined first`() {
         var shop = Shop()
-        for id in 1...Int64(Session.maxKnownMessages + 1) { shop.says(id * 1000) }
-        #expect(!shop.shows(message: 1000) && shop.shows(message: 2000))
+        shop.says(1)
+        _ = shop.handOver()
+        for id in 1...Int64(UnsharedMessages.maxRanges) {
+            let message = BotMessage(.sent, messageID: id * 10)
+            shop.world.done(.botCall(.record(shop.privateChat, message)))
+        }
+        let shown = [Int64(1), 2, 10, 11, 20].filter { shop.shows(message: $0) }
+        #expect(shown == [1, 20])
     }
 }

@@ -165,7 +165,7 @@ extension Session {
         (session.menuProgress, session.ratingBox) = (nil, .none)
         (session.chosenLanguage, session.isImported, session.noteChangedIndex) = ("", false, 0)
         session.deletedMessages = DeletedMessages()
-        (session.recentBotMessages, session.packedKnownMessages) = (RecentBotMessages(), [])
+        (session.recentBotMessages, session.packedUnshared) = (RecentBotMessages(), [])
         (session.changedAt, session.suggestion, session.awaitsColleague) = (nil, nil, false)
         (session.packedAgents, session.importedActiveAt) = ([], nil)
         session.forgetHandover()

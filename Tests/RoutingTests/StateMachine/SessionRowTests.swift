@@ -77,7 +77,7 @@ import Wire
         (session.changedAt, session.awaitsColleague) = (time(20_000), true)
         session.agentTrail.endPeriod(of: AgentID(46), at: time(21_000))
         session.importedActiveAt = time(22_000)
-        session.addKnownMessage(47)
+        session.unsharedMessages.remove(47)
         session.suggestion = Suggestion(index: 44, agent: AgentID(45), text: "Hello", seen: 41)
         return session
     }()

@@ -116,6 +116,17 @@ extension RoutingState {
         return session.id
     }
 
+    /// Changes what is kept from the bot in a private chat that has a session (level 6).
+    mutating func changeUnsharedMessages(in chat: Chat?, _ change: (inout UnsharedMessages) -> Void)
+    {
+        guard level >= .sixth, let chat, !chat.user.isOfConnectedChat,
+            var session = latest[chat].flatMap({ sessions[$0] })
+        else { return }
+        let before = session.packedUnshared
+        change(&session.unsharedMessages)
+        if session.packedUnshared != before { store(session) }
+    }
+
     /// Returns a session that is completed from the start; the caller stores it.
     mutating func newHolder(_ chat: Chat, after previous: Session?, in slot: Int) -> Session {
         var session = newBotSession(chat, after: previous, in: slot)

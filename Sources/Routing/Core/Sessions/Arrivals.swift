@@ -18,6 +18,7 @@ extension RoutingState {
             if message.user.isOfConnectedChat { noteIncoming(message, of: update) }
             let stop = update.stop == nil ? nil : didRequestStop(update)
             if let verdict = update.verdict, verdict.action == .block {
+                changeUnsharedMessages(in: update.chat) { $0.insert(from: 0) }
                 return note(nil, verdict, message.user, in: slot)
             }
             if let outcome = keepAside(message, of: update, in: slot) { return outcome }
@@ -36,6 +37,7 @@ extension RoutingState {
             return .done(id: receive(&arrival, in: slot).rawValue)
         case .edit(let message):
             if let verdict = update.verdict, verdict.action == .block {
+                changeUnsharedMessages(in: update.chat) { $0.insert(from: 0) }
                 return note(nil, verdict, message.user, in: slot)
             }
             return editOutsideSession(message, of: update, asks: asks, in: slot)
@@ -103,6 +105,9 @@ extension RoutingState {
             arrival.isBeyondLimit = true
         }
         if isBarred {
+            if level >= .sixth, session.chatKind == .bot {
+                session.unsharedMessages.insert(from: arrival.message.messageID)
+            }
             take(arrival, opening: .none, nil, into: &session)
             store(session)
             return id
@@ -180,7 +185,7 @@ extension RoutingState {
                 session.choose(language: previous.chosenLanguage)
             }
             session.toldClosedAt = previous.toldClosedAt
-            session.packedKnownMessages = previous.packedKnownMessages
+            session.inheritUnsharedMessages(from: previous)
             session.reportedClickAt = previous.reportedClickAt
             if rooms[roomSlots[session.project]!].project.settings.preferPreviousAgent {
                 session.previousAgent = previous.lastOwner ?? previous.previousAgent

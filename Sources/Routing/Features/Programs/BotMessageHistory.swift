@@ -42,7 +42,7 @@ extension RoutingState {
     ) {
         guard level >= .fifth else { return }
         if level >= .sixth, session.chatKind == .bot, [.sent, .edited].contains(message.action) {
-            session.addKnownMessage(message.messageID)
+            session.unsharedMessages.remove(message.messageID)
         }
         session.recentBotMessages.note(
             message, replacing: old, historyCount: session.historyCount, at: now.time)

@@ -18,7 +18,7 @@ extension RoutingState {
                 latestSession(project: update.project, user: message.user) == nil
             {
                 return rooms[slot].project.settings.hasHandoverCommand(message)
-                    ? .command : .freeText
+                    ? .command : nil
             }
             guard level >= .fifth, message.isCorrection, let chat = update.chat,
                 let id = latestSession(project: chat.project, user: chat.user),
@@ -27,7 +27,7 @@ extension RoutingState {
             // A completed session's last agent is notified of the edit.
             let reachesAgent = session.state == .completed && lastAgentCanSee(session)
             let isRequest = level < .sixth || isEditedRequest(update)
-            if isRequest, !reachesAgent, !programGets(editOf: message.messageID, in: session) {
+            if isRequest, !reachesAgent, session.withholds(editOf: message.messageID) {
                 return .freeText
             }
             return rooms[slot].project.settings.hasHandoverCommand(message) ? .command : nil

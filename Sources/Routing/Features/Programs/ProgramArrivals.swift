@@ -64,7 +64,7 @@ extension RoutingState {
         case .edit(let message):
             isForBot =
                 message.kind == HistoryItem.Edited.reactionKind
-                || programGets(editOf: message.messageID, in: session)
+                || session.map { !$0.withholds(editOf: message.messageID) } ?? true
         case .callback(_, let data):
             if var session, session.state == .bot {
                 noteActivity(in: &session, slot)
@@ -73,10 +73,6 @@ extension RoutingState {
             if level >= .fifth, ButtonPress(data: data) == nil { closeCommentPrompt(of: chat) }
             isForBot = !BotButton.isReserved(data)
         case .blocked, .unsupported, .staff, .deletion: isForBot = true
-        }
-        if level >= .sixth, asks == nil, case .message(let message) = update.content, var session {
-            session.addKnownMessage(message.messageID)
-            store(session)
         }
         if let asks { handOver(chat, HandoverRequest(asks), presser: update.presser) }
         if asks == .command { noteHandoverCommand(in: update) }

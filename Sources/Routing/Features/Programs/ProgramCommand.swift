@@ -63,8 +63,10 @@ extension ProgramCommand: CommandFamily {
         if case .takeBack(let chat, _) = self {
             return state.sessions.evicted.latest(of: chat).map { [$0] } ?? []
         }
-        guard case .update(let update, _, _) = self else { return [] }
-        return state.evictedSessions(neededBy: .update(update))
+        guard case .update(let update, _, let copy) = self else { return [] }
+        let ids = state.evictedSessions(neededBy: .update(update))
+        guard ids.isEmpty, let copy else { return ids }
+        return state.evictedSession(toDisclose: copy, of: update.project).map { [$0] } ?? []
     }
 
     func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> Self {

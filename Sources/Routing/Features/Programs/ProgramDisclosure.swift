@@ -1,27 +1,42 @@
 import Wire
 
-// Telegram repeats a message in its edits, and copies it into replies, pins and the results of
-// calls. From level 6, a program sees a private chat's message there only if it is known to have
-// got or sent that message. Whatever else became of a message needs no record.
+// Telegram copies a message into replies, pins and the results of calls. From level 6, a program
+// sees no such copy of a private chat's `UnsharedMessages`.
 extension RoutingState {
     /// The members that remain of a hidden copy. They include all that the Bot API requires.
     static let quoteEnvelope: Set<Text> = ["message_id", "date", "chat", "from", "origin"]
     /// How the name of a member with a copy or an excerpt ends.
     private static let copySuffixes = ["_message", "external_reply", "quote"].map { Array($0.utf8) }
 
-    /// Whether the project's program has got or sent a message of a private chat. False unless the
-    /// customer's latest session is in memory or borrowed.
-    private func programKnows(_ messageID: Int64, in chat: Chat) -> Bool {
-        let session = latestSession(project: chat.project, user: chat.user).flatMap { sessions[$0] }
-        return session?.knownMessages.contains(messageID) ?? false
+    /// Whether a message of a private chat is kept from the program, or any message if `id` is nil.
+    /// True if the customer's latest session is evicted and not borrowed.
+    private func isUnshared(_ id: Int64?, by user: TelegramID, in project: ProjectID) -> Bool {
+        guard let session = latestSession(project: project, user: user) else { return false }
+        guard let unshared = sessions[session]?.unsharedMessages else { return true }
+        return id.map(unshared.contains) ?? !unshared.isEmpty
     }
 
-    /// Whether a program may get an edit, given the customer's latest session. An edit of a message
-    /// from before a handover is for the team, even if the program knows that message.
-    public func programGets(editOf messageID: Int64, in session: Session?) -> Bool {
-        guard let session else { return level < .sixth }
-        return !session.withholds(editOf: messageID)
-            && (level < .sixth || session.knownMessages.contains(messageID))
+    /// Records whether the program gets a customer's message.
+    mutating func noteDisclosure(of update: InboundUpdate, isShared: Bool) {
+        switch update.content {
+        case .message(let message) where isShared:
+            changeUnsharedMessages(in: update.chat) {
+                $0.remove(message.messageID, endsRange: true)
+            }
+        case .message(let message):
+            changeUnsharedMessages(in: update.chat) { $0.insert(from: message.messageID) }
+        case .edit(let message) where isShared && message.isCorrection:
+            changeUnsharedMessages(in: update.chat) { $0.remove(message.messageID) }
+        case .edit, .callback, .blocked, .unsupported, .staff, .deletion: break
+        }
+    }
+
+    /// The evicted session that decides on the copies in an update, such as a pin.
+    func evictedSession(toDisclose update: ProgramUpdate, of project: ProjectID) -> SessionID? {
+        guard level >= .sixth, let user = update.lane > 0 ? TelegramID(update.lane) : update.user,
+            let id = sessions.evicted.latest(of: Chat(project: project, user: user))
+        else { return nil }
+        return Self.mayCopyMessage(update.fields) ? id : nil
     }
 
     /// Whether JSON from Telegram can hold a copy of a message. This spares most of it the parsing.
@@ -40,7 +55,7 @@ extension RoutingState {
     }
 
     /// Empties the copies in an update that the program must not see.
-    func hideUnknownMessages(in update: inout ProgramUpdate, of project: ProjectID) {
+    func hideUnsharedMessages(in update: inout ProgramUpdate, of project: ProjectID) {
         guard Self.mayCopyMessage(update.fields), let whole = UpdateRedaction.parse(update.fields)
         else { return }
         let shown = disclosed(whole, toProgramOf: project)
@@ -69,6 +84,7 @@ extension RoutingState {
         }
         guard var members = value.members else { return value }
         let place = outer ?? MessagePlace(of: value)
+        let sender = TelegramID(value["from"]?["id"]?.int ?? 0)
         var (hasSource, hidesCopy) = (false, false)
         for index in members.indices {
             let (name, part) = (members[index].name, members[index].value)
@@ -78,7 +94,7 @@ extension RoutingState {
                 isExternal || (Self.endsLikeCopy(name.utf8[...]) && part["message_id"]?.int != nil)
             let source = isExternal ? MessagePlace(of: part) : place ?? MessagePlace(of: part)
             hasSource = hasSource || isCopy
-            if isCopy, !mayShow(part, from: source, of: project) {
+            if isCopy, !mayShow(part, from: source, quotedBy: sender, of: project) {
                 let kept = (part.members ?? []).filter { Self.quoteEnvelope.contains($0.name) }
                 (members[index].value, hidesCopy) = (.object(kept), true)
             } else {
@@ -86,25 +102,26 @@ extension RoutingState {
             }
         }
         // A copy keeps its `quote`, but not the `reply_to_message` that would identify the source.
-        if hidesCopy || (!hasSource && place != .shared && value["message_id"]?.int != nil) {
-            members.removeAll { $0.name == "quote" }
+        if !hasSource, value["quote"]?.members != nil, case .privateChat(let user)? = place {
+            hidesCopy = isUnshared(nil, by: user, in: project)
         }
+        if hidesCopy { members.removeAll { $0.name == "quote" } }
         return .object(members)
     }
 
-    private func mayShow(_ copy: JSONValue, from place: MessagePlace?, of project: ProjectID)
-        -> Bool
-    {
+    private func mayShow(
+        _ copy: JSONValue, from place: MessagePlace?, quotedBy sender: TelegramID,
+        of project: ProjectID
+    ) -> Bool {
         // Every message in a topic replies to the topic's creation.
         if copy["forum_topic_created"]?.members != nil { return true }
         switch place {
-        case nil: return false
+        case nil: return !isUnshared(nil, by: sender, in: project)
         case .shared?:
             let author = copy["from"]?["id"]?.int ?? copy["origin"]?["sender_user"]?["id"]?.int
             return !isBarred(TelegramID(author ?? 0), of: project)
         case .privateChat(let user)?:
-            let id = copy["message_id"]?.int ?? 0
-            return programKnows(id, in: Chat(project: project, user: user))
+            return !isUnshared(copy["message_id"]?.int, by: user, in: project)
         }
     }
 }

@@ -11,11 +11,15 @@ extension RoutingState {
     ) -> Outcome {
         let project = inbound.project
         let receipt = receiveForBot(inbound, asks: asks)
-        guard receipt.outcome.isDone, hasProgram(project), var update,
-            receipt.isForBot || !update.isConversation, admit(update, of: inbound)
-        else { return receipt.outcome }
+        guard receipt.outcome.isDone, hasProgram(project) else { return receipt.outcome }
+        guard var update, receipt.isForBot || !update.isConversation, admit(update, of: inbound)
+        else {
+            noteDisclosure(of: inbound, isShared: false)
+            return receipt.outcome
+        }
+        noteDisclosure(of: inbound, isShared: true)
         if level >= .sixth {
-            hideUnknownMessages(in: &update, of: project)
+            hideUnsharedMessages(in: &update, of: project)
         } else {
             removeWithheldQuote(from: &update, of: inbound)
         }

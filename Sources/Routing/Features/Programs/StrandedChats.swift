@@ -61,7 +61,7 @@ extension RoutingState {
             queued.at.adding(milliseconds: timeout) <= time
         }
         guard backlog.first.map(isDue) == true else { return [] }
-        return backlog.page().filter { isDue($0) && ($0.awaitsAnswer || $0.update.isEdit) }
+        return backlog.page().filter { isDue($0) && $0.awaitsAnswer }
     }
 
     /// What a webhook leaves unanswered, because it fails for all updates or for those of a queue.

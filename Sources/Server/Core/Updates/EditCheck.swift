@@ -103,12 +103,9 @@ final class EditCheck {
     }
 
     /// Once any message was withheld, an edit could be of that message or could quote it.
-    private func passesToProgram(_ edit: InboundMessage, _ session: Session, isBlocked: Bool)
-        -> Bool
-    {
+    private func passesToProgram(_ session: Session, isBlocked: Bool) -> Bool {
         session.chatKind != .bot
             || (session.hasEnded && !session.withholds(editOf: 1) && !isBlocked
-                && node.state.programGets(editOf: edit.messageID, in: session)
                 && !node.state.isBarred(session.user, of: session.project))
     }
 
@@ -136,8 +133,7 @@ final class EditCheck {
                     stored.isSent
                     ? edit.hasContent(ofSent: stored.content) : edit.hasContent(of: stored.content)
                 guard isSame else { return completion(.news) }
-                completion(
-                    .unchanged(isForProgram: passesToProgram(edit, session, isBlocked: isBlocked)))
+                completion(.unchanged(isForProgram: passesToProgram(session, isBlocked: isBlocked)))
             }
             if !isStarted { completion(.news) }
         }
