@@ -1,5 +1,13 @@
 import Routing
 
+/// A message's content as a history has it.
+public enum MessageVersion: Sendable {
+    /// As Telegram reported it.
+    case received(HistoryItem.Edited)
+    /// As it was sent for a Business account, without a signature. A bot program is no agent.
+    case sent(HistoryItem.Edited, by: AgentID?)
+}
+
 extension StateReader {
     /// The history items that `newestVersion` reads at once, and the most such reads.
     private static let searchedItems = 50
@@ -7,9 +15,8 @@ extension StateReader {
 
     /// The content that a message from Telegram had after its last recorded edit. The search goes
     /// back from a session through the customer's earlier ones. Nil if it does not find one.
-    /// `isSent` tells that the bot wrote this version for a Business account.
     public func newestVersion(of messageID: Int64, from latest: Session) throws(StorageError)
-        -> (content: HistoryItem.Edited, isSent: Bool)?
+        -> MessageVersion?
     {
         var (session, end) = (latest, Int64.max)
         for _ in 0..<Self.searchedPages {
@@ -19,12 +26,10 @@ extension StateReader {
                 // An item that cannot be read may be the newest version.
                 guard let item = try? HistoryItem(value: row.value) else { return nil }
                 if let found = item.messageVersion, found.messageID == messageID {
-                    return (found, false)
+                    return .received(found)
                 }
-                if session.chatKind == .business, let found = item.sentVersion,
-                    found.messageID == messageID
-                {
-                    return (found, true)
+                if session.chatKind == .business, let found = item.sentVersion(of: messageID) {
+                    return found
                 }
             }
             if let first = page.last?.minor, first > 0 {
@@ -41,19 +46,20 @@ extension StateReader {
 
 extension HistoryItem {
     /// The text, formatting and file of a delivered reply or its edit.
-    fileprivate var sentVersion: Edited? {
-        func version(of reply: Outbound) -> Edited? {
-            guard case .sent(let id) = reply.state else { return nil }
+    fileprivate func sentVersion(of id: Int64) -> MessageVersion? {
+        func version(of reply: Outbound) -> MessageVersion? {
+            guard reply.state == .sent(messageID: id) else { return nil }
             var version = Edited(messageID: id, text: reply.text)
             (version.fileID, version.extras.entities) = (reply.file?.fileID ?? "", reply.entities)
-            return version
+            return .sent(version, by: reply.agent)
         }
         if case .outbound(let reply) = what { return version(of: reply) }
         if case .revised(let reply, _, false) = what { return version(of: reply) }
-        guard case .bot(let message) = what, message.action != .deleted else { return nil }
-        return Edited(
-            messageID: message.messageID, text: message.text, kind: message.kind,
-            fileID: message.fileID, extras: message.extras)
+        guard case .bot(let message) = what, message.action != .deleted, message.messageID == id
+        else { return nil }
+        let content = Edited(
+            messageID: id, text: message.text, fileID: message.fileID, extras: message.extras)
+        return .sent(content, by: nil)
     }
 
     /// The content of a message or an edit.

@@ -119,14 +119,15 @@ def test_everything_goes_out_as_the_business_account(desk: Desk) -> None:
     assert [each["from"] for each in desk.standin.chat(desk.bot, person)] == ["customer"]
 
 
-def test_an_owners_edit_of_a_reply_is_recorded_if_it_changes_it(desk: Desk) -> None:
-    account, person = business_account(desk), new_person(desk)
+@pytest.mark.parametrize("name", ["", "Ana\n"], ids=["unsigned", "signed"])
+def test_an_owners_edit_of_a_reply_is_recorded_if_it_changes_it(desk: Desk, name: str) -> None:
+    account, person = business_account(desk, signsReplies=bool(name)), new_person(desk)
     account.customer_writes(person, "How much?")
     session = account.session(person)
     item = reply(desk, session, "10 euros")
-    account.edit(person, int(item["number"]), "10 euros")
+    account.edit(person, int(item["number"]), f"{name}10 euros")
     change(desk, session, item, "12 euros")
-    for text in ("12 euros", "15 euros", "15 euros"):
+    for text in (f"{name}12 euros", "15 euros", "15 euros"):
         account.edit(person, int(item["number"]), text)
     assert current(desk, session)["lastMessage"]["text"] == "15 euros"
     assert [(each["staff"]["role"], each["ofNumber"], each["text"])

@@ -109,6 +109,32 @@ final class EditCheck {
                 && !node.state.isBarred(session.user, of: session.project))
     }
 
+    private func isSame(_ edit: InboundMessage, as stored: MessageVersion) -> Bool {
+        switch stored {
+        case .received(let message): edit.hasContent(of: message)
+        case .sent(let reply, let agent):
+            // A caption's edit has no file.
+            (reply.fileID.isEmpty || edit.fileID == reply.fileID)
+                && edit.hasWords(
+                    of: reply.text.withAddresses(of: reply.extras.entities), by: name(of: agent))
+        }
+    }
+
+    /// Telegram can report an agent's edit before the result of its call is in the history.
+    private func isBeingSent(_ edit: InboundMessage, in chat: Chat) -> Bool {
+        guard edit.extras.context?.chatKind == .business else { return false }
+        return node.state.outbox(of: chat).contains { own in
+            guard case .sending = own.state, !own.text.isEmpty else { return false }
+            return own.act.target?.messageID == edit.messageID
+                && edit.hasWords(
+                    of: own.text.withAddresses(of: own.entities), by: name(of: own.agent))
+        }
+    }
+
+    private func name(of agent: AgentID?) -> Text {
+        agent.flatMap { node.state.agent($0) }?.name ?? ""
+    }
+
     /// Compares an edit with the customer's history. After any failure the edit counts as a change,
     /// so that no correction is lost.
     private func search(
@@ -118,21 +144,19 @@ final class EditCheck {
         guard let id = node.state.latestSession(project: chat.project, user: chat.user) else {
             return completion(.noOriginal)
         }
+        if isBeingSent(edit, in: chat) { return completion(.unchanged(isForProgram: true)) }
         let (reader, loop) = (services.stores.reader, services.loop)
         services.stores.awaitState(through: node.appliedIndex, on: loop) { [self] isWritten in
             guard isWritten else { return completion(.news) }
             let isStarted = services.workers.queries.submit(on: loop) {
-                () -> (Session, (content: HistoryItem.Edited, isSent: Bool)?)? in
+                () -> (Session, MessageVersion?)? in
                 // The scrub reports damaged rows.
                 guard let session = try? reader.storedSession(id) else { return nil }
                 return try? (session, reader.newestVersion(of: edit.messageID, from: session))
             } completion: { [self] found in
                 guard let (session, stored) = found else { return completion(.news) }
                 guard let stored else { return completion(.noOriginal) }
-                let isSame =
-                    stored.isSent
-                    ? edit.hasContent(ofSent: stored.content) : edit.hasContent(of: stored.content)
-                guard isSame else { return completion(.news) }
+                guard isSame(edit, as: stored) else { return completion(.news) }
                 completion(.unchanged(isForProgram: passesToProgram(session, isBlocked: isBlocked)))
             }
             if !isStarted { completion(.news) }
@@ -153,13 +177,13 @@ extension InboundUpdate {
 }
 
 extension InboundMessage {
-    /// Telegram trims the text of a reply and adds entities to it. A caption's edit has no file.
-    fileprivate func hasContent(ofSent reply: HistoryItem.Edited) -> Bool {
-        func words(_ text: Text, _ extras: MessageExtras) -> [ArraySlice<UInt8>] {
-            text.withAddresses(of: extras.entities).utf8.split { $0 <= UInt8(ascii: " ") }
+    /// A reply may be signed with its agent's name, and Telegram trims it and adds entities.
+    fileprivate func hasWords(of reply: Text, by name: Text) -> Bool {
+        func words(_ text: Text) -> [ArraySlice<UInt8>] {
+            text.utf8.split { $0 <= UInt8(ascii: " ") }
         }
-        return words(text, extras) == words(reply.text, reply.extras)
-            && (reply.fileID.isEmpty || fileID == reply.fileID)
+        let (own, sent) = (words(text.withAddresses(of: extras.entities)), words(reply))
+        return own == sent || own == words(name) + sent
     }
 
     fileprivate func hasContent(of stored: HistoryItem.Edited) -> Bool {
