@@ -29,6 +29,9 @@ extension Workload {
         guard let chat = connected ?? state.connectedChat(telegramID: post.siteID, in: project),
             state.isServed(chat)
         else { return }
+        if post.act == .delete, state.level >= .sixth {
+            try submit(.chat(.noteDeletion(chat.id, messageIDs: [post.messageID])))
+        }
         let person = post.place.person
         let topic = cluster.faults.ingressBug == .ignoresTopics ? 0 : post.place.topic
         let sender = staff(behind: post.writer, in: chat, state)

@@ -41,14 +41,12 @@ public struct ChatAddress: Hashable, Sendable {
     package var topicUpdate: Int64 = 0
     /// When a new customer is removed unless they have a session by then.
     package var provisionalUntil: LogTime?
-    /// The IDs of deleted messages that Telegram may still deliver, ascending (level 6).
-    public package(set) var earlyDeletions: [Int64] = []
 
     package init(chat: ConnectedChatID, person: TelegramID?, topic: Int64) {
         (self.chat, self.person, self.topic) = (chat, person, topic)
     }
 
-    /// The address without the topic's name and message IDs.
+    /// The address without the topic's name.
     package var forJournal: ChatAddress {
         var address = ChatAddress(chat: chat, person: person, topic: topic)
         (address.topicState, address.topicUpdate) = (topicState, topicUpdate)
@@ -63,7 +61,6 @@ extension ChatAddress: Coded {
         .init(1, \.topicName, default: ""), .init(2, \.topicState, default: .open),
         .init(3, \.lastIncomingAt), .init(4, \.isPaused, default: false),
         .init(5, \.topicUpdate, default: 0), .init(6, \.provisionalUntil),
-        .init(7, \.earlyDeletions, default: []),
     ])
 
     package func encode(into writer: inout ByteWriter) {

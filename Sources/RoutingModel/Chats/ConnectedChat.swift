@@ -39,6 +39,8 @@ public struct ConnectedChat: Hashable, Sendable {
         public static let textBytes = 512
         /// The longest ID of a Business connection.
         public static let connectionBytes = 256
+        /// The IDs in `deletedMessages`.
+        package static let deletedMessages = 100
     }
 
     /// The log index that created it.
@@ -75,6 +77,9 @@ public struct ConnectedChat: Hashable, Sendable {
     package var descriptionUpdate: Int64 = 0
     /// The update that last reported the connection or the membership.
     package var standingUpdate: Int64 = 0
+    /// The highest IDs of an account's deleted messages, ascending (level 6). Telegram numbers all
+    /// chats of an account together, so the IDs need no customer.
+    public package(set) var deletedMessages: [Int64] = []
 
     package init(
         id: ConnectedChatID, project: ProjectID, kind: ChatKind, telegramID: Int64,
@@ -89,11 +94,12 @@ public struct ConnectedChat: Hashable, Sendable {
         kind == .business ? connection?.isEnabled ?? false : membership != .removed
     }
 
-    /// The chat without names.
+    /// The chat without names and message IDs.
     package var forJournal: ConnectedChat {
         var chat = self
         (chat.title, chat.username, chat.addedBy) = ("", "", nil)
         (chat.connection, chat.formerConnectionID) = (connection?.forJournal, "")
+        chat.deletedMessages = []
         return chat
     }
 }
@@ -106,6 +112,7 @@ extension ConnectedChat {
         .init(8, \.isForum, default: false), .init(9, \.membership, default: .member),
         .init(10, \.formerTelegramID),
         .init(12, \.descriptionUpdate, default: 0), .init(13, \.standingUpdate, default: 0),
+        .init(14, \.deletedMessages, default: []),
     ])
 
     /// The value of its row.

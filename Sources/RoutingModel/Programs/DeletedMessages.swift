@@ -14,8 +14,6 @@ package struct DeletedMessages: Hashable, Sendable {
         package static let sessions = 10
         /// The IDs of one update that are used. Telegram sends at most 100.
         package static let perUpdate = 1_000
-        /// The highest IDs that a customer's address keeps for messages that have not arrived.
-        package static let early = 100
     }
 
     /// The lowest and highest ID of the customer's messages in the session; 0 if none was noted.
@@ -32,9 +30,6 @@ package struct DeletedMessages: Hashable, Sendable {
 
     /// Whether a message can be older than the session.
     package func mayPrecede(_ id: Int64) -> Bool { first == 0 || id < first }
-
-    /// Whether a message is newer than all that were noted.
-    package func isAhead(_ id: Int64) -> Bool { id > last }
 
     /// Notes a new message of the customer.
     package mutating func noteMessage(_ id: Int64) {

@@ -133,6 +133,17 @@ def test_a_deletion_overtakes_a_first_message_and_its_answer(desk):
     assert session["unansweredSince"]
 
 
+def test_a_deletion_does_not_store_an_erased_person_again(new_cluster, new_desk):
+    cluster = new_cluster(own_telegram=True, changes={"limits": {"erasureMinutes": 0}})
+    desk = new_desk("Ana", on=cluster)
+    account, ada = business_account(desk), new_person(desk)
+    message = account.customer_writes(ada, "Forget me")
+    assert desk.admin.attempt("DELETE", f"/api/v1/projects/{desk.id}/customers/{ada}").status == 202
+    cluster.advance_until("she is erased", lambda: account.listed()["customers"] == 0)
+    account.delete(ada, message)
+    assert account.listed()["customers"] == 0
+
+
 def test_retention_counts_from_what_the_owner_wrote_last(new_cluster, new_desk):
     limits = {"evictionSeconds": 1, "clickSweepSeconds": 1, "erasureMinutes": 0}
     cluster = new_cluster(own_telegram=True, changes={"limits": limits})

@@ -89,6 +89,16 @@ import Wire
         mutating func delete(_ numbers: Int64...) { world.done(deletion(numbers)) }
     }
 
+    @Test func `An account keeps its highest deleted IDs for messages that arrive later`() {
+        var team = Team(.business)
+        team.world.done(.chat(.noteDeletion(team.connected, messageIDs: [200])))
+        team.world.done(.chat(.noteDeletion(team.connected, messageIDs: Array(1...100))))
+        #expect(team.world.state.connectedChat(team.connected)?.deletedMessages.count == 100)
+        team.write(201)
+        team.write(200)
+        #expect(team.deleted(in: team.id) == 1 && team.session.deletedMessages.contains(200))
+    }
+
     @Test func `An answer ends the wait, meets the target and starts auto-complete`() throws {
         var team = Team(.group) {
             $0.replyTargetMilliseconds = 60_000

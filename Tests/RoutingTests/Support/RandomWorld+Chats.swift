@@ -24,6 +24,9 @@ extension RandomWorld {
         case 3 where !known.isEmpty:
             let chat = dice.pick(known)
             let number = Int64(dice.roll(1...3))
+            if world.state.level >= .sixth, chat.kind == .business, update.isMultiple(of: 2) {
+                return .chat(.noteDeletion(chat.id, messageIDs: [number]))
+            }
             let person = chat.kind == .business ? TelegramID(number) : nil
             return .chat(
                 .register(chat.id, person: person, topic: person == nil ? number : 0, topicName: "")

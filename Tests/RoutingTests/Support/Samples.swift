@@ -146,6 +146,7 @@ enum Samples {
                 .sending(.postpone([OutboxID(160)], until: LogTime(milliseconds: 4))),
                 .sending(.removed(from: ConnectedChatID(9))),
                 .sending(.dropFormatting(OutboxID(160))),
+                .chat(.noteDeletion(ConnectedChatID(9), messageIDs: [3, 4])),
             ],
             personErasure,
         ]

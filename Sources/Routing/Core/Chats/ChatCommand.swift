@@ -39,6 +39,9 @@ public enum ChatCommand: Hashable, Sendable {
     case note(Chat, CustomerFact, updateID: Int64)
     /// A manager's decision.
     case decide(ConnectedChatID, by: AgentID, ChatDecision)
+    /// Messages of an account were deleted (level 6). It names nobody, because the person may be
+    /// erased or may never have been a customer.
+    case noteDeletion(ConnectedChatID, messageIDs: [Int64])
 }
 
 extension Command {
@@ -49,7 +52,7 @@ extension Command {
 extension ChatCommand: CommandFamily {
     var traits: CommandTraits {
         switch self {
-        case .note(_, .staffUsername, _): CommandTraits(.sixth, isIdempotent: true)
+        case .note(_, .staffUsername, _), .noteDeletion: CommandTraits(.sixth, isIdempotent: true)
         case .observe, .register, .migrate, .note: CommandTraits(.fifth, isIdempotent: true)
         case .decide(let id, let by, let decision):
             CommandTraits(decision.level, by: by, audit: (decision.act, .connectedChat(id)))
@@ -63,7 +66,7 @@ extension ChatCommand: CommandFamily {
             sighting.isValid ? .chat(.observe(project, sighting.forJournal)) : .advance
         case .register(let id, let person, let topic, _):
             .chat(.register(id, person: person, topic: topic, topicName: ""))
-        case .note(_, .topicName, _), .note(_, .staffUsername, _): .advance
+        case .note(_, .topicName, _), .note(_, .staffUsername, _), .noteDeletion: .advance
         case .migrate, .note, .decide: .chat(self)
         }
     }
@@ -72,7 +75,7 @@ extension ChatCommand: CommandFamily {
         switch self {
         case .observe, .register, .note(_, .staffUsername, _): [.unknown]
         case .note(let customer, _, _): [.customer(customer)]
-        case .migrate, .decide: []
+        case .migrate, .decide, .noteDeletion: []
         }
     }
 
@@ -102,6 +105,7 @@ extension ChatCommand: CommandFamily {
             state.noteCustomer(fact, of: customer, updateID: update)
             return .done(id: state.address(of: customer) == nil ? 0 : customer.user.rawValue)
         case .decide(let id, let by, let decision): return state.decide(decision, on: id, by: by)
+        case .noteDeletion(let id, let messages): return state.noteDeletion(of: messages, in: id)
         }
     }
 
@@ -111,6 +115,7 @@ extension ChatCommand: CommandFamily {
         case migrate = 125
         case note = 126
         case decide = 127
+        case noteDeletion = 224
     }
 
     func encode(into writer: inout ByteWriter) {
@@ -123,6 +128,7 @@ extension ChatCommand: CommandFamily {
         case .note(let customer, let fact, let update):
             put(.note, customer.project, customer.user, fact, update, into: &writer)
         case .decide(let id, let by, let decision): put(.decide, id, by, decision, into: &writer)
+        case .noteDeletion(let id, let messages): put(.noteDeletion, id, messages, into: &writer)
         }
     }
 
@@ -137,6 +143,7 @@ extension ChatCommand: CommandFamily {
             let customer = Chat(project: try r.take(), user: try r.take())
             self = .note(customer, try r.take(), updateID: try r.take())
         case .decide: self = .decide(try r.take(), by: try r.take(), try r.take())
+        case .noteDeletion: self = .noteDeletion(try r.take(), messageIDs: try r.take())
         }
     }
 }

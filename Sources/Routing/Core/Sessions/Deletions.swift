@@ -34,12 +34,6 @@ extension RoutingState {
         var ids = Array(messageIDs.prefix(DeletedMessages.Limits.perUpdate))
         guard let oldest = ids.min() else { return .done(id: 0) }
         let reached = sessionsReached(byDeleting: oldest, in: chat).inMemory
-        if level >= .sixth, var address = address(of: chat) {
-            let early = ids.filter { reached.first?.deletedMessages.isAhead($0) ?? true }
-            let all = Set(address.earlyDeletions + early).sorted()
-            address.earlyDeletions = Array(all.suffix(DeletedMessages.Limits.early))
-            store(address, of: chat)
-        }
         for var session in reached {
             let new = ids.filter { session.deletedMessages.insertExisting($0) }
             ids = ids.filter(session.deletedMessages.mayPrecede)
@@ -53,19 +47,26 @@ extension RoutingState {
         return .done(id: reached.first?.id.rawValue ?? 0)
     }
 
-    /// Notes a new message of a Business chat, once the preview is set. Telegram keeps a chat's
-    /// messages in order, but a deletion can overtake them.
-    mutating func noteBusinessMessage(_ id: Int64, in session: inout Session) {
+    /// Remembers an account's deleted messages, which Telegram may still deliver.
+    mutating func noteDeletion(of messageIDs: [Int64], in id: ConnectedChatID) -> Outcome {
+        guard var chat = connectedChat(id), chat.kind == .business else { return .done(id: 0) }
+        let all = Set(messageIDs.prefix(DeletedMessages.Limits.perUpdate))
+            .union(chat.deletedMessages).sorted()
+        chat.deletedMessages = Array(all.suffix(ConnectedChat.Limits.deletedMessages))
+        // No view shows the IDs, so the account's sessions are not announced.
+        if chats.put(chat) != chat {
+            draft.applied.write(.connectedChat, id.rawValue, as: chat.encoded())
+        }
+        return .done(id: id.rawValue)
+    }
+
+    /// Notes a new message of a Business chat, once the preview is set. Its deletion may have
+    /// overtaken it.
+    func noteBusinessMessage(_ id: Int64, in session: inout Session) {
         session.deletedMessages.noteMessage(id)
-        guard var address = address(of: session.chat), !address.earlyDeletions.isEmpty else {
-            return
-        }
-        if address.earlyDeletions.contains(id) {
-            _ = session.deletedMessages.insertExisting(id)
-            session.withholdPreview(of: id)
-        }
-        address.earlyDeletions.removeAll { $0 <= id }
-        store(address, of: session.chat)
+        guard connectedChat(of: session.chat)?.deletedMessages.contains(id) == true else { return }
+        _ = session.deletedMessages.insertExisting(id)
+        session.withholdPreview(of: id)
     }
 
     /// The sessions from the customer's latest back to the one in which a message arrived. The walk

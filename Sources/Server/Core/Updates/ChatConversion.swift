@@ -51,8 +51,7 @@ struct ChatConversion {
             }
             context.addressing = addressing(of: message, by: staff)
             // A message that is already deleted answers nobody.
-            let address = state.address(of: Routing.Chat(project: chat.project, user: user))
-            if staff != nil, address?.earlyDeletions.contains(written.messageID) == true {
+            if staff != nil, chat.deletedMessages.contains(written.messageID) {
                 context.addressing = .aside
             }
             context.repliedAuthor = message.repliedSender

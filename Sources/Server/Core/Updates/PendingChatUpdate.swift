@@ -26,6 +26,7 @@ struct PendingChatUpdate {
     var foundConnection: BusinessConnectionInfo?
     private var hasMigrated = false
     private var hasObserved = false
+    private var hasNotedDeletion = false
     private var noted: [CustomerFact] = []
 
     init(_ content: ChatUpdate, id: Int64, of project: ProjectID) {
@@ -37,6 +38,7 @@ struct PendingChatUpdate {
         switch command {
         case .migrate: hasMigrated = true
         case .observe: hasObserved = true
+        case .noteDeletion: hasNotedDeletion = true
         case .note(_, let fact, _): noted.append(fact)
         case .register, .decide: break
         }
@@ -61,13 +63,13 @@ struct PendingChatUpdate {
             return stepToFollowTopic(of: chat, in: state) ?? .ignore(isServed: false)
         }
         guard let place = place(in: chat) else { return .ignore(isServed: true) }
+        // A deletion can overtake its message, even a customer's first.
+        if !hasNotedDeletion, state.level >= .sixth, case .deletion(_, _, let ids) = content {
+            return .submit(.noteDeletion(chat.id, messageIDs: ids))
+        }
         let conversion = ChatConversion(chat: chat, state: state, now: now)
         guard let user = state.customer(at: chat.id, person: place.person, topic: place.topic)
         else {
-            // A deletion can overtake a customer's first message.
-            if case .deletion = content, state.level >= .sixth {
-                return .submit(.register(chat.id, person: place.person, topic: 0, topicName: ""))
-            }
             guard case .message(let message, let isEdit) = content,
                 !isEdit || conversion.isEditedRequest(content),
                 conversion.isRecorded(message) || !message.announcedTopicName.isEmpty
