@@ -3349,7 +3349,7 @@ paths:
                         customers: {type: integer, description: The number of customers who have such a value.}
                   values: {type: integer, description: The sum of `customers` over all removals.}
                   sessions: {type: integer, description: The completed sessions that only the present period keeps.}
-                  clicks: {type: integer, description: The clicks that only the present period keeps.}
+                  clicks: {type: integer, description: The clicks that would be deleted or lose their visitor's data.}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
         '403': {$ref: '#/components/responses/Forbidden'}
