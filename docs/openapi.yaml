@@ -4799,7 +4799,7 @@ paths:
         - name: checkedIndex
           in: query
           description: When you resume, pass the last one reported, so that an erasure since then ends the import.
-          schema: {type: integer, minimum: 0}
+          schema: {type: string, pattern: '^[0-9]{1,18}$'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       requestBody:
