@@ -165,8 +165,7 @@ final class Forgetting: Job {
     /// Uses the names in the customer's earlier sessions before it erases them.
     private func begin(_ erasure: Erasure) {
         let sessions = node.state.sessions(of: erasure)
-        var found = HistoryRedaction(
-            of: erasure.user ?? erasure.pseudonym, before: erasure.id.rawValue)
+        var found = HistoryRedaction(for: erasure)
         for id in sessions.reversed() {
             if let session = node.state.session(id) { found.learnNames(from: session) }
         }
@@ -215,8 +214,9 @@ final class Forgetting: Job {
             }
         }
         var isNamed = false
-        let unnamed = HistoryRedaction(of: person, before: erasure.id.rawValue)
-        scan(SharedHistoryScan(erasure.project, for: unnamed)) { _, resume in
+        // Erasing the person's sessions has added their names to the row.
+        let known = HistoryRedaction(for: node.state.erasure(erasure.id) ?? erasure)
+        scan(SharedHistoryScan(erasure.project, for: known)) { _, resume in
             isNamed = true
             resume()
         } then: { [self] redaction in

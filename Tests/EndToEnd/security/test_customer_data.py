@@ -642,6 +642,28 @@ def test_an_owner_a_colleague_and_a_whole_group_can_be_erased(new_cluster, stand
     assert desk.admin.attempt("GET", author.path).status == 404
 
 
+def test_groups_lose_the_names_of_people_who_never_wrote_there(new_cluster, standin):
+    cluster = new_cluster(nodes=1, telegram=standin.url, changes=AT_ONCE)
+    desk = make_desk(cluster, standin)
+    member, private, markers = Member(desk), Customer(desk), {}
+    people = {"private": private.user, "Business": member.user, "owner": member.account.owner}
+    for kind, user in people.items():
+        markers[kind] = name = new_marker()
+        set_name(standin, user, name, name)
+        member.group.write(member.other, f"Ask @{name}")
+        member.is_forwarded(f"By {name}", type="hidden_user", sender_user_name=name)
+    private.sends(text="Hi", sender=dict.fromkeys(("first_name", "username"), markers["private"]))
+    member.account.connect()
+    member.account.customer_writes(member.user, "Hi")
+    assert_stored(cluster, markers)
+
+    for user in people.values():
+        assert desk.admin.attempt("DELETE", f"{member.project}/customers/{user}").status == 202
+    assert_removed(cluster, markers)
+    texts = [item.get("text") for item in desk.admin.history(member.group.session()["id"])]
+    assert texts.count("Ask @" + "*" * len(name)) == len(people)
+
+
 def test_discarded_updates_are_never_stored(new_cluster, standin):
     cluster = new_cluster(nodes=3, telegram=standin.url)
     desk, markers = make_desk(cluster, standin), {}

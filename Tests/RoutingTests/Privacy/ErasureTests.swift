@@ -31,7 +31,7 @@ extension World {
             let session = state.session($0)!
             return session.project == erasure.project && session.chatKind != .bot
         }
-        var redaction = HistoryRedaction(of: erasure.user!, before: erasure.id.rawValue)
+        var redaction = HistoryRedaction(for: state.erasure(erasure.id)!)
         for item in shared.flatMap(history) { redaction.learnNames(from: item) }
         if let command = state.redactionOfUpdates(for: erasure, redaction) { done(command) }
         for includesOwn in [false, true] {

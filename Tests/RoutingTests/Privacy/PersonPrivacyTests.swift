@@ -208,6 +208,35 @@ import Wire
         try shop.world.checkRestart()
     }
 
+    @Test func `An erasure keeps the names of private sessions until groups are redacted`() throws {
+        var shop = Shop()
+        for username: Text in ["countess", "lovelace"] {
+            var message = shop.world.message(Self.ada.id, "hello", start: nil)
+            (message.name, message.username) = (Self.ada.name, username)
+            #expect(shop.world.update(shop.project, .message(message)).isDone)
+            shop.complete(shop.latest(person)!)
+            shop.world.pass(milliseconds: 1000)
+        }
+        let group = shop.group(Self.bob, "@Countess or @lovelace")!
+        shop.group(Self.bob, "secret") {
+            $0.forwardedFrom = Origin(
+                type: "hidden_user", name: Self.ada.name, username: "", signature: "", sentAt: nil)
+        }
+        let id = shop.erase(person)
+        try shop.world.checkRestart()
+
+        var base = JournalBase(at: shop.world.time)
+        let row = shop.world.state.erasure(id)!.encoded()
+        let value = try base.take(.erasure, major: id.rawValue, minor: 0, value: row)
+        let inJournal = try Erasure(id: id, value: value!)
+        #expect(inJournal.names.isEmpty && inJournal.usernames.isEmpty)
+
+        shop.world.forgetErased()
+        #expect(shop.texts(group) == ["@******** or @********", ""])
+        for word: Text in ["Ada Byron", "countess", "lovelace"] { #expect(!shop.world.says(word)) }
+        try shop.world.checkRestart()
+    }
+
     @Test func `What a person writes after the request is a new customer's`() {
         var shop = Shop()
         let group = shop.group(Self.ada, "old")!

@@ -83,6 +83,12 @@ public struct JournalBase: Sendable {
         try ChatAddress(alone: row.value).forJournal.encodedAlone()
     }
 
+    static func erasure(_: inout Self, _ row: LoadedRow) throws(WireError) -> [UInt8]? {
+        var erasure = try Erasure(id: ErasureID(row.major), value: row.value)
+        (erasure.names, erasure.usernames) = ([], [])
+        return erasure.encoded()
+    }
+
     static func deskBook(_: inout Self, _ row: LoadedRow) throws(WireError) -> [UInt8]? {
         let book = try DeskBook(row: row.value).forJournal
         return book == DeskBook() ? nil : book.encodedAlone()

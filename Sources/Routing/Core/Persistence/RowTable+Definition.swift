@@ -170,9 +170,10 @@ extension RowTable {
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
                 state.frontDoor.urls[UInt64(bitPattern: row.major)] = try Text(alone: row.value)
             }
-        // A row has the user ID only until its own erasure has finished.
+        // A row has the user ID and names only until its own erasure has finished.
         case .erasure:
-            .loaded(.major, journal: .copy, customerData: false) { state, row throws(WireError) in
+            .loaded(.major, journal: .redact(JournalBase.erasure), customerData: false) {
+                state, row throws(WireError) in
                 state.erasures.list.append(try Erasure(id: ErasureID(row.major), value: row.value))
             }
         case .erasureMark:

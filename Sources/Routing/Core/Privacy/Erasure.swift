@@ -35,6 +35,10 @@ public struct Erasure: Hashable, Sendable {
     /// histories; 0 without such items (level 5).
     var firstRedacted: Int64 = 0
     var lastRedacted: Int64 = 0
+    /// The person's names and usernames from the rows that it has erased. They are kept until it
+    /// finishes, so that any leader can find them in other customers' histories (level 6).
+    var names: [Text] = []
+    var usernames: [Text] = []
 
     /// The log indexes between which the search index must be rewritten; nil if there are none.
     public var redactedIndexes: ClosedRange<Int64>? {
@@ -58,7 +62,8 @@ public struct Erasure: Hashable, Sendable {
 extension Erasure {
     private static let extras = ExtraFields<Erasure>([
         .init(1, \.parent), .init(2, \.firstRedacted, default: 0),
-        .init(3, \.lastRedacted, default: 0),
+        .init(3, \.lastRedacted, default: 0), .init(4, \.names, default: []),
+        .init(5, \.usernames, default: []),
     ])
 
     func encoded() -> [UInt8] {
@@ -176,7 +181,7 @@ extension RoutingState {
     mutating func begin(_ erasure: Erasure, of chat: Chat, in slot: Int) {
         let (project, agent) = (erasure.project, erasure.by)
         let last = latest[chat].flatMap { sessions[$0] }
-        defer { if level >= .fifth { eraseChatData(of: chat, in: slot) } }
+        defer { if level >= .fifth { eraseChatData(of: chat, in: slot, for: erasure) } }
         announceErasure(of: chat, latest: last, .early)
         eraseFromParkedUpdates(chat, last)
         announceErasure(of: chat, latest: last, .late)
@@ -207,6 +212,7 @@ extension RoutingState {
     /// A session says no more whose it was, and is filed under no tags.
     private mutating func forgetHead(_ session: inout Session, _ place: Int) {
         if !session.isErased { erasures.list[place].sessions += 1 }
+        keepName(session.name, username: session.username, for: erasures.list[place])
         erasures.sessions.remove(session.id, of: session.chat)
         announceErasure(of: &session, .early)
         session.forget(erasures.list[place].pseudonym)
@@ -273,6 +279,8 @@ extension RoutingState {
             return .refused(.wrongState)
         }
         erasures.list[place].user = nil
+        erasures.list[place].names = []
+        erasures.list[place].usernames = []
         unlistSessionsLeft(by: erasure)
         erasures.list[place].finishedAt = now.time
         erasures.list[place].finishedIndex = now.index

@@ -31,8 +31,8 @@ public struct HistoryRedaction: Sendable {
     private static let erasedOrigin = Origin(
         type: "hidden_user", name: "", username: "", signature: "", sentAt: nil)
 
-    /// Whether the person's own messages are redacted too. They must go last, because only they
-    /// tell a new leader the names to look for in other people's messages.
+    /// Whether the person's own messages are redacted too. They must go last, because they
+    /// tell a new leader more names to look for in other people's messages.
     public var includesOwnMessages = true
     private let person: Int64
     private let end: Int64
@@ -42,6 +42,13 @@ public struct HistoryRedaction: Sendable {
     public init(of person: TelegramID, before index: Int64) {
         (self.person, end) = (person.rawValue, index)
         names = UpdateRedaction(of: person, nil)
+    }
+
+    /// The redaction of an erasure under way, which starts with the names that it has kept.
+    public init(for erasure: Erasure) {
+        self.init(of: erasure.user ?? erasure.pseudonym, before: erasure.id.rawValue)
+        names.maxNames = UpdateRedaction.maxCombinedNames
+        names.learn(names: erasure.names, usernames: erasure.usernames)
     }
 
     /// Notes the name and username that the person had when they wrote an item.

@@ -78,12 +78,35 @@ extension RoutingState {
         return .done(id: now.index)
     }
 
+    /// Adds a name that is about to be erased to those that the leader looks for in shared
+    /// histories. The name in a Business chat goes to the person's own erasure.
+    mutating func keepName(_ name: Text, username: Text, for erasure: Erasure) {
+        guard level >= .sixth, let place = erasures.place(of: erasure.parent ?? erasure.id),
+            let person = erasures.list[place].user,
+            hasSharedHistories(naming: Chat(project: erasure.project, user: person))
+        else { return }
+        var known = UpdateRedaction(of: person, nil)
+        known.learn(names: erasures.list[place].names, usernames: erasures.list[place].usernames)
+        known.learn(name: name, username: username)
+        erasures.list[place].names = known.fullNames
+        erasures.list[place].usernames = known.usernames.map { Text($0) }
+        writeErasure(place)
+    }
+
     /// Removes what `hasChatData` finds, apart from the Business customers, and lifts a block.
-    mutating func eraseChatData(of chat: Chat, in slot: Int) {
+    mutating func eraseChatData(of chat: Chat, in slot: Int, for erasure: Erasure) {
         setBlock(false, of: chat.user, in: slot)
         removeCustomer(chat)
-        if colleague(chat.user, of: chat.project) != nil { setColleague(nil, as: chat) }
+        if let account = colleague(chat.user, of: chat.project)?.account {
+            keepName(account.name, username: account.username, for: erasure)
+            setColleague(nil, as: chat)
+        }
         for var connected in connectedChats(naming: chat) {
+            if connected.kind == .business {
+                keepName(connected.title, username: connected.username, for: erasure)
+            } else if let person = connected.addedBy {
+                keepName(person.name, username: person.username, for: erasure)
+            }
             if connected.kind == .group {
                 connected.addedBy = nil
                 store(connected)

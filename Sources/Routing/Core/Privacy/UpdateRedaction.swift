@@ -9,8 +9,8 @@ struct UpdateRedaction {
     private static let depthLimit = 256
     /// A shorter number in a text is taken for an ID only in a link such as `tg://user?id=`.
     private static let minDigits = 5
-    /// The most names, and the most usernames, that are searched for.
-    private static let maxNames = 8
+    /// The `maxNames` of a search that adds the names in histories to those that an erasure kept.
+    static let maxCombinedNames = 16
     private static let quoteKey: [UInt8] = Array(#""quote""#.utf8)
     private static let name: JSONValue = "Deleted Account"
     /// The members that remain of a message that the person wrote.
@@ -23,6 +23,8 @@ struct UpdateRedaction {
 
     private let user: Int64
     private let digits: [UInt8]
+    /// The most names, and the most usernames, that are searched for.
+    var maxNames = 8
     /// In lower case.
     private(set) var usernames: [[UInt8]] = []
     /// The names under which a forward can hide its sender's account.
@@ -52,10 +54,15 @@ struct UpdateRedaction {
 
     /// Adds a name and a username to search for.
     mutating func learn(name: Text, username: Text) {
-        if !name.isEmpty, fullNames.count < Self.maxNames { fullNames.note(name) }
-        if !username.isEmpty, usernames.count < Self.maxNames {
+        if !name.isEmpty, fullNames.count < maxNames { fullNames.note(name) }
+        if !username.isEmpty, usernames.count < maxNames {
             usernames.note(username.utf8.map(Self.lowercased))
         }
+    }
+
+    mutating func learn(names: [Text], usernames: [Text]) {
+        for name in names { learn(name: name, username: "") }
+        for username in usernames { learn(name: "", username: username) }
     }
 
     /// An update's `fields` without the person; nil if they do not name the person.

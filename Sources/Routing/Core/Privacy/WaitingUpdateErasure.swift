@@ -23,8 +23,8 @@ extension RoutingState {
             return .refused(.notFound)
         }
         var redaction = UpdateRedaction(of: person, nil)
-        for name in names { redaction.learn(name: name, username: "") }
-        for username in usernames { redaction.learn(name: "", username: username) }
+        redaction.maxNames = UpdateRedaction.maxCombinedNames
+        redaction.learn(names: names, usernames: usernames)
         for (number, update) in updatesParked(before: erasure) {
             redact(update, parkedAs: number, with: redaction)
         }
