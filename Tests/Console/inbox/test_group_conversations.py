@@ -1,6 +1,7 @@
 """Conversations of a client group, and a manager's actions on its members."""
 
 import json
+import time
 
 from accessibility import check_both_themes
 from connected_chats import business_account, client_group, forum, new_person
@@ -44,6 +45,16 @@ def test_each_author_is_named_and_a_closed_topic_is_explained(inbox: Inbox) -> N
     check_both_themes(page, "group-conversation")
     group.reopen_topic(topic)
     expect(page.get_by_role("button", name="Send", exact=True)).to_be_enabled()
+
+
+def test_a_late_message_does_not_backdate_the_opening_and_the_assignment(inbox: Inbox) -> None:
+    page, group = inbox.ana, client_group(inbox, "Northwind")
+    group.write(new_person(inbox), "Hello", date=int(time.time()) - 7200)
+    read_session(page, "Northwind")
+    item = inbox.admin.history(group.session()["id"])[0]
+    for text, field in (("Session opened", "at"), ("Hello", "writtenAt"), ("Assigned to", "at")):
+        row = page.locator(".log [data-row]", has_text=text)
+        expect(row.locator("time:visible")).to_have_attribute("datetime", item[field])
 
 
 def test_a_reply_that_waits_for_the_limit_says_so(inbox: Inbox) -> None:

@@ -94,7 +94,7 @@ export function timelineRows(one, names, unread = null) {
         const isShown = isWritable();
         // A message may open the session and bring the router's decision with it.
         if (isMessage && item.opening) {
-            const opening = { ...item, kind: item.opening, decision: null };
+            const opening = { ...item, kind: item.opening, decision: null, writtenAt: null };
             rows.push({ key: `opening ${item.ordinal}`, item: opening, stamp: item.at });
         }
         const revision = isMessage ? revisions.get(item.ordinal) : null;
@@ -115,7 +115,7 @@ export function timelineRows(one, names, unread = null) {
         });
         before = isMessage && !item.unsupported ? item : null;
         if (isMessage && item.decision) {
-            const given = { ...item, kind: 'assigned' };
+            const given = { ...item, kind: 'assigned', writtenAt: null };
             rows.push({
                 key: `given ${item.ordinal}`, item: given, stamp: JSON.stringify([given, names]),
             });
