@@ -114,9 +114,22 @@ public struct ChatMessage: Hashable, Sendable {
         if let addressee = Self.sender(ofOrigin: origin) ?? repliedSender {
             addressees = [addressee]
         }
-        guard message.entities.contains(where: { $0.type == "text_mention" }) else { return }
-        let entities = object[object.has("entities") ? "entities" : "caption_entities"].elements
-        addressees += (entities ?? []).compactMap { ChatParty($0["user"]) }
+        guard chat.isGroup else { return }
+        for field in Self.mentionFields { addressees += Self.mentionedPeople(in: object[field]) }
+        addressees += Self.mentionedPeople(in: object["checklist_tasks_added"]["tasks"] ?? .null)
+    }
+
+    private static let mentionFields: [Text] = [
+        "entities", "caption_entities", "rich_message", "checklist", "poll",
+    ]
+
+    /// The user of each `text_mention` entity or span. The scanner's limits bound the tree.
+    private static func mentionedPeople(in value: JSONValue) -> [ChatParty] {
+        if value["type"]?.text == "text_mention", let user = ChatParty(value["user"]) {
+            return [user]
+        }
+        let children: [JSONValue] = value.elements ?? value.members?.map(\.value) ?? []
+        return children.flatMap { mentionedPeople(in: $0) }
     }
 
     /// Whether it begins with a command, and so is meant for a bot.
@@ -125,14 +138,24 @@ public struct ChatMessage: Hashable, Sendable {
         return message.entities.contains { $0.type == "bot_command" && $0.offset == 0 }
     }
 
-    /// The word after each `@` of the text, as in a mention or in a command for one bot. The text
-    /// is searched because only a message's first entities are kept.
+    /// The word after each `@` of the text, as in a mention or in a command for one bot, except in
+    /// an email address or URL. The text is searched because only its first entities are kept.
     public var mentionedUsernames: [Text] {
         guard case .written(let message) = content else { return [] }
-        return message.text.utf8
-            .split(separator: UInt8(ascii: "@"), omittingEmptySubsequences: false).dropFirst()
-            .map { Text(Array($0.prefix(while: Self.usernameBytes.contains))) }
-            .filter { !$0.isEmpty }
+        let addresses = message.entities.filter { $0.type == "email" || $0.type == "url" }
+        let parts = message.text.utf8
+            .split(separator: UInt8(ascii: "@"), omittingEmptySubsequences: false)
+        var names: [Text] = []
+        var offset: Int64 = 0
+        for (before, after) in zip(parts, parts.dropFirst()) {
+            offset += Int64(MessageText.utf16Units(Text(Array(before)))) + 1
+            let isInAddress = addresses.contains {
+                (0..<offset).contains($0.offset) && offset - $0.offset < $0.length
+            }
+            let name = Text(Array(after.prefix(while: Self.usernameBytes.contains)))
+            if !isInAddress, !name.isEmpty { names.append(name) }
+        }
+        return names
     }
 
     private static let usernameBytes = Set(

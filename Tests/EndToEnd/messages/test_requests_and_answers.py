@@ -197,6 +197,40 @@ def test_a_mention_finds_a_colleague_under_their_newest_username(desk):
             complete(desk, group.session())
 
 
+def test_a_username_is_learnt_in_any_served_chat(desk):
+    group, client = client_group(desk, mentionsOnly=True), new_person(desk)
+    bo, account = colleague(desk), business_account(desk)
+    post(desk, client_group(desk), {"id": bo, "username": "bo_renamed"}, text="Hello")
+    post(desk, client, {"id": account.owner, "username": "maria_renamed"}, "business_message",
+         text="Hello", business_connection_id=account.connection_id)
+    for mention in ("@bo_renamed", "@maria_renamed"):
+        group.write(client, mention)
+        assert group.session()["state"] != "completed", mention
+        complete(desk, group.session())
+
+
+def test_a_mention_counts_in_any_content_but_not_in_an_address(desk):
+    group, client = client_group(desk, mentionsOnly=True), new_person(desk)
+    bo = {"type": "text_mention", "user": {"id": colleague(desk, username="northwind")}}
+    by_name = {**bo, "offset": 0, "length": 2}
+    tasks = {"tasks": [{"id": 1, "text": "Bo", "text_entities": [by_name]}]}
+    paragraph = {"type": "paragraph", "text": ["Hi ", {**bo, "text": "Bo"}]}
+    bold = [{"type": "bold", "offset": place, "length": 1} for place in range(120)]
+    email = [{"type": "email", "offset": 5, "length": 15}]
+    for content, opens in [
+            ({"rich_message": {"blocks": [paragraph]}}, True),
+            ({"checklist": tasks}, True), ({"checklist_tasks_added": tasks}, True),
+            ({"text": "a" * 120 + "Bo", "entities": [*bold, {**by_name, "offset": 120}]}, True),
+            ({"text": "😀😀 a@northwind.com", "entities": email}, False),
+            ({"text": "😀😀 a@northwind.com @northwind", "entities": email}, True),
+            ({"text": "x.com/@northwind", "entities": [{"type": "url", "offset": 0, "length": 16}]},
+             False)]:
+        post(desk, group, client, **content)
+        assert (group.session()["state"] != "completed") is opens, content
+        if opens:
+            complete(desk, group.session())
+
+
 def test_an_answer_that_telegram_repeats_does_not_answer_a_later_request(desk):
     group, bo, number = client_group(desk), colleague(desk), new_update_id()
     group.write(new_person(desk), "Help")

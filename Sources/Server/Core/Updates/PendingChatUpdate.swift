@@ -82,7 +82,7 @@ struct PendingChatUpdate {
         let customer = Routing.Chat(project: project, user: user)
         let address = state.address(of: customer)
         let topicName = address?.topicName ?? ""
-        let news = (address.map(facts(about:)) ?? []) + factsAboutSender(in: chat, state)
+        let news = (address.map(facts(about:)) ?? []) + factsAboutSender(in: state)
         if let fact = news.first(where: { !noted.contains($0) }) {
             return .submit(.note(customer, fact, updateID: id))
         }
@@ -190,9 +190,9 @@ struct PendingChatUpdate {
         return news.first { !noted.contains($0) }.map { .submit(.note(customer, $0, updateID: id)) }
     }
 
-    /// A mention has only a username, so a group that depends on mentions keeps them current.
-    private func factsAboutSender(in chat: ConnectedChat, _ state: RoutingState) -> [CustomerFact] {
-        guard chat.options.mentionsOnly, case .message(let message, _) = content,
+    /// A mention has only a username, so every served chat keeps the team's usernames current.
+    private func factsAboutSender(in state: RoutingState) -> [CustomerFact] {
+        guard case .message(let message, _) = content,
             let sender = message.sender, !sender.username.isEmpty,
             state.isNewUsername(sender.username, of: TelegramID(sender.id), in: project)
         else { return [] }
