@@ -34,6 +34,7 @@ struct SpendColumns {
         "потраченнаясумма", "потрачено", "затраты", "расходсндс", "витрати", "витраченасума",
         "ausgaben", "gasto", "valorgasto", "importospeso", "dépenses", "koszt", "wydanakwota",
         "harcanantutar", "maliyet", "biaya", "总消耗", "費用", "消化金額", "金額", "비용", "지출금액",
+        "sumofamountspent", "sumamountspent", "sumofspend", "sumspend", "sumofcost", "sumcost",
     ]
     private static let currencyNames = [
         "currency", "currencycode", "währung", "währungscode", "moneda", "moeda", "devise",

@@ -105,12 +105,16 @@ package struct SpendImport: Sendable {
         }
         var shapes = columns.amount.map { RowShapes(amount: $0) }
         let otherDates = columns.otherDates(in: table)
-        while let record = try rest.next() {
+        let pivot = PivotTable.find(in: table, columns, mark: options.decimalMark)
+        while let written = try rest.next() {
+            let record = pivot?.filled(written) ?? written
             guard rows.count + skippedLines.count < Self.maxRows else {
                 throw Self.tooMany("\(Self.maxRows) rows")
             }
             let isFirst = rows.isEmpty && skippedLines.isEmpty
-            guard let row = try row(record, columns, isFirst: isFirst) else {
+            guard pivot?.isTotal(record) != true,
+                let row = try row(record, columns, isFirst: isFirst)
+            else {
                 skippedLines.append(record.line)
                 continue
             }

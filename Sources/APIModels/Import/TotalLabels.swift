@@ -33,6 +33,11 @@ enum TotalLabels {
     /// Whether a cell is a word for a total and nothing else.
     static func isLabel(_ cell: String) -> Bool { totalWords.contains(cell.lowercased()) }
 
+    /// Whether a cell is what a subtotal has in the column that names its parts.
+    static func namesNoPart(_ cell: String) -> Bool {
+        SpendImport.blanks.contains(cell) || isLabel(cell) || allWords.contains(cell.lowercased())
+    }
+
     /// Whether a cell can be the label of a total, although it can also be a name.
     static func mayBeLabel(_ cell: String) -> Bool {
         cell.utf8.contains { $0 >= UInt8(ascii: "A") }

@@ -257,6 +257,42 @@ def test_cells_that_moved_into_the_amount_are_questioned(shared, first, second, 
         ("unusual_row", line) for line in lines]
 
 
+@pytest.mark.parametrize(("labels", "rows"), [
+    ("Campaign,Day", "ad,{0},5|,{1},7|ad Result,,12|mail,{0},9|mail Result,,9|Total Result,,21"),
+    ("Day,Campaign", "{0},ad,5|,mail,9|{0} toplam,,14|{1},ad,7|{1} toplam,,7"),
+    ("Campaign,Day,Clicks", "ad,,3,12|,{0},1,5|,{1},2,7|mail,,4,9|,{0},4,9"),
+    *(("Day,Campaign,Ad set", "{0},ad,*,5|{0},ad,A,2|{0},ad,B,3|{0},mail,*,9|{0},mail,A,9|"
+       "{1},ad,*,7|{1},ad,A,7".replace("*", label)) for label in ("", "All", "Subtotal")),
+])
+def test_a_pivot_table_counts_each_amount_once(shared, labels, rows):
+    text = f"{labels},Sum of Cost (USD)|{rows}".replace("|", "\n").format(EARLIER, DAY)
+    result = shared.send("spend", text, preview=1)
+    assert sorted((each["amount"], each["day"]) for each in result["sample"]) == [
+        ("5.00", str(EARLIER)), ("7.00", str(DAY)), ("9.00", str(EARLIER))]
+    assert codes(result) == []
+
+
+@pytest.mark.parametrize(("amounts", "total"), [
+    ([(2, 3, 5), (2, 3, 5)], "20.00"), ([(2, 3, 5), (3, 4, 7), (1, 2, 9)], "36.00")])
+def test_an_audience_named_all_is_no_subtotal(shared, amounts, total):
+    rows = [f"{DAY - timedelta(back)},ad,{name},{amount}" for back, day in enumerate(amounts)
+            for name, amount in zip(("A", "B", "All"), day, strict=True)]
+    result = shared.send("spend", "\n".join(["day,link,ad set,cost (USD)", *rows]), preview=1)
+    assert (result["totals"][0]["amount"], codes(result)[0]) == (total, "possible_total")
+
+
+def test_another_campaign_with_the_same_budget_is_no_subtotal(shared):
+    text = "day,link,ad set,cost (USD)\n" + "".join(
+        f"{day},ad,A,{half}\n{day},ad,B,{half}\n{day},mail,,{2 * half}\n"
+        for day, half in ((EARLIER, 10), (DAY, 15)))
+    assert shared.send("spend", text, preview=1)["totals"][0]["amount"] == "100.00"
+
+
+def test_a_grand_total_does_not_fill_an_empty_campaign(shared):
+    text = f"link,day,cost (USD)\nad,{EARLIER},5\n,{DAY},7\nTotal,,12"
+    assert shared.send("spend", text, preview=1)["field"] == "link"
+
+
 def test_a_campaign_named_like_a_total_can_be_mapped(shared):
     text = f"day,campaign,cost (USD)\n{DAY},Total: Fitness,20"
     result = shared.send("spend", text, preview=1)
