@@ -387,6 +387,9 @@ extension RoutingState {
     /// The customer has got a message that their next one may answer, from no agent.
     func didSendLaterMessage(in session: inout Session) { overtakeCommentPrompt(in: &session) }
 
+    /// Unlike a broadcast, a notice is in the routing journal, so it may change a menu's state.
+    func didSendNotice(in session: inout Session) { overtakeQuestion(in: &session) }
+
     /// Returns true if the message is a feature's, which has applied the result of its call.
     mutating func featureFinishes(_ message: OutboxMessage, _ result: DeliveryResult) -> Bool {
         guard message.origin != nil else { return false }

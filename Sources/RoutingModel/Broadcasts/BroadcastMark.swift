@@ -41,9 +41,10 @@ extension Session {
         set { broadcastBox = newValue == BroadcastMark() ? .none : .some(newValue) }
     }
 
-    /// Whether a broadcast has arrived since the customer last did something in a menu. Only the
-    /// ingress may ask, because the routing journal has no broadcasts.
+    /// Whether a broadcast or notice has come since the customer last did something in a menu. Only
+    /// the ingress may ask, because the routing journal has no broadcasts.
     package var isStepOvertaken: Bool {
+        if menuPlace?.hasLaterNotice == true { return true }
         guard menuPlace != nil, let receipt = broadcastMark.receipt else { return false }
         return !receipt.isAnswered && place < receipt.at
     }

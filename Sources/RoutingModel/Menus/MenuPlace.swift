@@ -52,6 +52,8 @@ public struct MenuPlace: Hashable, Sendable {
     package var requested: Menu.Destination?
     /// The answer that an edit can correct.
     package var lastAnswer: AcceptedAnswer?
+    /// Whether a notice was sent after the step's question (level 6).
+    package var hasLaterNotice = false
 
     package init(
         version: Int64, path: [UInt32] = [], prompt: Int64 = 0, message: OutboxID? = nil,
@@ -155,7 +157,7 @@ extension MenuProgress: Coded {
 
     private static let extras = ExtraFields<MenuPlace>([
         .init(1, \.receipt), .init(2, \.hasUnreadMessage, default: false), .init(3, \.requested),
-        .init(4, \.lastAnswer),
+        .init(4, \.lastAnswer), .init(5, \.hasLaterNotice, default: false),
     ])
 
     package func encode(into writer: inout ByteWriter) {

@@ -4,6 +4,7 @@ import contextlib
 
 import pytest
 from desk import new_user
+from driver import menus
 from driver.waiting import wait_until
 from fixture_level_4 import evicted_sessions
 from hook_receiver import Receiver
@@ -78,6 +79,33 @@ def test_neither_a_notice_nor_an_unassignment_lets_the_timer_end_a_request(desk)
     item = desk.admin.history(noticed.session()["id"])[-1]
     assert (item["from"], item["outbox"], "notice" in item) == (
         "system", first.json()["outbox"], True)
+
+
+def test_a_text_after_a_notice_does_not_answer_a_menus_question(desk):
+    project, user = f"/api/v1/projects/{desk.id}", new_user()
+    desk.admin.put(project, {"intake": "polling"})
+    desk.admin.put(f"{project}/customer-schema", {"fields": [{"key": "city", "type": "text"}]})
+    menus.publish(desk.admin, desk.id, {"start": "city", "steps": [
+        menus.question("city", "Your city?", "text", "city", "bye"), menus.end("bye", "Thanks")]})
+
+    def last_received():
+        last = desk.standin.chat(desk.bot, user)[-1]
+        return last["from"] == "bot" and last["text"]
+
+    def response_to(text):
+        desk.standin.customer_writes(desk.bot, user, text)
+        return wait_until("the menu responds", last_received)
+
+    assert response_to("/start") == "Your city?"
+    desk.admin.post(f"{project}/customers/{user}/notices", {"text": "Order cancelled"})
+    wait_until("the notice arrives", lambda: last_received() == "Order cancelled")
+    desk.wait_known()
+    assert response_to("Why?") == "Your city?"
+    assert response_to("Oslo") == "Thanks"
+    [session] = desk.admin.get("/api/v1/sessions", customer=user, fresh=1)["items"]
+    assert session["state"] == "unassigned"
+    [customer] = desk.admin.get(f"{project}/customers", fresh=1)["items"]
+    assert customer["fields"] == {"city": "Oslo"}
 
 
 def test_whom_a_notice_reaches(desk):

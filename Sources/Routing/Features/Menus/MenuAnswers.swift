@@ -33,6 +33,13 @@ extension RoutingState {
         awaitCustomer(&run, &session)
     }
 
+    /// The customer's next text may be about a notice, and not answer the open question.
+    func overtakeQuestion(in session: inout Session) {
+        guard var place = session.menuPlace, place.receipt != nil else { return }
+        place.hasLaterNotice = true
+        session.menuProgress = .at(place)
+    }
+
     /// What a message is to a step. Only the reading decides whether it is valid, because a replay
     /// has no text.
     func reply(_ arrival: Arrival, to step: Menu.Step, in session: Session) -> MenuReply {

@@ -38,7 +38,7 @@ extension RoutingState {
                     reading.details?.isAmbiguous = false
                     reading.mayBeOffTopic = level >= .sixth
                 } else if latest[chat].flatMap({ sessions[$0] })?.isStepOvertaken == true {
-                    // Any text would be valid, including one that is about the broadcast.
+                    // Any text would be valid, including one about the broadcast or notice.
                     reading.answers.removeAll { $0 == .text }
                     reading.mayBeOffTopic = level >= .sixth
                 }
