@@ -31,6 +31,14 @@ struct ActivityColumn: Sendable {
     /// A time as a number, or an ISO time, which is in UTC unless it has an offset.
     static func exact(_ cell: String) -> Int64? {
         DatedText.time(ofNumber: cell) ?? RFC3339.milliseconds(cell)
-            ?? RFC3339.milliseconds(cell + "Z")
+            ?? RFC3339.milliseconds(cell + "Z") ?? time(withShortOffset: cell)
+    }
+
+    /// PostgreSQL writes an offset as `+03`, and `strftime` as `+0300`, often after a space.
+    private static func time(withShortOffset cell: String) -> Int64? {
+        guard let sign = cell.lastIndex(where: { $0 == "+" || $0 == "-" }) else { return nil }
+        let (local, offset) = (String(cell[..<sign]).unpadded, cell[sign...])
+        let minutes = offset.count == 3 ? "00" : String(offset.dropFirst(3))
+        return RFC3339.milliseconds("\(local)\(offset.prefix(3)):\(minutes)")
     }
 }

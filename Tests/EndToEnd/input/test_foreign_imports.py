@@ -131,6 +131,12 @@ def test_last_activity_can_be_a_number_but_not_tomorrow(shared):
     assert codes(preview) == ["unreadable_activity"]
 
 
+def test_last_activity_keeps_an_offset_without_a_colon(shared):
+    times = "2025-03-02 01:00:00+03|2025-03-02T03:30:00+0530|2025-03-01 14:00:00 -0800"
+    preview = shared.send("customers", customers("Last seen", times), preview=1)
+    assert [row["lastActiveAt"] for row in preview["sample"]] == ["2025-03-01T22:00:00.000Z"] * 3
+
+
 def test_a_status_fills_its_field_and_unsubscribes_at_the_end_of_a_long_list(shop):
     rows = "".join(f"{584000000 + 7 * n},active\n" for n in range(1500))
     text = f"chat_id,Status\n{rows}700418226,unsubscribed\n"
