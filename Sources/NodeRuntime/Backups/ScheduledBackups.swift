@@ -15,6 +15,7 @@ final class ScheduledBackups {
     private let log: Log
     private let schedule: BackupSchedule
     private let folder: BackupFolder
+    private let dataDirectory: String
     private let command: BackupCommand?
     private let worker: WorkerPool
     private let end = EndSignal()
@@ -27,6 +28,8 @@ final class ScheduledBackups {
     private let startedAt = WallClock.now() / 1000
     /// The entry that state.db must hold before the due backup begins.
     private var awaited: LogIndex?
+    /// Whether the data directory had its `ArchiveSource` when the node started.
+    private var hadSource = false
 
     /// Nil unless backups are scheduled.
     init?(_ configuration: NodeConfiguration, loop: EventLoop, log: Log) throws(TransportError) {
@@ -36,6 +39,7 @@ final class ScheduledBackups {
         schedule = BackupSchedule(
             intervalMinutes: settings.intervalMinutes, node: configuration.node)
         folder = BackupFolder(settings, configuration)
+        dataDirectory = configuration.dataDirectory
         command = BackupCommand(settings)
         archive = try LogArchive(settings, configuration, loop: loop, log: log)
         worker = try WorkerPool(name: "backups", threads: 1, queueLimit: 1)
@@ -46,13 +50,17 @@ final class ScheduledBackups {
         guard !loop.isIsolated else { return }
         self.currentNode = currentNode
         archive.start(currentNode: currentNode)
-        let folder = folder
+        let (folder, dataDirectory) = (folder, dataDirectory)
         // The queue is empty, and closed only after the loop has ended.
         _ = worker.submit(on: loop) {
             let now = WallClock.now() / 1000
-            return (newest: folder.times(through: now).first, done: folder.newestDone(through: now))
+            return (
+                newest: folder.times(through: now).first, done: folder.newestDone(through: now),
+                source: ArchiveSource.read(in: dataDirectory)
+            )
         } completion: { [self] found in
             newest = found.newest
+            hadSource = found.source != 0
             lastSuccess = command == nil ? found.newest : found.done
             archive.awaitsBaseCopy = lastSuccess != newest
             look()
@@ -102,7 +110,9 @@ final class ScheduledBackups {
         guard isDue, !archive.isStarting, let node = currentNode(),
             node.whyNotCurrent == nil
         else {
-            guard let newest, newest > lastSuccess ?? 0, !archive.withholdsCopies else {
+            // The command may read the source, which a new archive creates when it starts.
+            let mayCopy = !archive.withholdsCopies && (hadSource || !archive.isStarting)
+            guard let newest, newest > lastSuccess ?? 0, mayCopy else {
                 return look(after: Self.tick)
             }
             return retry(newest)

@@ -4,12 +4,13 @@ import concurrent.futures
 import contextlib
 import json
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
 import time
 
-from archives import configure, metric
+from archives import Archive, configure, metric
 from desk import Desk, new_user
 from driver.processes import ROOT
 from driver.waiting import pause, wait_until
@@ -107,3 +108,20 @@ def test_at_most_two_minutes_are_lost_with_all_three_nodes(new_cluster, tmp_path
     assert restored == list(record)[:len(restored)]
     due = {update for update, at in record.items() if at < destroyed - 120}
     assert due and due <= set(restored)
+
+
+def test_the_first_copy_waits_until_a_new_archive_has_its_series(new_cluster, tmp_path):
+    archive = Archive(new_cluster, tmp_path / "backups", nodes=2, backup={"archive": False})
+    cluster, node = archive.cluster, archive.node
+    cluster.stop()
+    configure(node, archive=True, command=["cat", str(node.data / "archive-source")])
+
+    # The archive cannot start without a quorum.
+    node.start()
+    wait_until("the node has loaded its data", lambda: (node.status() or {}).get("applied"))
+    for _ in range(5):
+        cluster.advance(1)
+    start_nodes(cluster, cluster[2])
+    archive.until("the command has run", lambda: re.search(
+        "backup command (complete|failed)", node.log.read_text()))
+    assert metric(node, "backup_failures_total") == 0
