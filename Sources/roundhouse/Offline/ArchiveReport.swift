@@ -74,8 +74,10 @@ struct ArchiveReport {
         }
         if line.changes.count > Self.maxFields { fields.append("...") }
         if line.act == .erasedCustomer { fields = ["the audit log does not name the customer"] }
+        let isAboutCluster = line.subject == 0 || line.act == .changedClusterMembers
+        let subject = isAboutCluster ? "" : " \(line.subject)"
         print(
-            "  \(line.at.text)  entry \(change.index)  \(line.act) \(line.subject) by "
+            "  \(line.at.text)  entry \(change.index)  \(line.act)\(subject) by "
                 + "\(actor ?? "the cluster"): \(fields.joined(separator: ", "))")
     }
 

@@ -446,3 +446,13 @@ def test_bad_arguments_change_nothing(archive):
     backup.write_bytes(backup.read_bytes() + b"x")
     assert "checksum mismatch" in archive.run("latest", "--force-new-cluster", code=os.EX_IOERR)
     assert not archive.node.data.exists()
+
+
+def test_a_dry_run_shows_no_id_for_a_change_of_the_cluster(new_cluster, tmp_path):
+    archive = Archive(new_cluster, tmp_path / "backups", nodes=2)
+    archive.flush()
+    port = archive.cluster[2].configuration["peer"]["listen"].split(":")[1]
+    roundhouse("members", "update", 2, f"localhost:{port}", "--config", archive.node.path)
+    archive.until("the change is archived",
+                  lambda: "changedClusterMembers" in archive.run("latest"))
+    assert "changedClusterMembers by the cluster: node 2" in archive.run("latest")
