@@ -250,6 +250,7 @@ def test_a_check_is_audited_and_removing_a_rule_asks_first(office, provider):
     page = office.desk_of_admin(at="#/admin/audit")
     expect(page.get_by_text("Applied the access rules to Ana")).to_be_visible()
 
+    Browser(provider, office.url).enter(provider.add("wei", groups=["support"]))
     page.goto(f"{office.url}/#/admin/sso")
     rules = page.get_by_role("form", name="Access rules")
     press(rules, "Remove rule", "Save")
@@ -259,6 +260,9 @@ def test_a_check_is_audited_and_removing_a_rule_asks_first(office, provider):
     press(page, "Save rules")
     expect(page.get_by_text("Company sign-in saved")).to_be_visible()
     assert admin.get(f"{API}/sso")["rules"] == []
+    page.get_by_role("link", name="Audit log").click()
+    expect(page.get_by_text(
+        f"Reply in Desk {office.run}, given by a rule: removed (was Wei)")).to_be_visible()
 
 
 def test_linking_replaces_a_required_enrolment(office, provider):

@@ -179,6 +179,10 @@ def test_deleting_every_rule_takes_back_its_permissions_at_once(own, claim):
         {"agent": wei.id, "permissions": ["reply", "view"]}])
     own.change(claim=claim, rules=[])
     assert (permissions(ana), permissions(wei)) == (set(), {"view"})
+    lost = {field: (each["before"], each["after"])
+            for field, each in own.last_audit("changedSSO")["changes"].items()
+            if field.startswith("granted ")}
+    assert lost == {f"granted {own.desk.id} reply 1": (f"{ana.id} {wei.id}", None)}
 
 
 def test_a_member_whom_a_manager_adds_again_outlasts_the_rule(own):

@@ -95,7 +95,7 @@ const FORMATS = new Map([
     [(value) => textOr(`audit.method.${value}`, value), ['method']],
     [clientName, ['userAgent']],
     [(value) => value.replace(/^(voter|learner)\b/, word), ['clusterNode']],
-    [agents, ['emergencyAdmins']],
+    [agents, ['emergencyAdmins', 'granted']],
 ].flatMap(([format, fields]) => fields.map((name) => [name, format])));
 
 /** The fields whose item is the language of a version. */
@@ -129,6 +129,11 @@ function label(name, item, names) {
     // The link's ID at the end only tells apart links that had the same code.
     if (name === 'spend') return t('audit.field.spend', { item: item.replace(/ #\d+$/, '') });
     if (name === 'ssoProject') return t('audit.field.ssoProject', { item: projectName(item) });
+    if (name === 'granted') {
+        const [project, permission] = item.split(' ');
+        return t('audit.field.granted',
+            { permission: word(permission), project: projectName(project) });
+    }
     const shown = name === 'closure' ? item.replace(' to ', ' – ') : item;
     return t(`audit.field.${name}`, { item: name === 'member' ? names.get(item) ?? item : shown });
 }

@@ -106,6 +106,26 @@ extension RoutingState {
         }
     }
 
+    /// Lists who has each permission from a rule, so that the audit log shows who loses it.
+    func addGrantHolders(to facts: inout AuditFacts) {
+        var holders: [String: [String]] = [:]
+        for (id, identity) in features.sso.identities.sorted(by: { $0.key < $1.key }) {
+            for grant in held(identity.granted, by: id) where acceptsGrants(grant.project) {
+                for word in grant.permissions.auditWords {
+                    holders["granted \(grant.project) \(word)", default: []].append("\(id)")
+                }
+            }
+        }
+        // A longer value could be cut in the middle of an ID.
+        let idsPerPart = AuditLine.Limits.value / "\(Int64.max) ".utf8.count
+        for (field, ids) in holders.sorted(by: { $0.key < $1.key }) {
+            for start in stride(from: 0, to: ids.count, by: idsPerPart) {
+                let part = ids[start...].prefix(idsPerPart).joined(separator: " ")
+                facts.add(Text("\(field) \(start / idsPerPart + 1)"), Text(part))
+            }
+        }
+    }
+
     /// A permission that a manager has removed or added no longer belongs to a rule.
     mutating func releaseGrants(in id: ProjectID, editedFrom before: [Member]) {
         guard level >= .sixth, !features.sso.identities.isEmpty else { return }
