@@ -69,6 +69,9 @@ package struct TokenResponse {
         guard isRejection else { return OpenIDFailure(.unreachable, summary) }
         return Self.refusals.contains(error)
             ? OpenIDFailure(.refused, summary)
-            : OpenIDFailure(.misconfigured, "\(summary); check the client ID, secret and grants")
+            : OpenIDFailure(
+                .misconfigured,
+                "\(summary); check the client ID, secret and grants, "
+                    + "or try a secret of only letters and digits")
     }
 }

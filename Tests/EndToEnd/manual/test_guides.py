@@ -9,6 +9,7 @@ import json
 import time
 
 import pytest
+from connected_chats import business_account
 from desk import new_user
 from driver.api import request
 from driver.bot_api import PROGRAM_PATH
@@ -204,6 +205,17 @@ def test_the_assistant_survives_errors_and_keeps_private_text_from_the_model(new
         assert wait_for_suggestion(desk, session) == "Draft 3"
     assert prompts[2] == ["Hello", "Where is my order?", "It is number 1042"]
     assert desk.session_of(user)["unansweredSince"]
+
+
+def test_the_assistant_does_not_answer_an_old_question_after_a_photo(new_desk):
+    desk, user = new_desk("Ana"), new_user()
+    account = business_account(desk)
+    account.customer_writes(user, "Are you open?")
+    account.owner_writes(user, "Yes")
+    account.customer_writes(user, kind="photo")
+    with mock_model(" / ".join) as url, running_assistant(desk, url):
+        draft = wait_for_suggestion(desk, account.session(user)["id"])
+    assert draft == "Are you open? / Yes / [photo]"
 
 
 def test_customers(reader):

@@ -43,7 +43,8 @@ extension Problem {
     fileprivate static let unknownRecipient = Problem(
         404, "not_found", "Customer not found",
         detail: "The project has no such customer, or you may not see their latest session.",
-        hint: "Use the ID of a customer who has written or was imported, and was not erased.")
+        hint: "Use the ID of a customer who has written or was imported. "
+            + "After an erasure or a deletion by retention, the customer is unknown.")
     fileprivate static let blockedRecipient = Problem(
         409, "customer_blocked", "Customer blocked",
         detail: "The team has blocked this customer, or they have blocked the bot or deleted their "
