@@ -404,6 +404,7 @@ extension RoutingState {
     /// become `sent`.
     mutating func didSettle(_ message: OutboxMessage) {
         if let broadcast = message.broadcast { broadcastSettled(message, of: broadcast) }
+        if message.noticeSender != nil { shareNotice(message) }
         if message.origin == nil {
             // The lost history has announced a message that a restore records as sent.
             if !draft.isReissued || message.state.isStuck { tellHooks(settled: message) }

@@ -16,6 +16,10 @@ package struct LaterDeliveries {
     /// The commands that record deliveries to other services than Telegram.
     private var reports: [Command] = []
     private var confirmedUpdates: [ProjectID: Int64] = [:]
+    /// The updates that left a backlog before its program fetched them, as at a handover.
+    private var withdrawnUpdates: [ProjectID: Set<Int64>] = [:]
+    /// The updates that a program never got and cannot fetch, because its offset has passed them.
+    private var missedUpdates: [(project: ProjectID, id: Int64)] = []
     private var lastRecipients: [BroadcastID: TelegramID] = [:]
     private var askedForRating: Set<SessionID> = []
     /// Sessions whose customers have since been told that they wait.
@@ -141,7 +145,23 @@ package struct LaterDeliveries {
             {
                 ids.append(next.id)
             }
-            noteUpdates(ids, of: id)
+            let withdrawn = withdrawnUpdates[id] ?? []
+            let isMissed = { (update: Int64) in update <= poll.skipped || withdrawn.contains(update)
+            }
+            for update in ids where isMissed(update) { missedUpdates.append((id, update)) }
+            noteUpdates(ids.filter { !isMissed($0) }, of: id)
+        }
+    }
+
+    /// Takes the rows that a command has changed, after `noteReports` has seen the command.
+    mutating func noteBacklogs(changedBy rows: [RowChange], in state: RoutingState) {
+        for row in rows where row.table == .programUpdate {
+            let (project, id) = (ProjectID(row.major), row.minor)
+            guard target.program(of: project).backlog[id] != nil else { continue }
+            let program = state.program(of: project)
+            if id > program.takenThrough, program.backlog[id]?.isLapsed ?? true {
+                withdrawnUpdates[project, default: []].insert(id)
+            }
         }
     }
 
@@ -169,6 +189,7 @@ package struct LaterDeliveries {
             history.issue(.finishSending(id, epoch: history.state.epoch, result))
         }
         for report in reports { history.issue(report) }
+        for (project, id) in missedUpdates { history.state.dropUpdate(id, of: project) }
     }
 
     private func finish(_ id: OutboxID, in history: inout Continuation) {

@@ -40,6 +40,7 @@ package struct LaterHistory {
             // Deleting a project drops its set.
             if state.lifecycle(of: .project(id)) != .deleted { remember(id, in: state) }
         }
+        defer { deliveries.noteBacklogs(changedBy: replay.applied.rows, in: replay.state.routing) }
         guard case .done(let id) = outcome else { return }
         // This outcome means that the result was ignored as outdated.
         if case .finishSending(_, _, let result) = command, id == 0, !result.isSent { return }

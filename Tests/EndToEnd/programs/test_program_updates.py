@@ -666,6 +666,45 @@ def test_a_handovers_message_is_not_quoted_indirectly(nodes, standin):
     assert "secret" not in str(updates)
 
 
+def return_to_bot(shop, user):
+    session = shop.session_of(user)
+    for verb in ("claim", "return-to-bot"):
+        session = shop.browser("Ana").post(
+            f"/api/v1/sessions/{session['id']}/{verb}", {"version": session["version"]})
+
+
+@pytest.mark.parametrize("stays_on", [True, False])
+def test_an_edit_during_a_handover_is_not_quoted(nodes, standin, stays_on):
+    shop, user = Shop(nodes, standin), new_user()
+    edited, kept = (shop.send("message", message(user, text=text))["message"] for text in "ab")
+    assert texts(shop.program.poll()) == ["a", "b"]
+    shop.write(user, "/agent")
+    shop.admin.put(shop.url, {"botProgram": {"enabled": stays_on}})
+    edited |= {"text": "secret", "edit_date": edited["date"]}
+    shop.send("edited_message", edited)
+    shop.admin.put(shop.url, {"botProgram": {"enabled": True}})
+    return_to_bot(shop, user)
+    for quoted in (edited, kept):
+        shop.send("message", message(user, text="This", reply_to_message=quoted))
+    shop.wait_known()
+    copies = [update["message"]["reply_to_message"] for update in shop.program.poll()]
+    assert [copy.get("text") for copy in copies] == [None, "b"]
+
+
+def test_a_notice_after_a_handover_is_quoted(nodes, standin):
+    shop, user = Shop(nodes, standin), new_user()
+    standin.customer_opens(shop.bot, user)
+    shop.send("message", message(user, message_id=1, text="/agent"))
+    session = shop.session_of(user)["id"]
+    return_to_bot(shop, user)
+    shop.admin.post(f"{shop.url}/customers/{user}/notices", {"text": "Shipped"})
+    wait_until("it is sent", lambda: shop.admin.history(session)[-1]["delivery"] == "sent")
+    number = standin.chat(shop.bot, user)[-1]["message_id"]
+    reply = shop.send("message", message(
+        user, text="When?", reply_to_message=message(user, message_id=number, text="Shipped")))
+    assert shop.program.poll() == [reply]
+
+
 def test_without_the_program_a_press_elsewhere_stays_out_of_the_private_chat(nodes, standin):
     shop, user = Shop(nodes, standin, enabled=False), new_user()
     shop.write(user, "Hello")

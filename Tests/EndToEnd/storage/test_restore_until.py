@@ -229,6 +229,24 @@ def test_queues_lose_what_was_delivered_but_not_what_was_deleted(new_cluster, tm
         assert len(hook.calls) == len(platform.calls) == is_deleted
 
 
+def test_a_message_that_a_lost_handover_kept_from_the_program_reaches_a_person(archive):
+    archive.admin.put(archive.project, {"botProgram": {"enabled": True}})
+    program = BotApi(archive.node.url + PROGRAM_PATH, archive.desk.token)
+    missed, served = archive.customer(), archive.customer()
+    target = archive.moment()
+    program.call("requestAgent", chat_id=missed)
+    assert len(program.poll()) == 1 and not program.poll()
+    archive.flush()
+    archive.restore(target)
+
+    def state(user):
+        return archive.admin.get(f"{archive.project}/customers/{user}/summary")["session"]["state"]
+
+    assert not program.poll()
+    archive.until("the handover", lambda: state(missed) == "assigned", within=30)
+    assert state(served) == "bot"
+
+
 def test_a_session_that_is_completed_again_asks_for_no_second_rating(archive):
     archive.admin.put(archive.project, {"ratings": {"enabled": True}})
     asked, other = archive.customer(), archive.customer()

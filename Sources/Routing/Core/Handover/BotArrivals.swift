@@ -127,6 +127,12 @@ extension RoutingState {
         if session.packedUnshared != before { store(session) }
     }
 
+    /// A program that is off may know the message, but not what the customer now tells the team.
+    mutating func hideEditFromAbsentBot(_ edit: InboundMessage, in chat: Chat?) {
+        guard edit.isCorrection, let chat, !botGetsEdits(in: chat) else { return }
+        changeUnsharedMessages(in: chat) { if !$0.isEmpty { $0.insert(from: edit.messageID) } }
+    }
+
     /// Returns a session that is completed from the start; the caller stores it.
     mutating func newHolder(_ chat: Chat, after previous: Session?, in slot: Int) -> Session {
         var session = newBotSession(chat, after: previous, in: slot)

@@ -36,6 +36,7 @@ extension RoutingState {
             }
             return .done(id: receive(&arrival, in: slot).rawValue)
         case .edit(let message):
+            defer { hideEditFromAbsentBot(message, in: update.chat) }
             if let verdict = update.verdict, verdict.action == .block {
                 changeUnsharedMessages(in: update.chat) { $0.insert(from: 0) }
                 return note(nil, verdict, message.user, in: slot)

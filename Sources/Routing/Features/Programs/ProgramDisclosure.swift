@@ -27,8 +27,19 @@ extension RoutingState {
             changeUnsharedMessages(in: update.chat) { $0.insert(from: message.messageID) }
         case .edit(let message) where isShared && message.isCorrection:
             changeUnsharedMessages(in: update.chat) { $0.remove(message.messageID) }
+        case .edit(let message) where message.isCorrection:
+            changeUnsharedMessages(in: update.chat) { $0.insert(from: message.messageID) }
         case .edit, .callback, .blocked, .unsupported, .staff, .deletion: break
         }
+    }
+
+    /// Lets a program that has the chat see which notice the customer replies to.
+    mutating func shareNotice(_ notice: OutboxMessage) {
+        let chat = notice.address
+        guard case .sent(let id) = notice.state, hasProgram(chat.project), !isWithPerson(chat),
+            latest[chat] == notice.session
+        else { return }
+        changeUnsharedMessages(in: chat) { if $0.contains(id) { $0.remove(id) } }
     }
 
     /// The evicted session that decides on the copies in an update, such as a pin.

@@ -138,7 +138,7 @@ extension RoutingState {
     }
 
     /// Removes an update that the program has not confirmed. A customer's message leaves a mark.
-    mutating func dropUpdate(_ id: Int64, of project: ProjectID) {
+    package mutating func dropUpdate(_ id: Int64, of project: ProjectID) {
         if let queued = features.programs.all[project]?.backlog[id],
             let mark = mark(forDropped: queued, of: project)
         {

@@ -17,7 +17,6 @@ async def handover(update, context):
     news = update.api_kwargs.get("roundhouse_handover")
     if news and news["status"] == "ended":
         chat = news["chat"]["id"]
-        context.application.drop_user_data(chat)
         conversation._conversations.pop((chat, chat), None)
         await context.bot.send_message(chat, f"Back: {news['cause']}")
 
