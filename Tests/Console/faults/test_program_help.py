@@ -2,6 +2,7 @@
 
 from accessibility import check_both_themes
 from playwright.sync_api import expect
+from steps import shows
 from two_sessions import TwoSessions
 
 
@@ -60,3 +61,14 @@ def test_a_notice_names_its_sender(office):
     office.admin.post(
         f"/api/v1/projects/{office.project}/customers/{desk.first}/notices", {"text": "Shipped"})
     expect(desk.page.locator(".message.system .sender")).to_contain_text("Notice from")
+
+
+def test_an_outdated_suggestion_is_readable_on_a_small_phone(office):
+    page = shows(office, "Hello")
+    page.set_viewport_size({"width": 375, "height": 560})
+    office.admin.post(
+        f"/api/v1/sessions/{office.session_of(77)['id']}/suggestions", {"text": "Tomorrow"})
+    office.customer_writes("Marta Kowalska", "Or today?", user=77)
+    expect(page.locator(".suggestion")).to_contain_text("Outdated")
+    expect(page.get_by_text("Tomorrow", exact=True)).to_be_in_viewport(ratio=1)
+    assert page.locator(".suggestion p").bounding_box()["width"] > 100

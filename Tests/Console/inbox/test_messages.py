@@ -128,3 +128,11 @@ def test_kinds_of_items_from_a_newer_node_are_shown_as_plain_lines(inbox):
     open_session(page, "Marta Kowalska")
     expect(page.locator(".log .event")).to_contain_text(["Rated: <b>5</b>", "Constructor"])
     expect(page.locator(".message.theirs")).to_contain_text("Hello")
+
+
+def test_a_screen_reader_names_a_sender_once(inbox, chat):
+    inbox.admin.post(
+        f"/api/v1/projects/{inbox.project}/customers/{chat.user}/notices", {"text": "Shipped"})
+    log = chat.page.locator(".log")
+    expect(log.locator(".delivery")).to_have_text("Sent")
+    assert log.aria_snapshot().count("Notice from") == 1

@@ -59,6 +59,12 @@ def test_who_writes_a_note_goes_on_when_the_session_is_tagged(inbox):
     expect(note).to_have_value("Likes tea")
 
 
+def test_a_note_that_a_keyboard_inserts_is_not_cut_silently(chat):
+    expect(open_note(chat.page)).to_be_focused()
+    chat.page.keyboard.insert_text("x" * 1001)
+    expect(chat.page.get_by_text("This field takes up to")).to_be_visible()
+
+
 def test_a_remark_is_read_by_all_who_see_the_session(inbox):
     inbox.add_agent("Mia", permissions=("view", "reply", "manage"))
     page, mia = inbox.ana, inbox.desk_of("Mia")

@@ -254,6 +254,29 @@ def test_a_reply_is_checked_before_it_is_sent_and_keeps_both_texts(inbox, fake):
     chat.received(2)
 
 
+def test_a_suggestion_is_read_and_used_in_the_agents_language(inbox, fake):
+    chat = german_chat(inbox, fake)
+    page, bar = chat.page, chat.page.locator(".suggestion")
+    path = f"/api/v1/sessions/{inbox.session_of(chat.user)['id']}/suggestions"
+    inbox.admin.post(path, {"text": "de: Es kostet 49,90 €"})
+    fake.fault(status=500)
+    button(bar, "Translate").click()
+    expect(page.locator("#alerts")).to_contain_text("The translation service failed")
+    fake.fault(mangle=True)
+    button(bar, "Translate").click()
+    expect(bar.locator(".translation-warning")).to_contain_text("49,90")
+
+    fake.fault()
+    inbox.admin.post(path, {"text": REPLY_DE})
+    expect(bar).to_contain_text(REPLY_DE)
+    button(bar, "Translate").click()
+    expect(bar).to_contain_text(REPLY)
+    page.keyboard.press("Alt+g")
+    expect(chat.field).to_have_js_property("value", REPLY)
+    chat.field.press("Enter")
+    expect(preview(page)).to_have_value(REPLY_DE)
+
+
 def test_a_corrected_translation_is_shown_and_edited_as_it_was_sent(inbox, fake):
     chat = german_chat(inbox, fake)
     page, ours = chat.page, chat.page.locator(".message.ours:not(.pending)").last

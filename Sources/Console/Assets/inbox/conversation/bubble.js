@@ -33,7 +33,8 @@ export function bubble(row, content) {
     return h(`li.message.${side}${isNext ? '.next' : ''}`,
         { 'data-session': id, 'data-ordinals': ordinals },
         !isNext && (hasAuthor(item) ? authorLine(item) : item.from !== 'customer' && !isMe
-            && h('span.sender', item.from === 'bot' && icon('bot'), who)),
+            && h('span.sender', { 'aria-hidden': 'true' },
+                item.from === 'bot' && icon('bot'), who)),
         h(item.forwardedFrom ? 'div.bubble.forwarded' : 'div.bubble',
             h('span.unseen', `${who}: `),
             quoteOf(quote, id), origins(item, isHidden), content,

@@ -6,6 +6,7 @@ export { translateButton } from './again.js';
 export { editTranslation } from './edit.js';
 export { requestVisible, withTranslations } from './incoming.js';
 export { openReplyTranslation } from './outgoing.js';
-export { ownWords, translatedWords } from './words.js';
+export { translateSuggestion } from './suggested.js';
+export { alteredWarning, ownWords, translatedWords } from './words.js';
 
 await loadStyles('/assets/inbox/translation/translation.css');

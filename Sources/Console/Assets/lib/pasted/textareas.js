@@ -5,6 +5,9 @@ import { t } from '../i18n.js';
 import { warn } from '../notice.js';
 import { readHTML } from './html.js';
 
+/** WebKit fires `beforeinput` for this module's own insertion too. */
+let isInserting = false;
+
 /** A browser silently drops what exceeds a field's `maxlength`. */
 function warnIfCut({ maxLength, value, selectionStart, selectionEnd }, text) {
     const kept = value.length - (selectionEnd - selectionStart);
@@ -20,6 +23,14 @@ addEventListener('paste', (event) => {
     warnIfCut(target, isCleaned ? read.text : clipboardData.getData('text/plain'));
     if (!isCleaned) return;
     event.preventDefault();
+    isInserting = true;
     // Unlike a change of the value, this can be undone.
     if (read.text) document.execCommand('insertText', false, read.text);
+    isInserting = false;
+});
+
+// An on-screen keyboard can insert its clipboard's text without a paste event.
+addEventListener('beforeinput', ({ target, inputType, data }) => {
+    if (isInserting || inputType !== 'insertText' || !target.matches?.('textarea')) return;
+    if (Array.from(data ?? '').length > 1) warnIfCut(target, data);
 });
