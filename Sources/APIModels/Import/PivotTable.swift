@@ -21,6 +21,13 @@ struct PivotTable {
     private struct Sum {
         var amount = 0.0
         var count = 0
+        var nonzeroCount = 0
+
+        mutating func add(_ part: Double) {
+            amount += part
+            count += 1
+            if part > 0 { nonzeroCount += 1 }
+        }
 
         /// The total and each part may have been rounded to a cent.
         func matches(_ total: Double) -> Bool {
@@ -36,16 +43,25 @@ struct PivotTable {
     private var totalLines: Set<Int> = []
 
     /// Nil unless the table has subtotals, and all of them add up.
-    static func find(in table: ImportTable, _ columns: SpendColumns, mark: WrittenAmount.Mark?)
-        -> PivotTable?
-    {
+    static func find(
+        in table: ImportTable, _ columns: SpendColumns, _ campaigns: CampaignFinder,
+        mark: WrittenAmount.Mark?
+    ) -> PivotTable? {
         guard let day = columns.day, let amount = columns.amount else { return nil }
         // Other figures, such as clicks, may stand between the labels and the amount.
         let fewest = max(day, columns.link ?? 0, 1) + 1
         for width in stride(from: min(amount, maxLabelColumns), through: fewest, by: -1)
         where table.sample.contains(where: { TotalLabels.namesNoPart($0[width - 1]) }) {
             let rows = rows(of: table, width: width, amount: amount, mark: mark)
-            if let pivot = PivotTable(rows, width: width) { return pivot }
+            guard let pivot = PivotTable(rows, width: width) else { continue }
+            guard let link = columns.link else { return pivot }
+            // A campaign "Brand Max" with the budget of "Brand" looks like its subtotal.
+            let counted = Set(pivot.labels.values.map { $0[link] })
+            let losesCampaign = rows.contains { row in
+                row.labels.count > max(day, link) && !counted.contains(row.labels[link])
+                    && !campaigns.links(named: row.labels[link], line: row.line).isEmpty
+            }
+            if !losesCampaign { return pivot }
         }
         return nil
     }
@@ -64,9 +80,7 @@ struct PivotTable {
         for row in parts {
             labels[row.line] = row.labels
             for depth in 0..<width {
-                let group = Array(row.labels.prefix(depth))
-                groups[group, default: Sum()].amount += row.amount
-                groups[group, default: Sum()].count += 1
+                groups[Array(row.labels.prefix(depth)), default: Sum()].add(row.amount)
             }
         }
         var (partsAbove, subtotals) = (0, [Sum]())
@@ -82,13 +96,15 @@ struct PivotTable {
                 .map { Array(parts[$0].labels.prefix(depth)) }
                 .filter(row.names).compactMap { groups[$0] }
             if depth > 0, let sum = sums.first(where: { $0.matches(row.amount) }) {
-                subtotals.append(sum)
+                // Paused ads add up to zero in any file.
+                if sum.amount > 0 { subtotals.append(sum) }
             } else if groups[[]]?.matches(row.amount) != true {
                 return nil
             }
         }
         // A single sum may be a coincidence, and equal sums may be equal budgets.
-        guard Set(subtotals.map(\.amount)).count > 1, subtotals.contains(where: { $0.count > 1 })
+        guard Set(subtotals.map(\.amount)).count > 1,
+            subtotals.contains(where: { $0.nonzeroCount > 1 })
         else { return nil }
     }
 

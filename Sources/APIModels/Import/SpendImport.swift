@@ -105,7 +105,7 @@ package struct SpendImport: Sendable {
         }
         var shapes = columns.amount.map { RowShapes(amount: $0) }
         let otherDates = columns.otherDates(in: table)
-        let pivot = PivotTable.find(in: table, columns, mark: options.decimalMark)
+        let pivot = PivotTable.find(in: table, columns, campaigns, mark: options.decimalMark)
         while let written = try rest.next() {
             let record = pivot?.filled(written) ?? written
             guard rows.count + skippedLines.count < Self.maxRows else {

@@ -287,11 +287,20 @@ def test_an_audience_named_all_is_no_subtotal(shared, amounts, total):
     assert (result["totals"][0]["amount"], codes(result)[0]) == (total, "possible_total")
 
 
-def test_another_campaign_with_the_same_budget_is_no_subtotal(shared):
+def test_paused_ads_are_no_sign_of_a_pivot_table(shared):
     text = "day,link,ad set,cost (USD)\n" + "".join(
-        f"{day},ad,A,{half}\n{day},ad,B,{half}\n{day},mail,,{2 * half}\n"
+        f"{day},ad,A,{budget}\n{day},ad,B,0\n{day},ad,All,{budget}\n"
+        for day, budget in ((EARLIER, 10), (DAY, 0)))
+    assert shared.send("spend", text, preview=1)["totals"][0]["amount"] == "20.00"
+
+
+@pytest.mark.parametrize("name", ["mail", "ad max", "Total Fitness"])
+def test_another_campaign_with_the_same_budget_is_no_subtotal(shared, name):
+    text = "day,link,ad set,cost (USD)\n" + "".join(
+        f"{day},ad,A,{half}\n{day},ad,B,{half}\n{day},{name},,{2 * half}\n"
         for day, half in ((EARLIER, 10), (DAY, 15)))
-    assert shared.send("spend", text, preview=1)["totals"][0]["amount"] == "100.00"
+    chosen = {} if name == "mail" else {"campaignLinks": {name: shared.links["mail"]}}
+    assert shared.send("spend", text, preview=1, **chosen)["totals"][0]["amount"] == "100.00"
 
 
 def test_a_grand_total_does_not_fill_an_empty_campaign(shared):
