@@ -108,6 +108,43 @@ def test_a_text_after_a_notice_does_not_answer_a_menus_question(desk):
     assert customer["fields"] == {"city": "Oslo"}
 
 
+def test_a_reply_to_an_earlier_notice_does_not_answer_a_menus_question(desk):
+    project, user = f"/api/v1/projects/{desk.id}", new_user()
+    desk.admin.put(project, {"intake": "polling"})
+    desk.admin.put(f"{project}/customer-schema", {"fields": [
+        {"key": "age", "type": "text"}, {"key": "city", "type": "text"}]})
+    menus.publish(desk.admin, desk.id, {"start": "age", "steps": [
+        menus.question("age", "Your age?", "number", "age", "city"),
+        menus.question("city", "Your city?", "text", "city", "bye"), menus.end("bye", "Thanks")]})
+
+    def receives(text):
+        wait_until(text, lambda: desk.standin.chat(desk.bot, user)[-1]["text"] == text)
+        wait_until("the delivery is recorded", lambda: all(
+            item["delivery"] == "sent" for item in outbound()))
+        desk.wait_known()
+        return desk.standin.chat(desk.bot, user)[-1]["message_id"]
+
+    def outbound():
+        [session] = desk.admin.get("/api/v1/sessions", customer=user, fresh=1)["items"]
+        items = desk.admin.get(f"/api/v1/sessions/{session['id']}/history", fresh=1)["items"]
+        return [item for item in items if "delivery" in item]
+
+    def exchange(text, response, **fields):
+        desk.standin.customer_acts(desk.bot, user, "send", text=text, **fields)
+        return receives(response)
+
+    exchange("/start", "Your age?")
+    desk.admin.post(f"{project}/customers/{user}/notices", {"text": "Order cancelled"})
+    notice = receives("Order cancelled")
+    exchange("30", "Your city?")
+    question = exchange("Why?", "Your city?", reply_to=notice)
+    exchange("Oslo", "Thanks", reply_to=question)
+    [session] = desk.admin.get("/api/v1/sessions", customer=user, fresh=1)["items"]
+    assert session["state"] == "unassigned"
+    [customer] = desk.admin.get(f"{project}/customers", fresh=1)["items"]
+    assert customer["fields"] == {"age": "30", "city": "Oslo"}
+
+
 def test_whom_a_notice_reaches(desk):
     customer = Customer(desk)
     customer.act("complete")

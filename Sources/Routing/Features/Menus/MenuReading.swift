@@ -31,13 +31,14 @@ extension RoutingState {
             if level >= .fifth {
                 var reading = reading(ofAnswer: message, menu, in: update.project)
                 let chat = Chat(project: update.project, user: message.user)
-                if update.repliedButton != nil {
-                    // A reply to a broadcast answers no question.
+                let session = latest[chat].flatMap { sessions[$0] }
+                if update.repliedButton != nil || repliesAboveQuestion(message, in: session) {
+                    // A reply to a broadcast or to an earlier message answers no question.
                     reading.answers = []
                     reading.details?.textSteps = []
                     reading.details?.isAmbiguous = false
                     reading.mayBeOffTopic = level >= .sixth
-                } else if latest[chat].flatMap({ sessions[$0] })?.isStepOvertaken == true {
+                } else if session?.isStepOvertaken == true {
                     // Any text would be valid, including one about the broadcast or notice.
                     reading.answers.removeAll { $0 == .text }
                     reading.mayBeOffTopic = level >= .sixth
@@ -64,6 +65,18 @@ extension RoutingState {
         guard isOwn else { return MenuReading() }
         let hasWords = message.text.withoutSurroundingSpace.utf8.contains { $0 <= 0x20 }
         return MenuReading(command: command, answers: hasWords ? [.text] : [])
+    }
+
+    /// Whether a message replies to one that is older than the open question (level 6). A newer one
+    /// may be the question's retry, or the next question, which the ingress does not know yet.
+    private func repliesAboveQuestion(_ message: InboundMessage, in session: Session?) -> Bool {
+        // Telegram's apps send a contact as a reply to whichever message brought the button.
+        guard level >= .sixth, message.extras.replyTo != 0, message.kind != "contact",
+            let question = session?.menuPlace?.receipt?.messageID
+        else { return false }
+        // They also keep a comment prompt's forced reply selected, whatever has come since.
+        let target = message.extras.replyTo
+        return target < question && target != session?.rating.request?.promptID
     }
 
     /// Finds a keyword, or the label of a question's Back or Skip.
