@@ -126,6 +126,9 @@ package struct CustomerFile: Sendable {
                     hint: "Split it into several files.")
             }
             preview.rows += 1
+            if let column = table.columnWithRows(in: record), !table.isCustomerExport {
+                warn(.mergedRows, record, column)
+            }
             var optingOut: TelegramID?
             do throws(CustomerRowReader.Rejection) {
                 let user = try reader.user(of: record)

@@ -70,6 +70,18 @@ struct ImportTable: Sendable {
         return pending.popFirst()
     }
 
+    /// The column of a cell whose lines look like rows, as between two stray quotation marks.
+    func columnWithRows(in record: CSVReader.Record) -> Int? {
+        let (separators, lineFeed) = (isCommaSeparated ? "," : ";\t|", UInt8(ascii: "\n"))
+        return record.cells.indices.first { column in
+            let cell = record.cells[column].utf8
+            guard let lastBreak = cell.lastIndex(of: lineFeed) else { return false }
+            let inCell = cell.count { separators.utf8.contains($0) }
+            let inLastLine = cell[lastBreak...].count { separators.utf8.contains($0) }
+            return inCell >= record.cells.count - 1 && inLastLine >= column
+        }
+    }
+
     /// The filled cells of a column in the first rows.
     func values(in column: Int) -> [String] { sample.map { $0[column] }.filter { !$0.isEmpty } }
 

@@ -44,6 +44,7 @@ enum Doubt: String, Encodable, Sendable {
     case unknownLanguage = "unknown_language"
     case otherAmountColumn = "other_amount_column"
     case otherLink = "other_link"
+    case mergedRows = "merged_rows"
 
     /// Completes a sentence about the cell or column, and says what to do.
     fileprivate var explanation: String {
@@ -109,6 +110,8 @@ enum Doubt: String, Encodable, Sendable {
         case .otherAmountColumn: "may be the spend, but another column was used. Check the mapping."
         case .otherLink:
             "names a link, but is remembered as the campaign of another. Check its link."
+        case .mergedRows:
+            "may contain several rows, which are read as one. Remove any stray quotation marks."
         }
     }
 }

@@ -107,6 +107,9 @@ package struct SpendImport: Sendable {
         let otherDates = columns.otherDates(in: table)
         let pivot = PivotTable.find(in: table, columns, campaigns, mark: options.decimalMark)
         while let written = try rest.next() {
+            if let column = table.columnWithRows(in: written) {
+                warn(.mergedRows, column, written.line, written[column])
+            }
             let record = pivot?.filled(written) ?? written
             guard rows.count + skippedLines.count < Self.maxRows else {
                 throw Self.tooMany("\(Self.maxRows) rows")

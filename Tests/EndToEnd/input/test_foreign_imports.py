@@ -137,6 +137,17 @@ def test_last_activity_keeps_an_offset_without_a_colon(shared):
     assert [row["lastActiveAt"] for row in preview["sample"]] == ["2025-03-01T22:00:00.000Z"] * 3
 
 
+@pytest.mark.parametrize(("kind", "text", "lines"), [
+    ("customers", 'chat_id,Name\n{},"Ana\n{},Bo\n{},Cy"', [2]),
+    ("customers", 'Name;chat_id\nAna;{}\n"Bo;{}\nCy";{}', [3]),
+    ("customers", 'chat_id,Address\n{},"1 Main Street,\nOslo"', []),
+    ("spend", f'day,link,cost (USD),note\n{DAY},ad,5,"new\n{EARLIER},ad,7,old"', [2]),
+])
+def test_rows_between_stray_quotation_marks_are_questioned(shared, kind, text, lines):
+    warnings = shared.send(kind, text.format(*IDS), preview=1)["warnings"]
+    assert [each["line"] for each in warnings if each["code"] == "merged_rows"] == lines
+
+
 def test_a_status_fills_its_field_and_unsubscribes_at_the_end_of_a_long_list(shop):
     rows = "".join(f"{584000000 + 7 * n},active\n" for n in range(1500))
     text = f"chat_id,Status\n{rows}700418226,unsubscribed\n"
