@@ -11,6 +11,7 @@ package struct LaterHistory {
     package private(set) var customerMessages = 0
 
     private let target: RoutingState
+    private var handovers = LaterHandovers()
     /// The last known set of each project, for the target's history and each later one. A later
     /// one may have forgotten an unsubscribe, so only one that it had and then dropped is undone.
     private var unsubscribed: [[ProjectID: UnsubscribedCustomers]] = [[:]]
@@ -39,6 +40,9 @@ package struct LaterHistory {
             }
             // Deleting a project drops its set.
             if state.lifecycle(of: .project(id)) != .deleted { remember(id, in: state) }
+        }
+        for row in replay.applied.rows where row.table == .session {
+            handovers.note(SessionID(row.major), in: replay.state.routing, target: target)
         }
         defer { deliveries.noteBacklogs(changedBy: replay.applied.rows, in: replay.state.routing) }
         guard case .done(let id) = outcome else { return }
@@ -98,6 +102,7 @@ package struct LaterHistory {
     /// What follows is the history of a cluster that was restored or recovered.
     package mutating func noteNewHistory() {
         deliveries.noteNewHistory()
+        handovers.noteNewHistory()
         beforeGap = nil
         unsubscribed.append([:])
     }
@@ -153,6 +158,7 @@ package struct LaterHistory {
         }
         var history = Continuation(state, at: index, time: time, wall: wall)
         deliveries.carry(into: &history)
+        handovers.carry(into: &history, reading: read)
         if erases { try erasures.carry(into: &history, reading: read) }
         // An erasure forgets an unsubscribe, which the customer may have repeated afterwards.
         let missing = self.unsubscribes(missingIn: history.state)

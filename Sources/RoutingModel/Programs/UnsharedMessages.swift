@@ -35,6 +35,16 @@ package struct UnsharedMessages: Equatable, Sendable {
         if contains(id) { flip(id) }
     }
 
+    /// Adds the ranges that another history has for the same chat.
+    package mutating func formUnion(_ other: UnsharedMessages) {
+        let own = self
+        (newestShared, bounds) = (max(newestShared, other.newestShared), [])
+        for bound in (own.bounds + other.bounds).sorted() {
+            let isHidden = own.contains(bound) || other.contains(bound)
+            if isHidden != isOpen { bounds.append(bound) }
+        }
+    }
+
     private mutating func flip(_ id: Int64) {
         toggle(id)
         toggle(id + 1)

@@ -691,6 +691,26 @@ def test_an_edit_during_a_handover_is_not_quoted(nodes, standin, stays_on):
     assert [copy.get("text") for copy in copies] == [None, "b"]
 
 
+def test_changing_the_buttons_of_an_agents_reply_does_not_reveal_it(nodes, standin):
+    shop, user = Shop(nodes, standin), new_user()
+    standin.configure(shop.bot, rate_limited=False)
+    standin.customer_opens(shop.bot, user)
+    own = shop.program.call("sendMessage", chat_id=user, text="Menu")["message_id"]
+    shop.send("message", message(user, message_id=own + 1, text="/agent"))
+    session, ana = shop.session_of(user), shop.browser("Ana")
+    ana.post(f"/api/v1/sessions/{session['id']}/claim", {"version": session["version"]})
+    ana.post(f"/api/v1/sessions/{session['id']}/reply", {"text": "secret"})
+    reply, = wait_until("it is sent", lambda: [
+        sent["message_id"] for sent in standin.chat(shop.bot, user) if sent["text"] == "secret"])
+    for label in "ab":
+        shop.wait_known()
+        markup = {"inline_keyboard": [[{"text": label, "callback_data": label}]]}
+        for number, text in ((reply, None), (own, "Menu")):
+            result = shop.program.call(
+                "editMessageReplyMarkup", chat_id=user, message_id=number, reply_markup=markup)
+            assert (result.get("text"), result["reply_markup"]) == (text, markup)
+
+
 def test_a_notice_after_a_handover_is_quoted(nodes, standin):
     shop, user = Shop(nodes, standin), new_user()
     standin.customer_opens(shop.bot, user)

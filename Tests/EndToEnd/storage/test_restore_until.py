@@ -11,6 +11,7 @@ import pytest
 from ad_platform import AdPlatform
 from archives import Archive, configure, last_entry, metric
 from clicks import BROWSER
+from desk import new_user
 from driver import outcomes
 from driver.api import request
 from driver.bot_api import PROGRAM_PATH, BotApi
@@ -245,6 +246,36 @@ def test_a_message_that_a_lost_handover_kept_from_the_program_reaches_a_person(a
     assert not program.poll()
     archive.until("the handover", lambda: state(missed) == "assigned", within=30)
     assert state(served) == "bot"
+
+
+@pytest.mark.parametrize("is_known", [True, False])
+def test_the_messages_of_a_lost_handover_are_not_quoted(archive, is_known):
+    archive.admin.put(archive.project, {"botProgram": {"enabled": True}})
+    program, user = BotApi(archive.node.url + PROGRAM_PATH, archive.desk.token), new_user()
+    archive.standin.customer_opens(archive.desk.bot, user)
+
+    def write(number, text, **more):
+        message = {
+            "message_id": number, "date": int(datetime.now(UTC).timestamp()), "text": text,
+            "chat": {"id": user, "type": "private"},
+            "from": {"id": user, "is_bot": False, "first_name": "Kim"}, **more}
+        update = json.dumps({"update_id": number, "message": message}).encode()
+        assert archive.desk.post_update(update).status == 200
+        return message
+
+    if is_known:
+        write(1, "Hello")
+    target = archive.moment()
+    earlier = [write(2, "public")]
+    assert program.poll() and not program.poll()
+    program.call("requestAgent", chat_id=user)
+    earlier.append(write(3, "secret"))
+    archive.flush()
+    archive.restore(target)
+    for number, quoted in enumerate(earlier, 4):
+        write(number, "This", reply_to_message=quoted)
+    copies = [update["message"]["reply_to_message"] for update in program.poll()]
+    assert [copy.get("text") for copy in copies] == ["public", None]
 
 
 def test_a_session_that_is_completed_again_asks_for_no_second_rating(archive):

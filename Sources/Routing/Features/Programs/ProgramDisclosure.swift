@@ -10,7 +10,7 @@ extension RoutingState {
 
     /// Whether a message of a private chat is kept from the program, or any message if `id` is nil.
     /// True if the customer's latest session is evicted and not borrowed.
-    private func isUnshared(_ id: Int64?, by user: TelegramID, in project: ProjectID) -> Bool {
+    public func isUnshared(_ id: Int64?, by user: TelegramID, in project: ProjectID) -> Bool {
         guard let session = latestSession(project: project, user: user) else { return false }
         guard let unshared = sessions[session]?.unsharedMessages else { return true }
         return id.map(unshared.contains) ?? !unshared.isEmpty
@@ -42,6 +42,18 @@ extension RoutingState {
         changeUnsharedMessages(in: chat) { if $0.contains(id) { $0.remove(id) } }
     }
 
+    /// Hides what a history that a restore has lost kept from the program. A chat without a
+    /// session gets a completed one.
+    package mutating func hideAgain(_ messages: UnsharedMessages, in chat: Chat) {
+        guard let slot = roomSlots[chat.project], rooms[slot].project.lifecycle != .deleted
+        else { return }
+        if latestSession(project: chat.project, user: chat.user) == nil {
+            let holder = newHolder(chat, after: nil, in: slot)
+            store(holder)
+        }
+        changeUnsharedMessages(in: chat) { $0.formUnion(messages) }
+    }
+
     /// The evicted session that decides on the copies in an update, such as a pin.
     func evictedSession(toDisclose update: ProgramUpdate, of project: ProjectID) -> SessionID? {
         guard level >= .sixth, let user = update.lane > 0 ? TelegramID(update.lane) : update.user,
@@ -63,6 +75,17 @@ extension RoutingState {
     public func disclosed(_ document: JSONValue, toProgramOf project: ProjectID) -> JSONValue {
         guard let members = document.members else { return document }
         return .object(members.map { .init($0.name, disclosed($0.value, in: nil, of: project)) })
+    }
+
+    /// The same for the response to an edit that keeps the content, whose result is itself a copy.
+    public func disclosed(edit response: JSONValue, toProgramOf project: ProjectID) -> JSONValue {
+        guard let result = response["result"], let id = result["message_id"]?.int,
+            case .privateChat(let user)? = MessagePlace(of: result),
+            isUnshared(id, by: user, in: project)
+        else { return disclosed(response, toProgramOf: project) }
+        let names = Self.quoteEnvelope.union(["edit_date", "reply_markup"])
+        let kept = (result.members ?? []).filter { names.contains($0.name) }
+        return ["ok": .bool(true), "result": .object(kept)]
     }
 
     /// Empties the copies in an update that the program must not see.

@@ -237,11 +237,20 @@ final class BotAPIHandler: ContextUser {
         } refusal: { [self] in
             method.speaks ? refusalToSpeak(method, arguments, in: bot.project) : nil
         } completion: { [self] response in
-            for (user, message) in BotMessage.all(by: method, arguments, response) {
-                history.record(message, in: Chat(project: bot.project, user: user))
+            let (project, messages) = (bot.project, BotMessage.all(by: method, arguments, response))
+            // A record marks its message as known to the program, so a hidden one must get none.
+            let mayBeHidden = method.keepsContent && node.level >= .sixth
+            for (user, message) in messages where !mayBeHidden {
+                history.record(message, in: Chat(project: project, user: user))
             }
-            recordInServedChat(method, arguments, response, in: bot.project)
-            disclose(response.relayed, for: arguments.customer, in: bot.project, respond: respond)
+            recordInServedChat(method, arguments, response, in: project)
+            disclose(response.relayed, to: method, for: arguments.customer, in: project) { [self] in
+                for (user, message) in messages
+                where mayBeHidden && !state.isUnshared(message.messageID, by: user, in: project) {
+                    history.record(message, in: Chat(project: project, user: user))
+                }
+                respond($0)
+            }
         }
         // Telegram sells a higher rate to a bot that asks for it.
         if method.isRateLimited, !arguments.bool("allow_paid_broadcast") {

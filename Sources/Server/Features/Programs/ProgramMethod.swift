@@ -26,6 +26,8 @@ struct ProgramMethod {
     }
     /// Whether it changes a message.
     var edits: Bool { name.hasPrefix("editmessage") || name == "stopmessagelivelocation" }
+    /// Whether it returns a message whose content it has not changed.
+    var keepsContent: Bool { edits && !speaks }
     /// Whether it deletes messages.
     var deletes: Bool { name == "deletemessage" || name == "deletemessages" }
     /// Whether it shows the customer new content, rather than only changing buttons.

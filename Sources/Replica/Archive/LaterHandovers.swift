@@ -1,0 +1,41 @@
+import Routing
+
+/// The messages that were kept from bot programs after a restore's target. Telegram still has
+/// them, and copies them into replies.
+struct LaterHandovers {
+    /// The last known ranges of each chat, for the target's history and each later one.
+    private var histories: [[Chat: UnsharedMessages]] = [[:]]
+
+    /// Takes a session that has changed.
+    mutating func note(_ id: SessionID, in state: RoutingState, target: RoutingState) {
+        guard target.level >= .sixth, let session = state.session(id), !session.isErased,
+            state.hasProgram(session.project) || target.hasProgram(session.project),
+            state.latestSession(project: session.project, user: session.user) == id,
+            session.chatKind == .bot, !session.unsharedMessages.isEmpty
+        else { return }
+        let chat = Chat(project: session.project, user: session.user)
+        histories[histories.count - 1][chat] = session.unsharedMessages
+    }
+
+    mutating func noteNewHistory() { histories.append([:]) }
+
+    /// Hides the same messages in the new history.
+    func carry(into history: inout Continuation, reading read: LaterErasures.Reader) {
+        let all = histories.joined().sorted {
+            ($0.key.project, $0.key.user) < ($1.key.project, $1.key.user)
+        }
+        for (chat, messages) in all {
+            if let id = history.state.latestSession(project: chat.project, user: chat.user) {
+                // An unreadable session stays evicted, which hides all of the chat's messages.
+                if history.state.isEvicted(id), let rows = try? read(id) {
+                    history.issue(.eviction(.restore(rows, readAt: history.index)))
+                }
+            } else {
+                // A new session needs a log index of its own.
+                history.issue(.advance)
+            }
+            history.state.hideAgain(messages, in: chat)
+        }
+        if !all.isEmpty { history.issue(.advance) }
+    }
+}
