@@ -123,10 +123,12 @@ struct Recording: Sendable {
         paces[chat, default: Pace()].note(entry.time)
     }
 
-    /// The chat whose customer was found to be out of reach, and why.
+    /// The chat whose customer was found to be out of reach, and why. A failure marks only the
+    /// message's own session, whereas a rehearsal marks the chat's latest.
     private func lostChat(_ command: Command) -> (Chat, Unreachable)? {
         guard case .finishSending(let id, let epoch, .failed(_, let why?)) = command,
-            let message = state.outgoing[id], message.state == .sending(epoch: epoch)
+            let message = state.outgoing[id], message.state == .sending(epoch: epoch),
+            state.latest[message.address] == message.session
         else { return nil }
         return (message.address, why)
     }
