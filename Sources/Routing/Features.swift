@@ -605,7 +605,9 @@ extension RoutingState {
 
     mutating func didChangeCustomerSchema(of project: ProjectID, from old: CustomerSchema) {
         if level >= .fifth { markOutdatedBroadcasts(of: project, after: old) }
-        if level >= .sixth { interruptCustomerAction(of: project, after: old) }
+        guard level >= .sixth else { return }
+        let removals = old.removals(by: customerSchema(of: project))
+        interruptCustomerAction(of: project) { $0.outdated(by: removals, from: old) != nil }
     }
 
     /// A connected chat is deleted.

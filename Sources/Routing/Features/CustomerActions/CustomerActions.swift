@@ -106,11 +106,12 @@ extension RoutingState {
         return .done(id: id.rawValue)
     }
 
-    /// Ends the running action if its filter has lost values in a change of the schema.
-    mutating func interruptCustomerAction(of project: ProjectID, after old: CustomerSchema) {
+    /// Ends the running action if its filter no longer selects the same customers.
+    mutating func interruptCustomerAction(
+        of project: ProjectID, isOutdated: (CustomerFilter) -> Bool
+    ) {
         guard let action = customerActions(of: project).first,
-            let filter = action.selection?.filter,
-            filter.outdated(by: old.removals(by: customerSchema(of: project)), from: old) != nil
+            let filter = action.selection?.filter, isOutdated(filter)
         else { return }
         _ = endCustomerAction(action.id, by: nil)
     }
