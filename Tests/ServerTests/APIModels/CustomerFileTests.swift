@@ -89,13 +89,13 @@ import Wire
     }
 
     @Test func readsAnOptOutInAFormula() throws {
-        let file = try read("id,unsubscribed\n584123456,=\"1\"\n584123457,=\"0\"")
+        let file = try read("id,unsubscribed\n584123456,=\"1\"\n391827465,=\"0\"")
         #expect(customers(file).map(\.isUnsubscribed) == [true, false])
         #expect(file.preview.warnings.isEmpty)
     }
 
     @Test func correctsOrQuestionsOtherLanguageCodes() throws {
-        let file = try read("id,language\n584123456,CN\n584123457,eng\n584123458,fil\n584123459,cz")
+        let file = try read("id,language\n584123456,CN\n391827465,eng\n726354819,fil\n465738291,cz")
         #expect(customers(file).map(\.language) == ["zh", "en", "fil", "cz"])
         #expect(file.preview.warnings.map(\.code) == [.unknownLanguage])
         #expect(file.preview.warnings.map(\.value) == ["cz"])
