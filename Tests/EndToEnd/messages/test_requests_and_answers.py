@@ -231,6 +231,19 @@ def test_a_mention_counts_in_any_content_but_not_in_an_address(desk):
             complete(desk, group.session())
 
 
+def test_an_edit_that_turns_a_name_into_a_mention_is_a_request_once(desk):
+    group, client = client_group(desk, mentionsOnly=True), new_person(desk)
+    by_name = {"type": "text_mention", "offset": 0, "length": 2, "user": {"id": colleague(desk)}}
+    recent = {"message_id": post(desk, group, client, text="Bo, help")}
+    # Reactions to a message from before the approval.
+    old = {"message_id": 1, "date": int(time.time()) - 3 * 86_400}
+    for message, opens in [(old, False), (old, False), (recent, True), (recent, False)]:
+        post(desk, group, client, "edited_message", text="Bo, help", entities=[by_name], **message)
+        assert (group.session()["state"] != "completed") is opens, message
+        if opens:
+            complete(desk, group.session())
+
+
 def test_an_answer_that_telegram_repeats_does_not_answer_a_later_request(desk):
     group, bo, number = client_group(desk), colleague(desk), new_update_id()
     group.write(new_person(desk), "Help")

@@ -22,6 +22,8 @@ final class EditCheck {
 
     private struct Entry {
         let update: InboundUpdate
+        /// Whether it is an edit of a message that its author can no longer edit.
+        let isOld: Bool
         let completion: (Finding) -> Void
     }
 
@@ -40,7 +42,7 @@ final class EditCheck {
     }
 
     /// Completes a chat's updates in the order of these calls.
-    func examine(_ update: InboundUpdate, completion: @escaping (Finding) -> Void) {
+    func examine(_ update: InboundUpdate, isOld: Bool, completion: @escaping (Finding) -> Void) {
         guard let chat = update.chat else { return completion(.news) }
         let ahead = lanes[chat]?.count ?? 0
         guard ahead < ChatIntake.Limits.perChat, count < ChatIntake.Limits.total else {
@@ -49,14 +51,14 @@ final class EditCheck {
         // Whether it deletes the last answer was decided without the messages that wait here.
         if case .deletion = update.content { return completion(.failed(.refused(.overloaded))) }
         count += 1
-        lanes[chat, default: []].append(Entry(update: update, completion: completion))
+        lanes[chat, default: []].append(Entry(update: update, isOld: isOld, completion: completion))
         if ahead == 0 { proceed(in: chat) }
     }
 
     private func proceed(in chat: Chat) {
         while let entry = lanes[chat]?.first {
             if let edit = entry.update.comparableEdit {
-                return compare(edit, isBlocked: entry.update.verdict?.action == .block, in: chat)
+                return compare(edit, of: entry, in: chat)
             }
             finish(.news, in: chat)
         }
@@ -72,13 +74,13 @@ final class EditCheck {
 
     /// An empty command follows the updates that any node has taken, including those that this one
     /// has only submitted. Without it, an edit that undoes another could seem to change nothing.
-    private func compare(_ edit: InboundMessage, isBlocked: Bool, in chat: Chat) {
+    private func compare(_ edit: InboundMessage, of entry: Entry, in chat: Chat) {
         node.submit(.advance) { [self] answer in
             guard case .applied = answer else {
                 for _ in lanes[chat] ?? [] { finish(.failed(answer), in: chat) }
                 return proceed(in: chat)
             }
-            search(for: edit, isBlocked: isBlocked, in: chat) { [self] finding in
+            search(for: edit, of: entry, in: chat) { [self] finding in
                 guard case .unchanged = finding else { return finishChange(finding, in: chat) }
                 finish(finding, in: chat)
                 proceed(in: chat)
@@ -138,13 +140,14 @@ final class EditCheck {
     /// Compares an edit with the customer's history. After any failure the edit counts as a change,
     /// so that no correction is lost.
     private func search(
-        for edit: InboundMessage, isBlocked: Bool, in chat: Chat,
+        for edit: InboundMessage, of entry: Entry, in chat: Chat,
         completion: @escaping (Finding) -> Void
     ) {
         guard let id = node.state.latestSession(project: chat.project, user: chat.user) else {
             return completion(.noOriginal)
         }
         if isBeingSent(edit, in: chat) { return completion(.unchanged(isForProgram: true)) }
+        let (isOld, isBlocked) = (entry.isOld, entry.update.verdict?.action == .block)
         let (reader, loop) = (services.stores.reader, services.loop)
         services.stores.awaitState(through: node.appliedIndex, on: loop) { [self] isWritten in
             guard isWritten else { return completion(.news) }
@@ -157,6 +160,7 @@ final class EditCheck {
                 guard let (session, stored) = found else { return completion(.news) }
                 guard let stored else { return completion(.noOriginal) }
                 guard isSame(edit, as: stored) else { return completion(.news) }
+                if !isOld, edit.addsMention(to: stored) { return completion(.news) }
                 completion(.unchanged(isForProgram: passesToProgram(session, isBlocked: isBlocked)))
             }
             if !isStarted { completion(.news) }
@@ -184,6 +188,12 @@ extension InboundMessage {
         }
         let (own, sent) = (words(text.withAddresses(of: extras.entities)), words(reply))
         return own == sent || own == words(name) + sent
+    }
+
+    /// A mention by name can leave the text as it was, and its entity is not stored.
+    fileprivate func addsMention(to stored: MessageVersion) -> Bool {
+        guard case .received(let original) = stored else { return false }
+        return original.extras.addressing == .aside && extras.addressing == .toTeam
     }
 
     fileprivate func hasContent(of stored: HistoryItem.Edited) -> Bool {

@@ -309,7 +309,7 @@ final class UpdateHandler {
             return submitNow(update, forProgram: raw, mayBeDiscarded, completion: completion)
         }
         let isOld = node.level >= .sixth && isOldEdit()
-        editCheck.examine(update) { [self] finding in
+        editCheck.examine(update, isOld: isOld) { [self] finding in
             switch finding {
             case .noOriginal where isOld:
                 submitNow(update.asAside, forProgram: raw, mayBeDiscarded, completion: completion)
