@@ -24,6 +24,10 @@ package struct LaterErasures {
 
     private let target: RoutingState
     private var requests: [ErasureID: Request] = [:]
+    /// The erasures that an earlier restore issued.
+    private var repetitions: Set<ErasureID> = []
+    /// People's names after the target. Messages from before it can already mention them.
+    private var names: [Chat: HistoryRedaction] = [:]
     /// Erasures in a gap that have left no trace of who the customer was.
     package private(set) var unidentified: [Erasure] = []
     /// Every erasure up to this time has been read. A later history's repetition of one has the
@@ -46,6 +50,30 @@ package struct LaterErasures {
         requests[ErasureID(index)] = Request(project: project, by: by, customer: .user(user))
     }
 
+    /// Takes the rows that a command has changed.
+    mutating func noteNames(in rows: [RowChange], of state: RoutingState) {
+        for row in rows {
+            if row.table == .erasure, let erasure = state.erasure(ErasureID(row.major)),
+                let user = erasure.user
+            {
+                changeNames(of: user, in: erasure.project) { $0.learnNames(from: erasure) }
+            } else if row.table == .history, let session = state.session(SessionID(row.major)),
+                session.chatKind != .bot, let value = row.value,
+                let item = try? HistoryItem(value: value), let author = item.author
+            {
+                let user = TelegramID(author.id)
+                changeNames(of: user, in: session.project) { $0.learnNames(from: item) }
+            }
+        }
+    }
+
+    private mutating func changeNames(
+        of user: TelegramID, in project: ProjectID, _ change: (inout HistoryRedaction) -> Void
+    ) {
+        let chat = Chat(project: project, user: user)
+        change(&names[chat, default: HistoryRedaction(of: user, before: .max)])
+    }
+
     /// Takes a session of a state from beyond a gap. A finished erasure no longer names its
     /// customer, but the same session at the target does.
     package mutating func note(_ session: Session, in state: RoutingState) {
@@ -61,6 +89,9 @@ package struct LaterErasures {
 
     /// Takes a state from beyond a gap, after its sessions.
     mutating func noteList(in state: RoutingState) {
+        for erasure in state.erasureList {
+            if let knownThrough, erasure.askedAt <= knownThrough { repetitions.insert(erasure.id) }
+        }
         for erasure in state.erasureList
         where erasure.parent == nil && requests[erasure.id] == nil
             && target.erasure(erasure.id) == nil
@@ -68,17 +99,16 @@ package struct LaterErasures {
             if let user = erasure.user {
                 requests[erasure.id] = Request(
                     project: erasure.project, by: erasure.by, customer: .user(user))
-            } else if !unidentified.contains(erasure),
-                knownThrough.map({ $0 < erasure.askedAt }) ?? true
-            {
+            } else if !unidentified.contains(erasure), !repetitions.contains(erasure.id) {
                 unidentified.append(erasure)
             }
         }
     }
 
-    /// Begins each erasure again. The restored leader finishes them.
-    func carry(into history: inout Continuation, reading read: Reader) throws {
-        var erased: Set<Chat> = []
+    /// Begins each erasure again. The restored leader finishes them. Returns each customer's last
+    /// request.
+    func carry(into history: inout Continuation, reading read: Reader) throws -> [Chat: ErasureID] {
+        var erased: [Chat: ErasureID] = [:]
         for (id, request) in requests.sorted(by: { $0.key < $1.key }) {
             func failure(_ reason: String) -> Failure {
                 Failure(
@@ -88,8 +118,10 @@ package struct LaterErasures {
             guard let chat = try customer(of: request, read) else {
                 throw failure("its session is unreadable")
             }
+            let isFirst = erased[chat] == nil
+            if isFirst || !repetitions.contains(id) { erased[chat] = id }
             // The manager's account may be newer than the target.
-            guard erased.insert(chat).inserted,
+            guard isFirst,
                 let by = request.by.flatMap({ target.agent($0) })
                     ?? target.agents.first(where: \.isAdmin)
             else { continue }
@@ -106,7 +138,11 @@ package struct LaterErasures {
             guard outcome.isDone || outcome == .refused(.notFound) else {
                 throw failure("\(outcome)")
             }
+            if let found = names[chat] {
+                history.state.keepNames(of: found, for: ErasureID(history.index))
+            }
         }
+        return erased
     }
 
     private func customer(of request: Request, _ read: Reader) throws -> Chat? {

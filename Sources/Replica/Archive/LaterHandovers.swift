@@ -4,7 +4,9 @@ import Routing
 /// them, and copies them into replies.
 struct LaterHandovers {
     /// The last known ranges of each chat, for the target's history and each later one.
-    private var histories: [[Chat: UnsharedMessages]] = [[:]]
+    private var histories: [[Chat: (session: SessionID, messages: UnsharedMessages)]] = [[:]]
+    /// Those of their sessions that a later backup shows as erased.
+    private var erasedSessions: Set<SessionID> = []
 
     /// Takes a session that has changed.
     mutating func note(_ id: SessionID, in state: RoutingState, target: RoutingState) {
@@ -14,7 +16,25 @@ struct LaterHandovers {
             session.chatKind == .bot, !session.unsharedMessages.isEmpty
         else { return }
         let chat = Chat(project: session.project, user: session.user)
-        histories[histories.count - 1][chat] = session.unsharedMessages
+        histories[histories.count - 1][chat] = (id, session.unsharedMessages)
+    }
+
+    /// Takes a state from beyond a gap, whose finished erasures no longer name their customers.
+    mutating func noteBackup(_ state: RoutingState) {
+        for (_, known) in histories.joined() where state.isErased(known.session) == true {
+            erasedSessions.insert(known.session)
+        }
+    }
+
+    /// Drops the ranges from before each customer's last erasure, because storing them would bring
+    /// the customer's ID back.
+    mutating func forget(_ erasures: [Chat: ErasureID]) {
+        histories = histories.map { chats in
+            chats.filter { chat, known in
+                !erasedSessions.contains(known.session)
+                    && known.session.rawValue > (erasures[chat]?.rawValue ?? 0)
+            }
+        }
     }
 
     mutating func noteNewHistory() { histories.append([:]) }
@@ -24,7 +44,7 @@ struct LaterHandovers {
         let all = histories.joined().sorted {
             ($0.key.project, $0.key.user) < ($1.key.project, $1.key.user)
         }
-        for (chat, messages) in all {
+        for (chat, known) in all {
             if let id = history.state.latestSession(project: chat.project, user: chat.user) {
                 // An unreadable session stays evicted, which hides all of the chat's messages.
                 if history.state.isEvicted(id), let rows = try? read(id) {
@@ -34,7 +54,7 @@ struct LaterHandovers {
                 // A new session needs a log index of its own.
                 history.issue(.advance)
             }
-            history.state.hideAgain(messages, in: chat)
+            history.state.hideAgain(known.messages, in: chat)
         }
         if !all.isEmpty { history.issue(.advance) }
     }

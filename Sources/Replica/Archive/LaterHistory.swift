@@ -44,6 +44,7 @@ package struct LaterHistory {
         for row in replay.applied.rows where row.table == .session {
             handovers.note(SessionID(row.major), in: replay.state.routing, target: target)
         }
+        erasures.noteNames(in: replay.applied.rows, of: replay.state.routing)
         defer { deliveries.noteBacklogs(changedBy: replay.applied.rows, in: replay.state.routing) }
         guard case .done(let id) = outcome else { return }
         // This outcome means that the result was ignored as outdated.
@@ -110,6 +111,7 @@ package struct LaterHistory {
     /// Takes a backup from beyond a gap, after `erasures` has seen its sessions.
     package mutating func noteBackup(_ state: RoutingState) {
         erasures.noteList(in: state)
+        handovers.noteBackup(state)
         deliveries.noteProgress(in: state)
         noteEnd(state)
         beforeGap = nil
@@ -158,8 +160,9 @@ package struct LaterHistory {
         }
         var history = Continuation(state, at: index, time: time, wall: wall)
         deliveries.carry(into: &history)
+        var handovers = self.handovers
+        if erases { handovers.forget(try erasures.carry(into: &history, reading: read)) }
         handovers.carry(into: &history, reading: read)
-        if erases { try erasures.carry(into: &history, reading: read) }
         // An erasure forgets an unsubscribe, which the customer may have repeated afterwards.
         let missing = self.unsubscribes(missingIn: history.state)
         for (chat, by) in missing + (erases ? [] : erasedUnsubscribes) where unsubscribes {

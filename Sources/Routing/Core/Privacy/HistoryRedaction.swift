@@ -48,6 +48,11 @@ public struct HistoryRedaction: Sendable {
     public init(for erasure: Erasure) {
         self.init(of: erasure.user ?? erasure.pseudonym, before: erasure.id.rawValue)
         names.maxNames = UpdateRedaction.maxCombinedNames
+        learnNames(from: erasure)
+    }
+
+    /// Notes the names and usernames that an erasure of the person has kept.
+    package mutating func learnNames(from erasure: Erasure) {
         names.learn(names: erasure.names, usernames: erasure.usernames)
     }
 

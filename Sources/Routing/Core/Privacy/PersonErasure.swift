@@ -93,6 +93,15 @@ extension RoutingState {
         writeErasure(place)
     }
 
+    /// Gives an erasure that a restore repeats the names that only the lost history knew.
+    package mutating func keepNames(of found: HistoryRedaction, for id: ErasureID) {
+        guard let erasure = erasure(id) else { return }
+        for name in found.names.fullNames { keepName(name, username: "", for: erasure) }
+        for username in found.names.usernames {
+            keepName("", username: Text(username), for: erasure)
+        }
+    }
+
     /// Removes what `hasChatData` finds, apart from the Business customers, and lifts a block.
     mutating func eraseChatData(of chat: Chat, in slot: Int, for erasure: Erasure) {
         setBlock(false, of: chat.user, in: slot)
