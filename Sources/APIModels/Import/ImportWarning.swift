@@ -31,6 +31,7 @@ enum Doubt: String, Encodable, Sendable {
     case possibleTotal = "possible_total"
     case totalLabel = "total_label"
     case skippedTotal = "skipped_total"
+    case assumedSubtotal = "assumed_subtotal"
     case unusualRow = "unusual_row"
     case replacedAmount = "replaced_amount"
     case roundedAmount = "rounded_amount"
@@ -84,6 +85,9 @@ enum Doubt: String, Encodable, Sendable {
         case .totalLabel: "may mark a total, but its row is counted. If it does, remove the row."
         case .skippedTotal:
             "looks like a total, so its row is left out. If it is a campaign, map it to a link."
+        case .assumedSubtotal:
+            "is in a row that equals the sum of others, and is left out as a subtotal. If such "
+                + "rows are real spend, give them a name of their own in this column."
         case .unusualRow:
             "is in a row whose cells may have moved to other columns. Check that it is the amount, "
                 + "and put quotation marks around values that contain the separator."

@@ -5,7 +5,9 @@ import Base
 struct PivotTable {
     private struct Row {
         let line: Int
-        /// With the labels that the row inherits, and without those that a total leaves open.
+        /// The cells of the label columns, with those that the row inherits.
+        let cells: [String]
+        /// Without the cells that a total leaves open.
         let labels: [String]
         let amount: Double
 
@@ -40,7 +42,8 @@ struct PivotTable {
 
     /// By line, for the rows that are no totals.
     private var labels: [Int: [String]] = [:]
-    private var totalLines: Set<Int> = []
+    /// By line, the label cells of the totals.
+    private var totals: [Int: [String]] = [:]
 
     /// Nil unless the table has subtotals, and all of them add up.
     static func find(
@@ -58,15 +61,27 @@ struct PivotTable {
             // A campaign "Brand Max" with the budget of "Brand" looks like its subtotal.
             let counted = Set(pivot.labels.values.map { $0[link] })
             let losesCampaign = rows.contains { row in
-                row.labels.count > max(day, link) && !counted.contains(row.labels[link])
-                    && !campaigns.links(named: row.labels[link], line: row.line).isEmpty
+                row.labels.count > day && !counted.contains(row.cells[link])
+                    && !campaigns.links(named: row.cells[link], line: row.line).isEmpty
             }
             if !losesCampaign { return pivot }
         }
         return nil
     }
 
-    func isTotal(_ record: CSVReader.Record) -> Bool { totalLines.contains(record.line) }
+    func isTotal(_ record: CSVReader.Record) -> Bool { totals[record.line] != nil }
+
+    /// For a total that has a day and a campaign like real spend, such as that of an audience
+    /// "All", the column in which a name would make it count.
+    func doubtfulColumn(
+        of record: CSVReader.Record, _ columns: SpendColumns, _ days: inout RecentDays
+    ) -> Int? {
+        guard let cells = totals[record.line], let day = columns.day, days.isDate(cells[day]),
+            !cells.contains(where: TotalLabels.isLabel)
+        else { return nil }
+        if let link = columns.link, SpendImport.blanks.contains(cells[link]) { return nil }
+        return cells.count - 1
+    }
 
     /// The row with the labels of its groups.
     func filled(_ record: CSVReader.Record) -> CSVReader.Record {
@@ -90,7 +105,7 @@ struct PivotTable {
                 partsAbove += 1
                 continue
             }
-            totalLines.insert(row.line)
+            totals[row.line] = row.cells
             // A subtotal stands directly below or above its group.
             let sums = [partsAbove - 1, partsAbove].filter { parts.indices.contains($0) }
                 .map { Array(parts[$0].labels.prefix(depth)) }
@@ -102,6 +117,9 @@ struct PivotTable {
                 return nil
             }
         }
+        // Unlike "All" or "Total", this word names no audience and no kind of budget.
+        let isLabelled = totals.values.contains { $0.last?.lowercased() == "subtotal" }
+        if isLabelled, !subtotals.isEmpty { return }
         // A single sum may be a coincidence, and equal sums may be equal budgets.
         guard Set(subtotals.map(\.amount)).count > 1,
             subtotals.contains(where: { $0.nonzeroCount > 1 })
@@ -123,14 +141,16 @@ struct PivotTable {
             guard labels.allSatisfy({ $0.utf8.count <= maxLabelBytes }) else { return [] }
             above = labels
             guard let amount = WrittenAmount(record[column], mark: mark) else { continue }
-            while let last = labels.last, TotalLabels.namesNoPart(last) { labels.removeLast() }
             marks.formIntersection(amount.marks)
             found.append((record.line, labels, amount))
         }
-        return found.map { line, labels, amount in
+        return found.map { line, cells, amount in
+            var labels = cells
+            while let last = labels.last, TotalLabels.namesNoPart(last) { labels.removeLast() }
             // The import refuses an ambiguous amount, and asks for the decimal mark.
             let decimal = amount.decimal(inColumnOf: marks) ?? amount.decimal(inColumnOf: [.point])
-            return Row(line: line, labels: labels, amount: Double(decimal ?? "") ?? .nan)
+            return Row(
+                line: line, cells: cells, labels: labels, amount: Double(decimal ?? "") ?? .nan)
         }
     }
 }

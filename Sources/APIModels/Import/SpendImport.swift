@@ -114,6 +114,9 @@ package struct SpendImport: Sendable {
             guard rows.count + skippedLines.count < Self.maxRows else {
                 throw Self.tooMany("\(Self.maxRows) rows")
             }
+            if let column = pivot?.doubtfulColumn(of: record, columns, &days) {
+                warn(.assumedSubtotal, column, record.line, record[column])
+            }
             let isFirst = rows.isEmpty && skippedLines.isEmpty
             guard pivot?.isTotal(record) != true,
                 let row = try row(record, columns, isFirst: isFirst)

@@ -31,7 +31,10 @@ enum TotalLabels {
     }
 
     /// Whether a cell is a word for a total and nothing else.
-    static func isLabel(_ cell: String) -> Bool { totalWords.contains(cell.lowercased()) }
+    static func isLabel(_ cell: String) -> Bool {
+        let word = cell.lowercased()
+        return word != "grand" && totalWords.contains(word)
+    }
 
     /// Whether a cell is what a subtotal has in the column that names its parts.
     static func namesNoPart(_ cell: String) -> Bool {

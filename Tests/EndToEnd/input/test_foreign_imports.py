@@ -286,7 +286,35 @@ def test_a_pivot_table_counts_each_amount_once(shared, labels, rows):
     result = shared.send("spend", text, preview=1)
     assert sorted((each["amount"], each["day"]) for each in result["sample"]) == [
         ("5.00", str(EARLIER)), ("7.00", str(DAY)), ("9.00", str(EARLIER))]
-    assert codes(result) == []
+    is_doubtful = "Ad set" in labels and "Subtotal" not in rows
+    assert codes(result) == (["assumed_subtotal"] if is_doubtful else [])
+
+
+@pytest.mark.parametrize("labels", ["ad,All", "ad,", "ad max,", "Total Fitness,--"])
+def test_a_subtotal_that_may_be_real_spend_is_questioned(shared, labels):
+    text = "day,link,ad set,cost (USD)\n" + "".join(
+        f"{day},ad,A,{half}\n{day},ad,B,{half}\n{day},{labels},{2 * half}\n"
+        for day, half in ((EARLIER, 10), (DAY, 15)))
+    [warning] = shared.send("spend", text, preview=1)["warnings"]
+    assert [warning[key] for key in ("code", "column", "line", "count")] == [
+        "assumed_subtotal", "ad set", 4, 2]
+
+
+@pytest.mark.parametrize(("name", "code"), [
+    ("All", "assumed_subtotal"), ("Grand", "skipped_total")])
+def test_a_campaign_that_equals_the_others_counts_once_it_has_a_link(shared, name, code):
+    text = "day,link,cost (USD)\n" + "".join(
+        f"{day},ad,{half}\n{day},mail,{half}\n{day},{name},{2 * half}\n"
+        for day, half in ((EARLIER, 10), (DAY, 15)))
+    assert codes(shared.send("spend", text, preview=1)) == [code]
+    result = shared.send("spend", text, preview=1, campaignLinks={name: shared.links["ad"]})
+    assert result["totals"][0]["amount"] == "100.00"
+
+
+def test_one_labelled_subtotal_is_skipped(shared):
+    text = f"day,link,ad set,cost (USD)\n{DAY},ad,A,5\n{DAY},ad,Subtotal,5"
+    result = shared.send("spend", text, preview=1)
+    assert (result["totals"][0]["amount"], codes(result)) == ("5.00", [])
 
 
 @pytest.mark.parametrize(("amounts", "total"), [
