@@ -50,7 +50,7 @@ export function suggestionBar(work, accept) {
             canTranslate() && !translated && h('button.quiet', {
                 type: 'button', disabled: translated === null, onclick: () => translate(offered),
             }, t('suggestion.translate')),
-            h('button.use', { type: 'button', onclick: use },
+            h('button.use', { type: 'button', disabled: translated === null, onclick: use },
                 t('suggestion.use'), h('kbd', shortcutLabel('g'))),
             h('button.quiet', { type: 'button', onclick: dismiss }, t('suggestion.dismiss'))),
             h('p', { dir: 'auto', tabindex: '0' }, text),
