@@ -3,8 +3,10 @@ import Routing
 /// The messages that were kept from bot programs after a restore's target. Telegram still has
 /// them, and copies them into replies.
 struct LaterHandovers {
+    private typealias Known = (session: SessionID, messages: UnsharedMessages, editsThrough: Int64?)
+
     /// The last known ranges of each chat, for the target's history and each later one.
-    private var histories: [[Chat: (session: SessionID, messages: UnsharedMessages)]] = [[:]]
+    private var histories: [[Chat: Known]] = [[:]]
     /// Those of their sessions that a later backup shows as erased.
     private var erasedSessions: Set<SessionID> = []
 
@@ -16,7 +18,8 @@ struct LaterHandovers {
             session.chatKind == .bot, !session.unsharedMessages.isEmpty
         else { return }
         let chat = Chat(project: session.project, user: session.user)
-        histories[histories.count - 1][chat] = (id, session.unsharedMessages)
+        let editsThrough = session.withholdsAllEdits ? nil : session.withheldThrough
+        histories[histories.count - 1][chat] = (id, session.unsharedMessages, editsThrough)
     }
 
     /// Takes a state from beyond a gap, whose finished erasures no longer name their customers.
@@ -54,7 +57,7 @@ struct LaterHandovers {
                 // A new session needs a log index of its own.
                 history.issue(.advance)
             }
-            history.state.hideAgain(known.messages, in: chat)
+            history.state.hideAgain(known.messages, editsThrough: known.editsThrough, in: chat)
         }
         if !all.isEmpty { history.issue(.advance) }
     }

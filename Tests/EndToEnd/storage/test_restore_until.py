@@ -249,7 +249,7 @@ def test_a_message_that_a_lost_handover_kept_from_the_program_reaches_a_person(a
 
 
 @pytest.mark.parametrize("is_known", [True, False])
-def test_the_messages_of_a_lost_handover_are_not_quoted(archive, is_known):
+def test_the_messages_of_a_lost_handover_stay_hidden(archive, is_known):
     archive.admin.put(archive.project, {"botProgram": {"enabled": True}})
     program, user = BotApi(archive.node.url + PROGRAM_PATH, archive.desk.token), new_user()
     archive.standin.customer_opens(archive.desk.bot, user)
@@ -276,6 +276,10 @@ def test_the_messages_of_a_lost_handover_are_not_quoted(archive, is_known):
         write(number, "This", reply_to_message=quoted)
     copies = [update["message"]["reply_to_message"] for update in program.poll()]
     assert [copy.get("text") for copy in copies] == ["public", None]
+    edit = earlier[1] | {"text": "corrected", "edit_date": earlier[1]["date"]}
+    update = json.dumps({"update_id": 6, "edited_message": edit}).encode()
+    assert archive.desk.post_update(update).status == 200
+    assert not program.poll()
 
 
 def test_a_session_that_is_completed_again_asks_for_no_second_rating(archive):

@@ -43,8 +43,10 @@ extension RoutingState {
     }
 
     /// Hides what a history that a restore has lost kept from the program. A chat without a
-    /// session gets a completed one.
-    package mutating func hideAgain(_ messages: UnsharedMessages, in chat: Chat) {
+    /// session gets a completed one. `editsThrough` is nil if all edits were withheld.
+    package mutating func hideAgain(
+        _ messages: UnsharedMessages, editsThrough: Int64?, in chat: Chat
+    ) {
         guard let slot = roomSlots[chat.project], rooms[slot].project.lifecycle != .deleted
         else { return }
         if latestSession(project: chat.project, user: chat.user) == nil {
@@ -52,6 +54,14 @@ extension RoutingState {
             store(holder)
         }
         changeUnsharedMessages(in: chat) { $0.formUnion(messages) }
+        guard var session = latest[chat].flatMap({ sessions[$0] }), !session.withholdsAllEdits
+        else { return }
+        if let editsThrough {
+            session.withhold(through: editsThrough)
+        } else {
+            session.withholdAllEdits()
+        }
+        store(session)
     }
 
     /// The evicted session that decides on the copies in an update, such as a pin.

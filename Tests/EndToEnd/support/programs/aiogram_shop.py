@@ -38,7 +38,8 @@ async def handover(handler, update, data):
     if news is None:
         return await handler(update, data)
     chat = news["chat"]["id"]
-    await dispatcher.fsm.get_context(data["bot"], chat, chat).set_state(None)
+    if news["cause"] != "takenBack":
+        await dispatcher.fsm.get_context(data["bot"], chat, chat).set_state(None)
     if news["status"] == "ended":
         await data["bot"].send_message(chat, f"Back: {news['cause']}")
     return None
