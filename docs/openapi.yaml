@@ -8454,6 +8454,7 @@ components:
             - search_fails
             - secret_unreadable
             - segment_outdated
+            - sent_before_restore
             - sso_account_inactive
             - sso_already_linked
             - sso_code_rejected

@@ -25,7 +25,7 @@ struct KeyedAnswers: Sendable, Equatable {
         /// The key was used for another request.
         case mismatch
     }
-    private struct Name: Hashable {
+    struct Name: Hashable {
         var high: UInt64
         var low: UInt64
     }
@@ -149,6 +149,48 @@ struct KeyedAnswers: Sendable, Equatable {
     func checkInvariants() {
         precondition(kept.count <= limits.answers)
         precondition(shares.reduce(0) { $0 + $1.order.count } == kept.count)
+    }
+}
+
+extension KeyedAnswers {
+    /// An answer as a restore moves it from one table to another.
+    struct Record {
+        let name: Name
+        let index: LogIndex
+        let time: LogTime
+        let request: UInt64
+        var outcome: Outcome
+        var owner: AgentID?
+    }
+
+    /// Every answer.
+    var records: [Record] {
+        shares.flatMap { share in share.order.compactMap { stored($0.name, of: share.owner) } }
+    }
+
+    /// The answer under this name, if it is its account's newest.
+    func newest(named name: Name) -> Record? {
+        shares.first { $0.order.last?.name == name }.flatMap { stored(name, of: $0.owner) }
+    }
+
+    private func stored(_ name: Name, of owner: AgentID?) -> Record? {
+        kept[name].map {
+            Record(
+                name: name, index: $0.index, time: $0.time, request: $0.request,
+                outcome: $0.outcome, owner: owner)
+        }
+    }
+
+    /// Keeps another table's answer. It replaces an older one, whose key expired and was reused.
+    mutating func adopt(_ answer: Record, rows: inout [RowChange]) {
+        let name = answer.name
+        if let known = kept[name] {
+            guard known.index < answer.index else { return }
+            for place in shares.indices { shares[place].order.removeAll { $0.name == name } }
+        }
+        record(
+            RequestKey(high: name.high, low: name.low, request: answer.request), answer.outcome,
+            at: answer.index, time: answer.time, owner: answer.owner, rows: &rows)
     }
 }
 

@@ -26,6 +26,21 @@ import Wire
         table.verdict(RequestKey(high: number, low: 1, request: request))
     }
 
+    @Test mutating func `a restore adopts the newer use of a key that expired`() {
+        record(1, at: 0)
+        var restored = table
+        let older = table.records
+        record(2, at: 2_000)
+        record(1, at: 2_001)
+        var rows: [RowChange] = []
+        for answer in Array(table.records.reversed()) + older {
+            restored.adopt(answer, rows: &rows)
+            restored.checkInvariants()
+        }
+        #expect(restored == table)
+        #expect(rows.map(\.major) == [1, 2])
+    }
+
     @Test mutating func `an answer is kept for its key and its request`() {
         #expect(verdict(1) == .new)
         record(1, at: 0)

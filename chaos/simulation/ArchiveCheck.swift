@@ -22,7 +22,7 @@ struct ArchiveCheck {
     func check(against live: Replica) throws -> Bool {
         var replay = OfflineReplay(try disk.storedState(), at: disk.mark)
         let (target, time) = (replay.state.routing, replay.meta.time)
-        var later = LaterHistory(after: target)
+        var later = LaterHistory(after: replay.state)
         var sent: [OutboxID] = []
         for entry in archived where entry.index <= live.mark.index {
             guard let (command, outcome) = try replay.apply(entry) else { continue }

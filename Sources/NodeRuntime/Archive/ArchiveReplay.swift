@@ -34,7 +34,7 @@ package final class ArchiveReplay {
     /// The state to restore.
     package private(set) var restored: OfflineReplay
     /// What followed that state.
-    package private(set) var later = LaterHistory(after: RoutingState())
+    package private(set) var later = LaterHistory(after: ReplicatedState())
     /// The gaps after that state.
     package private(set) var gaps: [Gap] = []
     /// When the later histories in the archive began.
@@ -142,7 +142,7 @@ package final class ArchiveReplay {
         }
         keys = try Self.keys(of: base, restored)
         try restore(to: store)
-        later = LaterHistory(after: restored.state.routing)
+        later = LaterHistory(after: restored.state)
         try readOn(from: restored, of: base)
         let histories = catalog.bases.map(\.lineage) + catalog.segments.map(\.file.lineage)
         for history in Set(histories.map(\.history)).sorted() where history > base.lineage.history {
@@ -324,7 +324,7 @@ package final class ArchiveReplay {
             else { return }
             later.erasures.note(session, in: state)
         }
-        later.noteBackup(state)
+        later.noteBackup(replay.state)
     }
 
     /// Nil if the backup is damaged.

@@ -16,6 +16,9 @@ package struct Continuation {
         applied.rows = self.state.beginNewHistory(at: index, time: time, wall: wall)
     }
 
+    /// Adds rows that are not part of the routing state.
+    mutating func write(_ rows: [RowChange]) { applied.rows += rows }
+
     /// Applies a command, and writes the rows of any direct change to `state` before it.
     @discardableResult mutating func issue(_ command: Command) -> Outcome {
         index += 1

@@ -12,6 +12,7 @@ package struct LaterHistory {
 
     private let target: RoutingState
     private var handovers = LaterHandovers()
+    private var requests: LaterRequests
     /// The last known set of each project, for the target's history and each later one. A later
     /// one may have forgotten an unsubscribe, so only one that it had and then dropped is undone.
     private var unsubscribed: [[ProjectID: UnsubscribedCustomers]] = [[:]]
@@ -24,8 +25,9 @@ package struct LaterHistory {
     private var lastUpdateIDs: [ProjectID: Int64] = [:]
 
     /// Nothing has followed this state yet.
-    package init(after target: RoutingState) {
-        self.target = target
+    package init(after state: ReplicatedState) {
+        target = state.routing
+        requests = LaterRequests(after: state.keyedAnswers)
         (deliveries, erasures) = (LaterDeliveries(after: target), LaterErasures(after: target))
     }
 
@@ -45,6 +47,7 @@ package struct LaterHistory {
             handovers.note(SessionID(row.major), in: replay.state.routing, target: target)
         }
         erasures.noteNames(in: replay.applied.rows, of: replay.state.routing)
+        requests.noteKeys(changedBy: replay.applied.rows, in: replay.state)
         defer { deliveries.noteBacklogs(changedBy: replay.applied.rows, in: replay.state.routing) }
         guard case .done(let id) = outcome else { return }
         // This outcome means that the result was ignored as outdated.
@@ -79,6 +82,7 @@ package struct LaterHistory {
         }
         erasures.note(command, at: index)
         deliveries.noteMessages(command, in: state)
+        requests.noteCalls(command, in: state)
         if unsubscribed.count == 1 { deliveries.noteReports(command) }
     }
 
@@ -109,7 +113,9 @@ package struct LaterHistory {
     }
 
     /// Takes a backup from beyond a gap, after `erasures` has seen its sessions.
-    package mutating func noteBackup(_ state: RoutingState) {
+    package mutating func noteBackup(_ backup: ReplicatedState) {
+        let state = backup.routing
+        requests.noteBackup(backup)
         erasures.noteList(in: state)
         handovers.noteBackup(state)
         deliveries.noteProgress(in: state)
@@ -171,6 +177,7 @@ package struct LaterHistory {
             history.state.unsubscribeAgain(chat, by: by)
         }
         history.issue(.advance)
+        history.write(requests.rows(hasGap: deliveries.hasGap, at: target.level))
         return history
     }
 }

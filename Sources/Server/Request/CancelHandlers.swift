@@ -1,5 +1,6 @@
 import APIModels
 import HTTP
+import Replica
 import Routing
 
 /// Cancels a request whose outcome the client does not know, by its idempotency key.
@@ -32,6 +33,8 @@ struct CancelHandlers: Handlers {
             case .done(let id):
                 call.respond(Cancellation(isCancelled: false, id: id == 0 ? nil : "\(id)"))
             case .duplicate: call.respond(Cancellation(isCancelled: false))
+            case .refused(let refusal) where refusal == .sentBeforeRestore:
+                call.respond(call.problem(refusal))
             // A request that was rejected has used up its key as well.
             case .refused, .blocked: call.respond(Cancellation(isCancelled: true))
             }

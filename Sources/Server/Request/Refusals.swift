@@ -1,4 +1,5 @@
 import APIModels
+import Replica
 import Routing
 
 // What the router refuses, in the API's words.
@@ -54,6 +55,12 @@ extension APICall {
                 detail: "No other agent is eligible for this session right now. The session was "
                     + "not transferred.",
                 hint: "Choose a specific agent, or try again later.")
+        case .invalid where refusal == .sentBeforeRestore:
+            return Problem(
+                409, "sent_before_restore", "Possibly sent before a restore",
+                detail: "A restore undid the request with this idempotency key, but the customer "
+                    + "may have received its message. Nothing was sent now.",
+                hint: "To send the message anyway, use a new key.")
         case .invalid(let reason): return InvalidRefusal.problem(reason)
         case .needsLevel: return .needsLevel
         case .evicted: return .overloaded

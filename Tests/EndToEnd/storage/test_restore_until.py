@@ -139,12 +139,45 @@ def test_later_erasures_unsubscribes_and_sends_are_carried_over(archive, flags):
     assert (b"\x06Secret" in copy.read_bytes()) == is_back
 
 
+def keyed(archive, path, text):
+    return archive.desk.browser("Ana").attempt(
+        "POST", path, {"text": text}, {"Idempotency-Key": text})
+
+
+def test_repeated_requests_send_only_what_was_not_sent(archive):
+    user = archive.customer()
+    session = f"/api/v1/sessions/{archive.desk.session_of(user)['id']}"
+    notices, reply = f"{customer_path(archive, user)}/notices", f"{session}/reply"
+    target = archive.moment()
+    archive.standin.post(f"/standin/bots/{archive.desk.bot}/faults", {
+        "method": "sendMessage", "effect": "fail", "code": 400})
+    assert keyed(archive, notices, "Failed").status == 201
+    first = keyed(archive, notices, "Paid").json()
+    assert keyed(archive, reply, "Answer").status == 201
+    assert keyed(archive, f"{session}/remarks", "Undone").status < 300
+    archive.until("the messages", lambda: received(archive, user) == ["Paid", "Answer"])
+    archive.flush()
+    archive.restore(target)
+    assert keyed(archive, notices, "Paid").json() == first
+    cancellation = archive.desk.browser("Ana").attempt(
+        "POST", "/api/v1/me/requests/cancel", {"key": "Answer"})
+    for answer in (keyed(archive, reply, "Answer"), cancellation):
+        assert (answer.status, answer.json()["code"]) == (409, "sent_before_restore")
+    keyed(archive, f"{session}/remarks", "Undone")
+    assert json.dumps(archive.admin.get(f"{session}/history")).count('"Undone"') == 1
+    keyed(archive, notices, "Failed")
+    archive.until("the last notice", lambda: "Failed" in received(archive, user))
+    assert received(archive, user) == ["Paid", "Answer", "Failed"]
+
+
 def test_a_later_backup_tells_what_happened_in_a_gap(archive):
     erased, stopped, answered = (archive.customer() for _ in range(3))
     queue_reply(archive, answered)
     target = archive.moment()
     kept = set(archive.segments())
     archive.until("the reply", lambda: received(archive, answered))
+    notices = f"{customer_path(archive, stopped)}/notices"
+    assert keyed(archive, notices, "Paid").status == 201
     erase(archive, erased)
     erase(archive, archive.customer())
     unsubscribe(archive, stopped)
@@ -160,6 +193,7 @@ def test_a_later_backup_tells_what_happened_in_a_gap(archive):
     wait_erased(archive)
     assert not is_known(archive, erased) and is_unsubscribed(archive, stopped)
     assert_not_sent_again(archive, answered, "uncertain")
+    assert keyed(archive, notices, "Paid").json()["code"] == "sent_before_restore"
 
 
 def test_damaged_and_missing_segments_are_named(archive):
