@@ -218,6 +218,18 @@ def test_a_filter_needs_no_segment_and_a_count_opens_its_customers(office):
     assert office.admin.get(path)["items"][0]["filter"] == {"withoutTags": ["vip"]}
 
 
+def test_a_broadcast_gets_a_filter_that_was_typed_just_before_the_click(office):
+    page = office.desk_of_admin(at='#/admin/customers?filter={"inactiveForDays":30}')
+    link = page.get_by_role("link", name="Broadcast to these customers").element_handle()
+    label(page, "Inactive for at least: days").evaluate("""(input, link) => {
+        input.value = '90';
+        input.dispatchEvent(new Event('input', { bubbles: true }));
+        link.click();
+    }""", link)
+    expect(label(page, "Name")).to_be_visible()
+    expect(label(page, "Inactive for at least: days")).to_have_value("90")
+
+
 def test_lost_responses_and_a_second_tab_neither_repeat_nor_lose_a_broadcast(office):
     path, _, [marta] = prepare(office)
     page = office.desk_of_admin(at="#/admin/broadcasts/new", timezone_id="Europe/Berlin")

@@ -143,15 +143,32 @@ function showCustomers(project, { actions, controls, content, reopen }) {
 
     function edited(isTyping) {
         clearTimeout(timer);
-        if (isTyping) timer = setTimeout(update, TYPING_PAUSE);
-        else update();
+        if (isTyping) {
+            updateBroadcastLink(selection());
+            timer = setTimeout(update, TYPING_PAUSE);
+        } else {
+            update();
+        }
+    }
+
+    function selection() {
+        const { filter, error } = editor.read();
+        const [text, unsubscribed] = [search.value.trim(), subscription.value];
+        const isChanged = !error && filterStamp(filter) !== filterStamp(segment()?.filter ?? {});
+        return { filter, error, text, unsubscribed, isChanged };
+    }
+
+    function updateBroadcastLink({ filter, error, text, unsubscribed, isChanged }) {
+        // A broadcast cannot select by a search, and would reach more customers than are listed.
+        broadcast.hidden = Boolean(error || text) || unsubscribed === 'true'
+            || !broadcastProjects().some((each) => each.id === id);
+        broadcast.href = broadcastAddress(id, filter, !isChanged && segment());
     }
 
     function update() {
         clearTimeout(timer);
-        const { filter, error } = editor.read();
-        const [text, unsubscribed] = [search.value.trim(), subscription.value];
-        const isChanged = !error && filterStamp(filter) !== filterStamp(segment()?.filter ?? {});
+        const chosen = selection();
+        const { filter, error, text, unsubscribed, isChanged } = chosen;
         buttons.create.hidden = !isChanged || !Object.keys(filter).length;
         buttons.revert.hidden = !segment() || !isChanged;
         buttons.update.hidden = buttons.revert.hidden && (Boolean(error) || !segment()?.problem);
@@ -159,10 +176,7 @@ function showCustomers(project, { actions, controls, content, reopen }) {
         setParameters({ project: id, segment: chooser.value, text, unsubscribed });
         // With an error, the address keeps the last filter that had all of its conditions.
         if (!error) setParameters({ filter: isChanged && JSON.stringify(filter) });
-        // A broadcast cannot select by a search, and would reach more customers than are listed.
-        broadcast.hidden = Boolean(error || text) || unsubscribed === 'true'
-            || !broadcastProjects().some((each) => each.id === id);
-        broadcast.href = broadcastAddress(id, filter, !isChanged && segment());
+        updateBroadcastLink(chosen);
         const wanted = JSON.stringify([error ?? filterStamp(filter), text, unsubscribed]);
         if (wanted === shown) return;
         shown = wanted;
