@@ -22,6 +22,9 @@ def button(where, name):
 
 
 def sign_in_at_glewlwyd(page, login):
+    # Glewlwyd resets its form whenever one of the page's first requests returns.
+    page.locator("#username").wait_for()
+    page.wait_for_load_state("networkidle")
     page.locator("#username").fill(login)
     page.locator("#password").fill(PASSWORD)
     page.locator("#loginbut").click()
