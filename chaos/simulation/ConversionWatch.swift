@@ -33,9 +33,7 @@ struct ConversionWatch {
         // Once retention has deleted its session, a start link counts again.
         for case .sessionDeleted in applied.events { reported = [:] }
         for case .conversionDue(let id, let lane) in applied.events {
-            var last: Int64 = 0
-            while let conversion = state.routing.nextConversion(for: id, in: lane, after: last) {
-                last = conversion.sequence
+            for conversion in state.routing.queuedConversions(for: id, in: lane) {
                 try note(conversion, for: id, at: entry.index)
             }
         }

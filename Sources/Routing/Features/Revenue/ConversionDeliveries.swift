@@ -45,6 +45,13 @@ extension RoutingState {
         return queue.lanes[lane]?.first { $0 > sequence }.flatMap { queue.all[$0] }
     }
 
+    /// The conversions that wait in a lane, even if the destination is disabled.
+    package func queuedConversions(for id: ConversionDestinationID, in lane: Int64) -> [Conversion]
+    {
+        guard let queue = features.revenue.queues[id] else { return [] }
+        return queue.lanes[lane]?.compactMap { queue.all[$0] } ?? []
+    }
+
     /// The backoff of a lane, which is that of its oldest conversion.
     public func retryState(for id: ConversionDestinationID, in lane: Int64) -> RetryState {
         nextConversion(for: id, in: lane, after: 0).map { retryState(of: $0, for: id) }
