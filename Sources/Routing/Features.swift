@@ -207,7 +207,10 @@ extension RoutingState {
         }
         switch press.feature {
         case .menu: return pressMenuButton(press.numbers, from: user, presser, in: slot)
-        case .rating: return rate(press.numbers, from: user, in: slot)
+        case .rating:
+            let result = rate(press.numbers, from: user, in: slot)
+            if result == .accepted { overtakeQuestion(of: user, in: slot) }
+            return result
         case .broadcast: return pressBroadcastButton(press, from: user, presser, in: slot)
         case .subscription:
             return pressSubscriptionButton(press.numbers, from: user, presser, in: slot)
@@ -387,8 +390,8 @@ extension RoutingState {
     /// The customer has got a message that their next one may answer, from no agent.
     func didSendLaterMessage(in session: inout Session) { overtakeCommentPrompt(in: &session) }
 
-    /// Unlike a broadcast, a notice is in the routing journal, so it may change a menu's state.
-    func didSendNotice(in session: inout Session) { overtakeQuestion(in: &session) }
+    /// A message to the customer, from any sender, has been queued and recorded.
+    func didRecordOutbound(in session: inout Session) { overtakeQuestion(in: &session) }
 
     /// Returns true if the message is a feature's, which has applied the result of its call.
     mutating func featureFinishes(_ message: OutboxMessage, _ result: DeliveryResult) -> Bool {
@@ -404,7 +407,12 @@ extension RoutingState {
     /// become `sent`.
     mutating func didSettle(_ message: OutboxMessage) {
         if let broadcast = message.broadcast { broadcastSettled(message, of: broadcast) }
-        if message.noticeSender != nil { shareNotice(message) }
+        if let id = idToShare(of: message) {
+            if isEvicted(message.session) {
+                setEvictedResult(.sharedID, of: message.session, to: id)
+            }
+            changeUnsharedMessages(in: message.address) { $0.remove(id) }
+        }
         if message.origin == nil {
             // The lost history has announced a message that a restore records as sent.
             if !draft.isReissued || message.state.isStuck { tellHooks(settled: message) }

@@ -41,10 +41,10 @@ extension Session {
         set { broadcastBox = newValue == BroadcastMark() ? .none : .some(newValue) }
     }
 
-    /// Whether a broadcast or notice has come since the customer last did something in a menu. Only
-    /// the ingress may ask, because the routing journal has no broadcasts.
+    /// Whether another message has followed a menu's question. That can be a broadcast that was
+    /// queued before it. Only the ingress may ask, because the routing journal has no broadcasts.
     package var isStepOvertaken: Bool {
-        if menuPlace?.hasLaterNotice == true { return true }
+        if menuPlace?.isOvertaken == true { return true }
         guard menuPlace != nil, let receipt = broadcastMark.receipt else { return false }
         return !receipt.isAnswered && place < receipt.at
     }

@@ -52,8 +52,9 @@ public struct MenuPlace: Hashable, Sendable {
     package var requested: Menu.Destination?
     /// The answer that an edit can correct.
     package var lastAnswer: AcceptedAnswer?
-    /// Whether a notice was sent after the step's question (level 6).
-    package var hasLaterNotice = false
+    /// Whether any other message or a rating has followed the step's question (level 6). Only the
+    /// ingress may read it, because the routing journal has no broadcasts.
+    package var isOvertaken = false
 
     package init(
         version: Int64, path: [UInt32] = [], prompt: Int64 = 0, message: OutboxID? = nil,
@@ -157,7 +158,7 @@ extension MenuProgress: Coded {
 
     private static let extras = ExtraFields<MenuPlace>([
         .init(1, \.receipt), .init(2, \.hasUnreadMessage, default: false), .init(3, \.requested),
-        .init(4, \.lastAnswer), .init(5, \.hasLaterNotice, default: false),
+        .init(4, \.lastAnswer), .init(5, \.isOvertaken, default: false),
     ])
 
     package func encode(into writer: inout ByteWriter) {

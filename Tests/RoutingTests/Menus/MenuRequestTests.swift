@@ -7,8 +7,9 @@ import Wire
 /// A menu loses no request of a customer who ignores its instructions.
 @Suite struct MenuRequestTests {
     /// The question `name` leads to `number`, and that to `next`.
-    private static func form(endingAt next: Text = "person") -> MenuShop {
-        MenuShop { menu in
+    private static func form(endingAt next: Text = "person", in world: World = .newest) -> MenuShop
+    {
+        MenuShop(in: world) { menu in
             menu.start = "name"
             menu.steps[7].action = .question(.init(.text, field: "contact", next: "number"))
             menu.steps[4].action = .question(.init(.number, field: "order", next: next))
@@ -45,6 +46,54 @@ import Wire
         #expect(shop.step == "number" && shop.answers == ["Ada"])
         shop.write("42")
         #expect(shop.session.owner == shop.ana)
+        try shop.world.checkRestart()
+    }
+
+    @Test(arguments: [false, true])
+    func `A text after a trial broadcast is no answer from level 6 on`(isNewest: Bool) throws {
+        var start = World()
+        start.done(.raiseLevel(to: isNewest ? .sixth : .fifth))
+        var shop = Self.form(endingAt: "hours", in: start)
+        shop.write()
+        shop.deliver()
+        let segment = SegmentID(
+            shop.world.done(
+                .segments(.save(nil, in: shop.project, by: nil, name: "All", CustomerFilter()))))
+        let content = BroadcastContent(name: "Sale", segment: segment, text: "Sale")
+        let id = shop.world.done(.broadcast(.save(nil, in: shop.project, by: nil, content)))
+        shop.world.done(.broadcast(.trial(BroadcastID(id), by: nil, to: shop.chat.user)))
+
+        shop.write("I want two")
+        #expect(shop.step == (isNewest ? "name" : "number"))
+        guard isNewest else { return }
+        shop.write("Ada")
+        shop.write("42")
+        #expect(shop.answers.contains("Ada") && shop.session.owner == shop.ana)
+        try shop.world.checkRestart()
+    }
+
+    @Test(arguments: [false, true])
+    func `A text after a rating is no answer`(changesScore: Bool) throws {
+        var shop = Self.form()
+        shop.world.change(shop.project) {
+            ($0.ratings.enabled, $0.ratings.delaySeconds, $0.ratings.askComment) = (true, 0, false)
+        }
+        for text: Text in ["/start", "Ada", "42"] { shop.write(text) }
+        let id = shop.session.id
+        shop.world.done(.reply(id, by: shop.ana, text: "Solved"))
+        shop.world.done(.complete(id, by: shop.ana, version: shop.world.version(id)))
+        shop.world.pass(milliseconds: 1000)
+        let (poor, good) = (shop.data("1 ★"), shop.data("5 ★"))
+        if changesScore { #expect(shop.press(good) == .accepted) }
+        shop.world.pass(milliseconds: 7_200_000)
+        shop.write()
+        shop.deliver()
+        #expect(shop.step == "name" && shop.press(poor) == .accepted)
+
+        shop.write("Nobody helped me")
+        #expect(shop.step == "name" && shop.answers.contains("Ada"))
+        shop.write("Ida")
+        #expect(shop.step == "number" && shop.answers.contains("Ida"))
         try shop.world.checkRestart()
     }
 

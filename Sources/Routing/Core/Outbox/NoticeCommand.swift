@@ -81,7 +81,6 @@ extension RoutingState {
                 state.record(message.historyWhat, in: &session)
             }
             state.didSendLaterMessage(in: &session)
-            state.didSendNotice(in: &session)
             state.store(session)
             return .done(id: state.now.index * OutboxMessage.partsPerReply)
         }

@@ -7,6 +7,7 @@ extension RoutingState {
         let row = HistoryItem.encoded(index: now.index, at: now.time, what, decision)
         write(historyRow: row, session.id, ordinal: session.historyCount)
         session.historyCount += 1
+        if case .outbound = what { didRecordOutbound(in: &session) }
     }
 
     /// Writes, or writes again, one item of a session's history.

@@ -33,11 +33,21 @@ extension RoutingState {
         awaitCustomer(&run, &session)
     }
 
-    /// The customer's next text may be about a notice, and not answer the open question.
+    /// The open question is not the last thing in the chat, so the next text may not answer it.
     func overtakeQuestion(in session: inout Session) {
-        guard var place = session.menuPlace, place.receipt != nil else { return }
-        place.hasLaterNotice = true
+        guard var place = session.menuPlace, place.receipt != nil, level >= .sixth else { return }
+        place.isOvertaken = true
         session.menuProgress = .at(place)
+    }
+
+    /// The same after a press that may cause no message, such as a changed rating.
+    mutating func overtakeQuestion(of user: TelegramID, in slot: Int) {
+        let chat = Chat(project: rooms[slot].project.id, user: user)
+        guard level >= .sixth, var session = latest[chat].flatMap({ sessions[$0] }),
+            session.menuPlace != nil
+        else { return }
+        overtakeQuestion(in: &session)
+        store(session)
     }
 
     /// What a message is to a step. Only the reading decides whether it is valid, because a replay

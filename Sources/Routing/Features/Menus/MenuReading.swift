@@ -39,7 +39,7 @@ extension RoutingState {
                     reading.details?.isAmbiguous = false
                     reading.mayBeOffTopic = level >= .sixth
                 } else if session?.isStepOvertaken == true {
-                    // Any text would be valid, including one about the broadcast or notice.
+                    // Any text would be valid, including one about the later message.
                     reading.answers.removeAll { $0 == .text }
                     reading.mayBeOffTopic = level >= .sixth
                 }

@@ -202,7 +202,7 @@ extension RoutingState {
         }
         (prompt.feature, prompt.endsEntry) = (.menu, true)
         run.place.message = say(prompt, in: &session)
-        run.place.hasLaterNotice = false
+        run.place.isOvertaken = false
         run.place.delivery = .normal
         // A message with inline buttons cannot also remove the contact button.
         if let question = run.step.action.question,
