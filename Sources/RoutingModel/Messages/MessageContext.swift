@@ -14,7 +14,7 @@ public struct MessageContext: Hashable, Sendable {
     }
 
     /// When the customer wrote a message that Telegram delivered late; nil if it came promptly.
-    /// Only the flood limit and the display use this time.
+    /// The flood limit, a Business account's 24 hours and the display use this time.
     public var writtenAt: LogTime?
     /// The topic of the private chat; 0 outside topics.
     public var topic: Int64 = 0

@@ -3,6 +3,7 @@
 import itertools
 import json
 import time
+from datetime import datetime
 
 import pytest
 from aiogram.enums import ContentType
@@ -242,6 +243,15 @@ def test_an_edit_that_turns_a_name_into_a_mention_is_a_request_once(desk):
         assert (group.session()["state"] != "completed") is opens, message
         if opens:
             complete(desk, group.session())
+
+
+def test_an_edit_from_before_the_approval_does_not_extend_the_24_hours(desk):
+    account, person = business_account(desk), new_person(desk)
+    now = int(time.time())
+    post(desk, person, person, "edited_business_message", text="Hello?", date=now - 20 * 3600,
+         edit_date=now, business_connection_id=account.connection_id)
+    closes = datetime.fromisoformat(account.session(person)["sending"]["windowClosesAt"])
+    assert closes.timestamp() == now + 4 * 3600
 
 
 def test_an_answer_that_telegram_repeats_does_not_answer_a_later_request(desk):

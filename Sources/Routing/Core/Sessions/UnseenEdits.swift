@@ -25,7 +25,7 @@ extension RoutingState {
         guard isEditedRequest(update),
             message.extras.addressing == .toTeam || wouldMissEdit(in: chat, asks: asks)
         else { return nil }
-        // The original is from before the chat's approval, so its time is not stored.
+        // The original is from before the chat's approval, so the edit carries its time.
         if address(of: chat).map({ $0.person != nil && $0.windowEnd == nil }) == true {
             noteIncoming(message, of: update)
         }
