@@ -158,6 +158,13 @@ def test_a_web_pages_old_price_stays_struck_through(chat):
     expect(chat.field.locator("u")).to_have_text("15")
 
 
+def test_raised_and_lowered_numbers_do_not_join_their_neighbours(chat):
+    assert paste(chat.field, "$19<sup>99</sup> for 10<sup>-3</sup> m of CO<sub>2</sub>") == (
+        "$19⁹⁹ for 10⁻³ m of CO₂")
+    assert paste(chat.field, '5 m<span style="vertical-align:super">2</span>') == "5 m²"
+    assert paste(chat.field, "1<sup>st</sup>") == PLAIN
+
+
 def test_google_docs_suggested_deletions_are_left_out(chat):
     # U+E907 stands for a smart chip, whose label only the HTML has.
     text = "😀 Ask \ue907 for twothree days\nold step\nlast step\n"

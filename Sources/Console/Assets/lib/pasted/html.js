@@ -17,6 +17,23 @@ const TAG_STYLES = {
     blockquote: /^blockquote$/, spoiler: /^tg-spoiler$/,
 };
 
+const DIGITS = '0123456789+-−=()';
+const SHIFTED = { super: '⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁻⁼⁽⁾', sub: '₀₁₂₃₄₅₆₇₈₉₊₋₋₌₍₎' };
+
+/** Keeps raised and lowered numbers apart, so that 10³ is not 103. Returns whether it found any. */
+function shiftNumbers(page) {
+    let hasFound = false;
+    for (const element of page.querySelectorAll('sup, sub, span[data-css]')) {
+        const shifted = SHIFTED[cssOf(element)['vertical-align']]
+            ?? { sup: SHIFTED.super, sub: SHIFTED.sub }[element.localName];
+        if (!shifted || !/^\s*[-+−=(),.]*\d[-+−=(),.\d\s]*$/.test(element.textContent)) continue;
+        element.textContent = element.textContent
+            .replace(/./g, (each) => shifted[DIGITS.indexOf(each)] ?? each);
+        hasFound = true;
+    }
+    return hasFound;
+}
+
 /** The styles in an element, by entity type. CSS wins: Google Docs wraps everything in a <b>. */
 function stylesOf(element, css, outer) {
     const styles = { ...outer };
@@ -142,7 +159,7 @@ export function readHTML(data, targetOf = () => ({})) {
     if (!html || html.length > HTML_LIMIT) return null;
     const page = new DOMParser().parseFromString(defused(html), 'text/html');
     const omitted = [...unseenIn(page), ...suggestedDeletions(page, data)];
-    const hasOmissions = omitted.some((node) => node.textContent.trim());
+    let hasOmissions = omitted.some((node) => node.textContent.trim());
     for (const node of omitted) removeWithLine(node);
     if (!page.body) return { text: '', entities: [], hasOmissions };
     // Word on the web ends every paragraph with a space.
@@ -150,6 +167,8 @@ export function readHTML(data, targetOf = () => ({})) {
         if (end.parentElement.textContent.trim()) end.remove();
     }
     const markers = takeMarkers(page);
+    // The plain text omits that a number was raised.
+    hasOmissions = shiftNumbers(page) || hasOmissions;
     const writer = openWriter();
     readElement(page.body, {}, false, { writer, markers, targetOf });
     const hasLists = markers.size > 0 && !isLoneItem(markers, page.body);
