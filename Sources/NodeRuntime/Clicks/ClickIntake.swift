@@ -232,9 +232,6 @@ package final class ClickIntake: Job, @unchecked Sendable {
         }
         node.stores.spool.remove(through: last)
         // The removal stands before the next read in the writer's queue.
-        if sequence - keptBefore > 2 * Limits.batch {
-            node.stores.saturation.noteBacklog(now: node.loop.now)
-        }
         if sequence - keptBefore > Limits.busy {
             look(after: Limits.pause)
         } else {

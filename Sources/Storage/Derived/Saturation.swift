@@ -26,12 +26,6 @@ public final class Saturation: Sendable {
         appliedAt.store(now, ordering: .relaxed)
     }
 
-    /// Reports a queue that the size of batches does not show, because one entry holds many clicks.
-    public func noteBacklog(now: Int64) {
-        sum.store(2 * Self.entriesPerBatch * Self.window, ordering: .relaxed)
-        appliedAt.store(now, ordering: .relaxed)
-    }
-
     /// Whether commands are queueing.
     public func isSaturated(now: Int64) -> Bool {
         recentSum(now: now) >= Self.entriesPerBatch * Self.window
