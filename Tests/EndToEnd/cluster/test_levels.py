@@ -254,11 +254,12 @@ def test_the_features_since_level_4_are_found_before_and_after_the_raise(old_nod
             assert without_new_fields(found, kept["since6"]) == kept["since6"]
         assert level(old_node, "raise").returncode == 0
     if "since6" in kept:
-        check_level_6(old_node, kept["made6"]["projects"], kept["since6"])
+        check_level_6(old_node, admin, kept)
 
 
-def check_level_6(node, made, facts):
+def check_level_6(node, admin, kept):
     """The recording has the level's features, including those that only an agent can see."""
+    made, facts = kept["made6"]["projects"], kept["since6"]
     assert facts["inbox"]["customers"]["served"]["suggestion"]["text"] == "Tomorrow"
     group = facts["group"]["customers"]["group"]
     assert group["owner"] == "Gus"
@@ -267,6 +268,13 @@ def check_level_6(node, made, facts):
     assert LONG_AGO in facts["activity"]
     assert len(facts["changed"]) == 4
     assert {each["act"] for each in facts["signIns"]} == {"signedIn", "signedOut", "failedSignIns"}
+
+    assert facts["menu"]["segments"]["items"][0]["problem"]
+    customer_acts(node, made["menu"], "notified", kept["time"], text="Shipped where?")
+    notified = facts_since_level_6(admin, kept["made6"])["menu"]["customers"]["notified"]
+    assert notified["profile"] == {}
+    questions = [each for each in notified["history"] if each.get("text") == "Phone?"]
+    assert ["entities" in each for each in questions] == [False, True]
 
     nia = Api(node.url)
     nia.sign_in(made["inbox"]["login"], "password of Nia")

@@ -1,7 +1,8 @@
 """The part of a stored data directory that needs feature level 6. See make_fixture.py.
 
 `use_level_6` returns the IDs of what it made, and `facts_since_level_6` reads that back. A changed
-note compacts the log after an hour of log time, so a test that needs the whole log starts earlier.
+note or a removed tag compacts the log after an hour of log time, so a test that needs the whole log
+starts earlier.
 """
 
 import contextlib
@@ -10,12 +11,12 @@ from urllib.parse import urlencode
 
 from connected_chats import client_group, new_person
 from desk import new_user
-from driver import outcomes
+from driver import menus, outcomes
 from driver.api import Api
 from driver.chats import set_name
 from driver.waiting import wait_until
 from fixture_level_4 import Project, only
-from fixture_level_5 import facts_of_projects, import_file
+from fixture_level_5 import BOLD, facts_of_projects, import_file, tagged_project
 from hook_receiver import Receiver
 
 # What is compared of each session, in addition to the fields of level 4.
@@ -91,6 +92,28 @@ def use_revenue(cluster, standin):
     return project.made("spend", "spend/campaigns")
 
 
+def use_menu(cluster, standin):
+    """A question that lost its formatting and is followed by a notice, and an outdated segment."""
+    project = tagged_project(cluster, standin, "Max")
+    admin, schema = project.admin, f"{project.url}/customer-schema"
+    menus.publish(admin, project.id, {"start": "ask", "timeoutSeconds": 3600, "steps": [
+        menus.question("ask", "Phone?", "text", "phone", "team", formatting=BOLD),
+        menus.handover("team")]})
+    standin.post(f"/standin/bots/{project.bot}/faults", {
+        "method": "sendMessage", "effect": "fail", "count": 1, "code": 400,
+        "description": "Bad Request: ENTITIES_TOO_LONG"})
+    project.arrives("notified", "/start")
+    project.wait_delivery("notified", "Phone?")
+    admin.post(f"{project.url}/customers/{project.users['notified']}/notices", {"text": "Shipped"})
+    project.wait_delivery("notified", "Shipped")
+
+    admin.post(f"{project.url}/segments", {"name": "VIPs", "filter": {"tags": ["VIP"]}})
+    fields = [only(each, ("key", "label", "type")) for each in admin.get(schema)["fields"]]
+    for tags in ([], [{"name": "VIP"}]):
+        admin.put(schema, {"fields": fields, "tags": tags})
+    return project.made("segments")
+
+
 def sign_in_log(admin):
     return admin.all_items("/api/v1/audit", log="signIns")[::-1]
 
@@ -113,9 +136,9 @@ def use_sign_ins(admin):
 
 
 def use_level_6(cluster, standin, evicting):
-    """Makes three projects. `evicting` is the ID of an earlier one that has evicted sessions."""
+    """Makes four projects. `evicting` is the ID of an earlier one that has evicted sessions."""
     projects = {"inbox": use_inbox(cluster, standin), "group": use_group(cluster, standin),
-                "revenue": use_revenue(cluster, standin)}
+                "revenue": use_revenue(cluster, standin), "menu": use_menu(cluster, standin)}
     return {"projects": projects, "evicting": evicting, "signIns": use_sign_ins(cluster.admin)}
 
 
