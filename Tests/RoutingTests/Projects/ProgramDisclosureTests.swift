@@ -56,6 +56,60 @@ extension ProgramBacklogTests.Shop {
         try shop.check()
     }
 
+    @Test func `A press shows a hidden message only with the bot's buttons`() {
+        var shop = Shop()
+        shop.says(1)
+        _ = shop.handOver()
+        func press(_ id: Int, isBot: Bool = true, _ members: String) -> String {
+            let envelope = #""message_id":\#(id),"chat":{"id":1},"from":{"is_bot":\#(isBot)}"#
+            return #""callback_query":{"message":{\#(envelope)\#(members)},"data":"a"}"#
+        }
+        let (buttons, text) = (#","reply_markup":{}"#, #","text":"secret""#)
+        for (id, isBot) in [(1, true), (2, true), (2, false)] {
+            shop.send(press(id, isBot: isBot, buttons + text), .press, kind: "callback_query")
+        }
+        let expected = [press(1, buttons + text), press(2, buttons), press(2, isBot: false, "")]
+        #expect(shop.queued.suffix(3) == expected[...])
+    }
+
+    @Test func `During a handover, a notice is shown and a reply is not`() throws {
+        var shop = Shop()
+        shop.world.done(.beginEpoch(1))
+        shop.says(1)
+        let session = shop.handOver()
+        shop.world.done(.claim(session, by: shop.admin, version: shop.world.version(session)))
+        let notice = Command.notice("Shipped", to: shop.privateChat, by: shop.admin)
+        let reply = Command.reply(session, by: shop.admin, text: "Hello")
+        for (number, command) in zip(Int64(2)..., [reply, notice, reply]) {
+            let id = OutboxID(shop.world.done(command))
+            shop.world.done(.startSending([id], epoch: 1))
+            shop.world.done(.finishSending(id, epoch: 1, .sent(messageID: number)))
+        }
+        let shown = (Int64(1)...5).filter { shop.shows(message: $0) }
+        #expect(shown == [1, 3])
+        try shop.check()
+    }
+
+    @Test(arguments: [false, true])
+    func `A broadcast after a handover is shown`(isEvicted: Bool) throws {
+        var m = Mailing()
+        m.world.change(m.project) { ($0.sealedToken, $0.botProgram.enabled) = ([7], true) }
+        let session = m.session(1).id
+        if isEvicted { m.evict() }
+        m.begin()
+        m.apply(m.batch(1))
+        m.deliver(1, .sent(messageID: 900))
+        try m.checkRestart()
+        if isEvicted {
+            m.world.done(.eviction(.restore([m.world.evicted(session)], readAt: m.world.index)))
+        }
+        let hidden = (Int64(899)...901).filter {
+            m.world.state.isUnshared($0, by: TelegramID(1), in: m.project)
+        }
+        #expect(hidden == [899, 901])
+        try m.checkRestart()
+    }
+
     @Test(arguments: ["limit", "block"])
     func `A discarded message stays hidden`(way: String) {
         var shop = Shop()

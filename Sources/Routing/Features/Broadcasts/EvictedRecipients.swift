@@ -14,6 +14,8 @@ struct EvictedResults: Equatable, Sendable {
         case time = 2
         /// The raw value of an `Unreachable`.
         case unreachable = 3
+        /// Telegram's ID of the last message, if the project's bot may see it (level 6).
+        case sharedID = 4
     }
 
     /// No list is empty.
@@ -83,6 +85,10 @@ extension RoutingState {
             session.broadcastMark.receipt = receipt
             setEvictedResult(.broadcast, of: id, to: nil)
             setEvictedResult(.time, of: id, to: nil)
+        }
+        if let messageID = evictedResults[.sharedID, id] {
+            session.unsharedMessages.remove(messageID)
+            setEvictedResult(.sharedID, of: id, to: nil)
         }
         if let reason = evictedResults[.unreachable, id] {
             session.unreachable = Unreachable(rawValue: UInt8(clamping: reason))

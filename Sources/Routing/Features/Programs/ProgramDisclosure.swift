@@ -1,12 +1,12 @@
 import Wire
 
-// Telegram copies a message into replies, pins and the results of calls. From level 6, a program
-// sees no such copy of a private chat's `UnsharedMessages`.
+// Telegram copies a message into replies, pins, button presses and the results of calls. From
+// level 6, a program sees no such copy of a private chat's `UnsharedMessages`.
 extension RoutingState {
     /// The members that remain of a hidden copy. They include all that the Bot API requires.
     static let quoteEnvelope: Set<Text> = ["message_id", "date", "chat", "from", "origin"]
     /// How the name of a member with a copy or an excerpt ends.
-    private static let copySuffixes = ["_message", "external_reply", "quote"].map { Array($0.utf8) }
+    private static let copySuffixes = ["message", "external_reply", "quote"].map { Array($0.utf8) }
 
     /// Whether a message of a private chat is kept from the program, or any message if `id` is nil.
     /// True if the customer's latest session is evicted and not borrowed.
@@ -33,13 +33,13 @@ extension RoutingState {
         }
     }
 
-    /// Lets a program that has the chat see which notice the customer replies to.
-    mutating func shareNotice(_ notice: OutboxMessage) {
-        let chat = notice.address
-        guard case .sent(let id) = notice.state, hasProgram(chat.project), !isWithPerson(chat),
-            latest[chat] == notice.session
-        else { return }
-        changeUnsharedMessages(in: chat) { if $0.contains(id) { $0.remove(id) } }
+    /// Telegram's ID of a delivered message that the program may see, because it is no agent's
+    /// reply: a broadcast, a notice or an automatic message.
+    func idToShare(of message: OutboxMessage) -> Int64? {
+        guard level >= .sixth, message.agent == .automatic, hasProgram(message.project),
+            !message.chat.isOfConnectedChat, case .sent(let id) = message.state
+        else { return nil }
+        return id
     }
 
     /// Hides what a history that a restore has lost kept from the program. A chat without a
@@ -69,12 +69,17 @@ extension RoutingState {
         guard level >= .sixth, let user = update.lane > 0 ? TelegramID(update.lane) : update.user,
             let id = sessions.evicted.latest(of: Chat(project: project, user: user))
         else { return nil }
-        return Self.mayCopyMessage(update.fields) ? id : nil
+        return Self.mayCopyMessage(in: update) ? id : nil
     }
 
     /// Whether JSON from Telegram can hold a copy of a message. This spares most of it the parsing.
-    public static func mayCopyMessage(_ json: [UInt8]) -> Bool {
+    public static func mayCopyMessage(_ json: ArraySlice<UInt8>) -> Bool {
         json.indices.contains { json[$0] == UInt8(ascii: "\"") && endsLikeCopy(json[..<$0]) }
+    }
+
+    /// Skips the update's kind, such as `message`, which names no copy.
+    private static func mayCopyMessage(in update: ProgramUpdate) -> Bool {
+        mayCopyMessage(update.fields.drop { $0 != UInt8(ascii: "{") })
     }
 
     private static func endsLikeCopy(_ name: ArraySlice<UInt8>) -> Bool {
@@ -93,14 +98,20 @@ extension RoutingState {
             case .privateChat(let user)? = MessagePlace(of: result),
             isUnshared(id, by: user, in: project)
         else { return disclosed(response, toProgramOf: project) }
-        let names = Self.quoteEnvelope.union(["edit_date", "reply_markup"])
-        let kept = (result.members ?? []).filter { names.contains($0.name) }
-        return ["ok": .bool(true), "result": .object(kept)]
+        return ["ok": .bool(true), "result": Self.emptied(result)]
+    }
+
+    /// What remains of a hidden copy. Agents cannot attach buttons, so those of the bot's messages
+    /// stay for the program that has added them.
+    private static func emptied(_ copy: JSONValue) -> JSONValue {
+        let isOfBot = copy["from"]?["is_bot"] == JSONValue.bool(true)
+        let names = quoteEnvelope.union(isOfBot ? ["edit_date", "reply_markup"] : [])
+        return .object((copy.members ?? []).filter { names.contains($0.name) })
     }
 
     /// Empties the copies in an update that the program must not see.
     func hideUnsharedMessages(in update: inout ProgramUpdate, of project: ProjectID) {
-        guard Self.mayCopyMessage(update.fields), let whole = UpdateRedaction.parse(update.fields)
+        guard Self.mayCopyMessage(in: update), let whole = UpdateRedaction.parse(update.fields)
         else { return }
         let shown = disclosed(whole, toProgramOf: project)
         if shown != whole { update.fields = Array(shown.serialized().dropFirst().dropLast()) }
@@ -139,8 +150,7 @@ extension RoutingState {
             let source = isExternal ? MessagePlace(of: part) : place ?? MessagePlace(of: part)
             hasSource = hasSource || isCopy
             if isCopy, !mayShow(part, from: source, quotedBy: sender, of: project) {
-                let kept = (part.members ?? []).filter { Self.quoteEnvelope.contains($0.name) }
-                (members[index].value, hidesCopy) = (.object(kept), true)
+                (members[index].value, hidesCopy) = (Self.emptied(part), true)
             } else {
                 members[index].value = disclosed(part, in: source, of: project)
             }
