@@ -24,6 +24,9 @@ package protocol BotContext: JobContext {
 
     /// Reads a stored file from this node's disk. Completes with nil if that is not possible now.
     func read(_ file: StoredFile, completion: @escaping ([UInt8]?) -> Void)
+    /// Gives an edit the text of its reply's last delivered edit, if the history has one. Completes
+    /// with nil if this node cannot read that now.
+    func readLastEdit(_ edit: OutboxMessage, completion: @escaping (OutboxMessage?) -> Void)
 
     var peers: PeerLinks { get }
     /// The other voters that are connected and not draining; those that are not ready come last.

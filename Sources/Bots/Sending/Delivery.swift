@@ -52,6 +52,7 @@ package final class Delivery: Job {
     private lazy var scheduler = DeliveryScheduler(
         node: node, client: client, files: files, onDue: { [weak self] in self?.poke() })
     private lazy var files = StoredFileSender(node: node, client: client)
+    private lazy var repair = EditRepair(node: node, client: client)
 
     init(node: any BotContext, client: BotClient) {
         self.node = node
@@ -436,9 +437,15 @@ package final class Delivery: Job {
     ) {
         node.submit(.finishSending(message.id, epoch: epoch, result)) { [weak self] answer in
             guard let self else { return }
-            if case .applied = answer { return scheduler.finished(message) }
+            if case .applied(_, let outcome) = answer {
+                if outcome != .done(id: message.id.rawValue) { repair.begin(after: message) }
+                return scheduler.finished(message)
+            }
             guard node.officeEpoch == epoch || (result.isSent && attempt < Limits.lateAttempts)
-            else { return scheduler.finished(message) }
+            else {
+                repair.begin(after: message)
+                return scheduler.finished(message)
+            }
             node.after(Limits.recordAgain) { [weak self] in
                 self?.record(message, epoch, result, attempt: attempt + 1)
             }

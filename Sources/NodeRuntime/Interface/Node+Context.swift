@@ -55,11 +55,39 @@ extension Node: BotContext, ClockContext, CompactionContext, DiskContext, Forget
         if !isStarted { loop.later { completion(nil) } }
     }
 
+    func readLastEdit(_ edit: OutboxMessage, completion: @escaping (OutboxMessage?) -> Void) {
+        let (index, reader) = (appliedIndex, stores.reader)
+        stores.awaitState(through: index, on: loop) { [self] _ in
+            guard !isStopping, stores.state.writtenIndex >= index else { return completion(nil) }
+            let isStarted = workers.queries.submit(on: loop) { () -> OutboxMessage? in
+                // The caller tries again.
+                try? reader.lastEdit(edit)
+            } completion: {
+                completion($0)
+            }
+            if !isStarted { completion(nil) }
+        }
+    }
+
     func room(of member: NodeID) -> Room? {
         member == configuration.node ? disk.room : replica.room(of: member)
     }
 
     func sharedStatus(of peer: NodeID) -> SharedStatus? {
         readReplica { $0.status(of: peer) }.flatMap { SharedStatus($0.bytes) }
+    }
+}
+
+extension StateReader {
+    fileprivate func lastEdit(_ edit: OutboxMessage) throws -> OutboxMessage {
+        let session = edit.session.rawValue
+        guard let target = edit.act.target,
+            let mark = try row(.revision, major: session, minor: target.ordinal),
+            let item = try row(.history, major: session, minor: RevisionMark(value: mark).ordinal),
+            case .revised(let message, _, isDeletion: false) = try HistoryItem(value: item).what
+        else { return edit }
+        var last = edit
+        (last.text, last.entities) = (message.text, message.entities)
+        return last
     }
 }

@@ -75,9 +75,12 @@ class Call(BaseHTTPRequestHandler):
             return
         trap = next((each for each in gateway.traps
                      if each.text in body and not each.caught.is_set()), None)
-        if not trap or trap.delivers:
-            response = request(
+
+        def deliver():
+            return request(
                 gateway.target, self.command, self.path, dict(self.headers), body, timeout=90)
+
+        response = deliver() if not trap or trap.delivers else None
         if trap:
             trap.caught.set()
             trap.release.wait()
@@ -87,6 +90,7 @@ class Call(BaseHTTPRequestHandler):
             self.respond(trap.status, json.dumps(
                 {"ok": False, "error_code": trap.status, "description": "Failed"}).encode())
         else:
+            response = response or deliver()
             self.respond(response.status, response.body)
 
     do_GET = do_POST
@@ -142,9 +146,9 @@ class Shop:
     def failed_calls(self, method):
         return sum(gateway.failed.count(method) for gateway in self.gateways.values())
 
-    def hold(self, text):
-        """Delivers the next message with this text, but holds Telegram's confirmation."""
-        self.traps.append(Trap(text, delivers=True, status=None))
+    def hold(self, text, delivers=True):
+        """Holds Telegram's confirmation of the next message with this text, or else its call."""
+        self.traps.append(Trap(text, delivers, status=None))
         return self.traps[-1]
 
     def fail(self, text, status=502, delivers=False):

@@ -72,6 +72,46 @@ def test_a_call_that_never_ends_does_not_prevent_a_transfer(new_shop):
     assert shop.received(user) == ["Hello", "Still there?"]
 
 
+@pytest.mark.parametrize("mishap", [None, "refusal", "newer edit"])
+def test_a_former_leaders_late_edit_is_replaced_by_the_newest(new_shop, mishap):
+    shop = new_shop()
+    user = shop.customer()
+    shop.reply(user, "Monday")
+    assert shop.outcomes(user) == ["sent"]
+    session = shop.session(user)["id"]
+    [ordinal] = [item["ordinal"] for item in shop.admin.history(session) if item.get("outbox")]
+
+    def edit(text):
+        shop.admin.put(f"/api/v1/sessions/{session}/messages/{ordinal}", {"text": text})
+
+    def wait_shown(text):
+        wait_until(f"Telegram shows {text}", lambda: shop.received(user) == [text])
+
+    late = shop.hold("Tuesday", delivers=False)
+    edit("Tuesday")
+    shop.wait_caught(late)
+    replace_frozen_leader(shop)
+    edit("Friday")
+    assert shop.outcomes(user) == ["sent"] * 3
+    late.release.set()
+    wait_shown("Tuesday")
+
+    if mishap == "refusal":
+        shop.fail("Friday", 429)
+    repair = shop.hold("Friday", delivers=False)
+    shop.leader.signal(signal.SIGCONT)
+    shop.wait_caught(repair)
+    if mishap == "newer edit":
+        edit("Sunday")
+        assert shop.outcomes(user) == ["sent"] * 4
+        second = shop.hold("Sunday", delivers=False)
+    repair.release.set()
+    wait_shown("Friday")
+    if mishap == "newer edit":
+        second.release.set()
+        wait_shown("Sunday")
+
+
 @pytest.mark.parametrize("answers_first", [False, True])
 def test_a_question_that_a_former_leader_confirms_accepts_its_answer(new_shop, answers_first):
     shop = new_shop()
