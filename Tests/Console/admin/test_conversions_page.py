@@ -29,6 +29,7 @@ def buy(office, link, **headers):
     token = answer.headers["Location"].partition("start=")[2]
     user = office.customer_writes("Marta Kowalska", f"/start {token}")
     outcomes.record(office.admin, office.project, user, amount="19.90", currency="USD")
+    return user
 
 
 def test_a_manager_sets_up_a_tracker_meta_and_google(new_office, platform):
@@ -104,6 +105,7 @@ def test_a_manager_sets_up_a_tracker_meta_and_google(new_office, platform):
 
     click(cards.first, "Disable")
     expect(cards.first).to_contain_text("Disabled")
+    expect(cards.filter(has_text="are not sent later")).to_have_count(1)
     click(cards.first, "Delete")
     click(dialog, "Delete")
     expect(cards).to_have_count(2)
@@ -111,6 +113,29 @@ def test_a_manager_sets_up_a_tracker_meta_and_google(new_office, platform):
     expect(page.locator("tbody tr").first).to_contain_text(
         "Deleted the conversion destination Keitaro")
     assert "SECRET" not in page.content()
+
+
+def test_the_download_for_google_warns_of_sales_without_a_value(office):
+    outcomes.enable(office.admin, office.project)
+    link = office.admin.post("/api/v1/links", {"project": office.project, "name": "Ad"})
+    office.admin.post(f"/api/v1/projects/{office.project}/conversion-destinations", {
+        "name": "Google", "type": "google", "events": [
+            {"on": "started", "name": "Start"},
+            {"on": "outcome", "outcome": "sale", "name": '+Sale, "web"'}]})
+    outcomes.record(office.admin, office.project, buy(office, link), amount="500", currency="XTR")
+    office.cluster.settle()
+    page = office.desk_of_admin(at=f"#/admin/projects/{office.project}/conversions")
+    dialog = page.get_by_role("dialog")
+    click(page, "Download CSV")
+    with page.expect_download():
+        click(dialog, "Download CSV")
+    expect(dialog.get_by_role("alert")).to_contain_text("in the downloaded file: 1.")
+
+    outcomes.enable(office.admin, office.project, reportingCurrency="USD", rates={"XTR": "0.013"})
+    with page.expect_download() as download:
+        click(dialog, "Download CSV")
+    assert ",6.50,USD," in download.value.path().read_text()
+    expect(dialog).to_have_count(0)
 
 
 def test_a_refused_event_names_its_customer_and_is_resent(new_office, platform):

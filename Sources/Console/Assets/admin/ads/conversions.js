@@ -57,9 +57,11 @@ function destinationCard(destination, context) {
     return h('section.card.ps-stack.ps-hook.ads-destination',
         h('header', h('h3', { dir: 'auto' }, name), statusPill(enabled, destination.lastError)),
         !isFile && !hasSecret && h('p.alarm', t('ads.noSecret')),
+        hasSecret && !enabled && h('p.confirm', t('ads.disabledText')),
         destinationFacts(destination, context.types),
         h('div.ps-inline',
-            isFile && opener('download', t('common.downloadCSV'), () => downloadConversions(path)),
+            isFile && opener('download', t('common.downloadCSV'),
+                () => downloadConversions(path, destination.events, context.types)),
             hasSecret && button('test', t('projects.hooks.ping'), async () => {
                 await post(`${path}/test`);
                 await history();
