@@ -1260,6 +1260,9 @@ paths:
         - `hello` (`index`, `node`): The first message on a connection.
         - `session` (`index`, `session`): A session was created or changed. `session` is a `Session` object.
         - `gone` (`index`, `session`): The session was deleted or is no longer visible to the caller. Ignore unknown IDs.
+        - `erased` (`session`): The customer of the session with this ID was erased, so delete what you hold of it. Every
+          member of the project gets this, even one who cannot see the session. It is repeated for a session that a
+          `watch` newly lists, and after `refresh` for all listed ones. Ignore unknown IDs.
         - `item` (`index`, `session`, `item`): A `HistoryItem` was added to the session with this ID, or its delivery
           state changed.
         - `agent` (`agent`): An agent's presence changed. `agent` has `id`, `name`, `presence` and `away`, and may
@@ -3674,6 +3677,21 @@ paths:
           in: query
           description: What to do with a row that names no link of the project.
           schema: {type: string, enum: [refuse, skip], default: refuse}
+        - name: possibleTotals
+          in: query
+          description: >-
+            What to do with the rows that may be totals and are in neither `skipLines` nor `countLines`. With `ask`, a
+            preview lists them and leaves them out, and an import is refused. Without this parameter, each gets the
+            warning `possible_total` and is counted, or `skipped_total` if it is named like a total and has no link.
+          schema: {type: string, enum: [ask, skip, count]}
+        - name: skipLines
+          in: query
+          description: The lines of rows that are totals, such as `4,7`. They need not be listed as possible totals.
+          schema: {type: string}
+        - name: countLines
+          in: query
+          description: The lines of rows that are spend, in the same form.
+          schema: {type: string}
         - name: roundAmounts
           in: query
           description: '`1` rounds each amount half up to the decimal places of its currency, instead of refusing it.'
@@ -4798,7 +4816,9 @@ paths:
           schema: {type: integer, minimum: 0, maximum: 500000, default: 0}
         - name: checkedIndex
           in: query
-          description: When you resume, pass the last one reported, so that an erasure since then ends the import.
+          description: >-
+            An erasure after this log index ends the import. The default is the index at which the node received the
+            request's headers. When you resume, pass the last one reported.
           schema: {type: string, pattern: '^[0-9]{1,18}$'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -9996,25 +10016,9 @@ components:
       required: [code, text]
       properties:
         code:
-          description: |
-            The reason:
-
-            - `deactivated`: The account is deactivated.
-            - `cannotReply`: The agent lacks the `reply` permission.
-            - `overSeat`: The agent has no seat.
-            - `notInScope`: The agent is outside the project's agent scope.
-            - `linkRestricted`: The agent is not in the session's pool.
-            - `atCapacity`: The agent has reached an open session limit.
-            - `rateLimited`: The agent has reached a `newPerMinute` limit.
-            - `excluded`: The session is being moved away from this agent, or the agent recently unassigned it or did
-              not open it on their phone.
-            - `unopened`: The agent's last two sessions on their phone have not been opened.
-            - `away`: The agent's status is away.
-            - `notReceiving`: The agent's console tabs are hidden or stale.
-            - `offline`: The agent has no console connected.
-            - `neverSignedIn`: The agent has never signed in.
-            - `onPhone`: With `offline` or `notReceiving`. The agent is available on their phone, and eligible if no
-              colleague at a console is.
+          description: >-
+            One of the reasons in docs/concepts/routing.md#eligibility. `onPhone` comes with `offline` or
+            `notReceiving`, and the agent is then eligible if no colleague at a console is.
           type: string
           enum: [deactivated, cannotReply, overSeat, notInScope, linkRestricted, atCapacity, rateLimited, excluded,
             unopened, away, notReceiving, offline, neverSignedIn, onPhone]
@@ -12543,10 +12547,8 @@ components:
         a redirect, is retried after 5 seconds, 30 seconds, 2 minutes, 10 minutes and then every hour. When an attempt
         fails, all deliveries older than 24 hours are abandoned.
 
-        Events are delivered in order, so a failing delivery delays all later ones. Pending deliveries survive node
-        failures. An event can arrive more than once, for example after a leader change. A webhook's queue holds 10,000
-        events and 8 MiB of text. A full queue drops its oldest events. From feature level 3, clicks and pings go first,
-        and changes of assignment and erasures last.
+        Events arrive in order and at least once; see docs/guides/integrations.md#retries. Pending deliveries survive
+        node failures, within the limits of docs/reference/limits.md#replicated-tables.
 
         Erasure and retention remove text, names, failure reasons and `tags` from pending events. The list of pending
         deliveries never shows text or customers' names.
@@ -13295,6 +13297,7 @@ components:
             archivedAgent, restoredAgent, deletedAgent,
             enabledTwoFactor, removedTwoFactor, replacedRecoveryCodes, usedRecoveryCode, changedTwoFactorPolicy,
             changedSSO, changedSSOAccount, suspendedAgent, signedIn, signedOut, failedSignIns, changedClusterMembers,
+            restoredCluster, recoveredCluster,
             changedPushDevices, changedTelegramAccount, changedColleagues, changedChatTags,
             createdBroadcast, changedBroadcast, removedBroadcast, startedBroadcast, pausedBroadcast, resumedBroadcast,
             cancelledBroadcast, sentBroadcastTrial,
@@ -13495,8 +13498,18 @@ components:
       required: [items]
       properties:
         items: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/Campaign'}}
+    PossibleTotal:
+      description: A row of ad spend that may be the total of other rows, or that the request names by its line.
+      type: object
+      required: [line, label, amount]
+      properties:
+        line: {type: integer}
+        label: {type: string, description: Its day and its first names.}
+        amount: {type: string, description: As written in the file.}
+        decision: {type: string, enum: [skip, count], description: Absent if the request made none.}
     ImportCampaign:
-      description: A campaign in a file of ad spend whose link is missing, chosen or remembered. Needs feature level 6.
+      description: >-
+        A campaign in a file of ad spend whose link is missing, ambiguous, chosen or remembered. Needs feature level 6.
       type: object
       required: [name, line, isRemembered]
       properties:
@@ -13623,7 +13636,7 @@ components:
         value: {type: string}
         reason:
           type: string
-          enum: [missing_id, invalid_id, group_id, unknown_customer,
+          enum: [missing_id, invalid_id, group_id, unknown_customer, missing_chat_customer_id,
             id_in_scientific_notation, duplicate_id, extra_cells, too_long,
             lost_characters, scientific_notation, invalid_username, invalid_language, invalid_boolean, invalid_number,
             ambiguous_number, invalid_date, ambiguous_date, short_year, invalid_link, invalid_name, too_many_tags,
@@ -13634,7 +13647,7 @@ components:
       type: object
       description: >-
         Only an import has the fields from `sample` on. `sample`, `skippedLines` and `unknownLinks` have at most 20
-        elements, and `campaigns` 200.
+        elements, `campaigns` 200, and `possibleTotals` 500.
       required: [entries, changed, totals, firstDay, lastDay]
       properties:
         entries: {type: integer, description: The pairs of a link and a day in the request.}
@@ -13649,6 +13662,9 @@ components:
         columns: {type: array, items: {$ref: '#/components/schemas/ImportColumn'}}
         campaigns: {type: array, items: {$ref: '#/components/schemas/ImportCampaign'}}
         warnings: {type: array, items: {$ref: '#/components/schemas/ImportWarning'}}
+        possibleTotals: {type: array, items: {$ref: '#/components/schemas/PossibleTotal'}}
+        possibleTotalRows: {type: integer, description: 'The number of possible totals, listed or not.'}
+        undecidedRows: {type: integer, description: How many of them have no decision.}
     Returns:
       type: object
       description: >-

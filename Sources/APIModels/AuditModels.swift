@@ -88,7 +88,7 @@ extension API {
 extension API.AuditView.Subject {
     /// What a line is about, by the name that it has now, else by the one in the line.
     init(_ line: AuditLine, in state: RoutingState) {
-        let number = line.act == .changedClusterMembers ? 0 : line.subject
+        let number = line.act.isAboutMembership ? 0 : line.subject
         var known: String?
         var lifecycle: Lifecycle?
         switch line.act {
@@ -143,7 +143,9 @@ extension API.AuditView.Subject {
             kind = "chat"
             known = state.connectedChat(ConnectedChatID(number))?.title.unlessEmpty
         case .erasedCustomer: kind = "erasure"
-        case .raisedLevel, .rotatedKey, .failedSignIns, .changedClusterMembers: kind = "cluster"
+        case .raisedLevel, .rotatedKey, .failedSignIns, .changedClusterMembers, .restoredCluster,
+            .recoveredCluster:
+            kind = "cluster"
         }
         let change = line.changes.first { $0.field == "name" || $0.field == "url" }
         let said = change.map { $0.after.isEmpty ? $0.before.string : $0.after.string }

@@ -18,6 +18,7 @@ package final class BotServices {
     package let inquiries: BotInquiries
     package let callbackAnswers: CallbackAnswers
     package let connections: ConnectionLookups
+    package let upgrades: UpgradeLookups
     package let typing: TypingIndicator
     package let readMarks: ReadMarks
     package let programCalls: ProgramCalls
@@ -45,6 +46,7 @@ package final class BotServices {
         inquiries = BotInquiries(loop: node.loop, client: client)
         callbackAnswers = CallbackAnswers(loop: node.loop, client: client)
         connections = ConnectionLookups(loop: node.loop, client: client)
+        upgrades = UpgradeLookups(loop: node.loop, client: client)
         typing = TypingIndicator(client: client)
         readMarks = ReadMarks(client: client)
         programCalls = ProgramCalls(node: node, client: client)

@@ -48,24 +48,17 @@ extension Node {
     /// Adds an applied change to the audit log. Every remaining voter proposes the line, so that it
     /// is written even if the leader dies or has removed itself.
     func auditMembers(from old: Configuration, to new: Configuration, at index: LogIndex) {
-        func role(_ id: NodeID, in members: Configuration) -> String? {
-            members.voters.contains(id) ? "voter" : members.contains(id) ? "learner" : nil
-        }
-        func describe(_ id: NodeID, in members: Configuration) -> Text {
-            let address = members.address(of: id).map { Text($0).string }
-            return Text([role(id, in: members), address].compactMap { $0 }.joined(separator: " "))
-        }
         let all = old.members + new.members
         guard state.level >= .sixth, old.voters.contains(configuration.node),
             new.contains(configuration.node),
-            let id = all.first(where: { role($0, in: old) != role($0, in: new) })
+            let id = all.first(where: { old.role(of: $0) != new.role(of: $0) })
                 ?? all.first(where: {
                     new.hasUpdatedAddress($0) && old.address(of: $0) != new.address(of: $0)
                 })
         else { return }
         let line = SecurityCommand.recordMember(
-            id.rawValue, index: Int64(index.rawValue), before: describe(id, in: old),
-            after: describe(id, in: new))
+            id.rawValue, index: Int64(index.rawValue), before: old.auditText(of: id),
+            after: new.auditText(of: id))
         after(.zero) { [unowned self] in submitUntilApplied(.security(line)) {} }
     }
 
@@ -105,6 +98,18 @@ extension Node {
     var introduction: [UInt8]? {
         let members = replica.raft.configuration
         return members.voters.isEmpty ? nil : members.encoded
+    }
+}
+
+extension Configuration {
+    fileprivate func role(of id: NodeID) -> String? {
+        voters.contains(id) ? "voter" : contains(id) ? "learner" : nil
+    }
+
+    /// A node's role and address for the audit log; empty if it is no member.
+    func auditText(of id: NodeID) -> Text {
+        let place = address(of: id).map { Text($0).string }
+        return Text([role(of: id), place].compactMap { $0 }.joined(separator: " "))
     }
 }
 

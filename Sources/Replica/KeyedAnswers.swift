@@ -67,6 +67,11 @@ struct KeyedAnswers: Sendable, Equatable {
         kept[Name(high: key.high, low: key.low)]?.outcome
     }
 
+    /// The fingerprint of the request that is stored under a key.
+    func request(under key: RequestKey) -> UInt64? {
+        kept[Name(high: key.high, low: key.low)]?.request
+    }
+
     /// Keeps the answer of a request that was `new`, and forgets the oldest beyond the limits.
     mutating func record(
         _ key: RequestKey, _ outcome: Outcome, at index: LogIndex, time: LogTime,
@@ -195,6 +200,9 @@ extension KeyedAnswers {
 }
 
 extension Replica {
+    /// The fingerprint of the request that has used this key, whichever it was.
+    public func request(under key: RequestKey) -> UInt64? { state.keyedAnswers.request(under: key) }
+
     /// How a request with this key ended when it was applied here; nil: none was, or another one.
     public func outcome(of key: RequestKey) -> Outcome? {
         guard case .answered(let outcome) = state.keyedAnswers.verdict(key) else { return nil }

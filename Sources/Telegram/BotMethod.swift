@@ -43,6 +43,8 @@ public enum BotMethod: Hashable, Sendable {
     case getFile(id: Text)
     /// Whose Business connection this is, and its rights.
     case getBusinessConnection(id: Text)
+    /// The size of a group. It fails for a group that has become a supergroup.
+    case getChatMemberCount(chat: Int64)
     /// Confirms the updates below `offset`, and waits for more of these kinds.
     case getUpdates(
         offset: Int64?, limit: Int, timeoutSeconds: Int,
@@ -72,6 +74,7 @@ public enum BotMethod: Hashable, Sendable {
         case .answerCallbackQuery: "answerCallbackQuery"
         case .getFile: "getFile"
         case .getBusinessConnection: "getBusinessConnection"
+        case .getChatMemberCount: "getChatMemberCount"
         case .getUpdates: "getUpdates"
         case .setWebhook: "setWebhook"
         case .getWebhookInfo: "getWebhookInfo"
@@ -161,6 +164,7 @@ public enum BotMethod: Hashable, Sendable {
             if showsAlert { json.field("show_alert", true) }
         case .getFile(let id): json.field("file_id", id)
         case .getBusinessConnection(let id): json.field("business_connection_id", id)
+        case .getChatMemberCount(let chat): json.field("chat_id", chat)
         case .getUpdates(let offset, let limit, let timeoutSeconds, let kinds):
             if let offset { json.field("offset", offset) }
             json.field("limit", limit)

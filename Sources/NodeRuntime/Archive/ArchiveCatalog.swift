@@ -12,6 +12,8 @@ struct ArchiveCatalog {
         let file: SegmentFile
         /// The state's digest after it; nil if it is damaged or missing.
         var digest: UInt64?
+        /// The cluster key that its header names.
+        var key: [UInt8]?
         /// Its last entry that is not after the target.
         var wanted: LogIndex?
         var lastCommand: (index: LogIndex, time: LogTime)?
@@ -179,7 +181,7 @@ struct ArchiveCatalog {
         var segment = Segment(file: file)
         let history = file.lineage.history
         do {
-            let digest = try file.read { entry in
+            let header = try file.read { entry in
                 let time = logTime(of: entry)
                 if let time { segment.lastCommand = (entry.index, time) }
                 if resetsTime(entry) { segment.resets.append(entry.index) }
@@ -187,7 +189,7 @@ struct ArchiveCatalog {
                     segment.wanted = entry.index
                 }
             }
-            segment.digest = digest
+            (segment.digest, segment.key) = (header.digest, header.key)
         } catch {
             let isMissing = access(file.path, F_OK) != 0
             // The newest segment expires like any other.

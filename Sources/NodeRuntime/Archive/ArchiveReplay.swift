@@ -33,6 +33,8 @@ package final class ArchiveReplay {
     package let base: BaseBackup
     /// The state to restore.
     package private(set) var restored: OfflineReplay
+    /// The fingerprint of that state's cluster key; nil if only its last rotation can tell.
+    package private(set) var restoredKey: [UInt8]?
     /// What followed that state.
     package private(set) var later = LaterHistory(after: ReplicatedState())
     /// The gaps after that state.
@@ -181,7 +183,13 @@ package final class ArchiveReplay {
 
     private func restore(to store: StateStore?) throws {
         var (rows, bytes) = ([RowChange](), 0)
-        try follow(&restored, from: base, through: wanted) { replay, _ in
+        restoredKey = try StateBackup.keyFingerprint(of: base.path)
+        var rotation = restored.state.routing.keyRotation
+        try follow(&restored, from: base, through: wanted) { replay, _, segment in
+            // `key adopt` leaves no log entry, so only the segments show it.
+            let isRotated = rotation != replay.state.routing.keyRotation
+            restoredKey = segment.key ?? (isRotated ? nil : restoredKey)
+            rotation = replay.state.routing.keyRotation
             noteChanges(in: replay, isRestored: true)
             evictions.note(replay.applied.rows)
             guard let store else { return }
@@ -200,7 +208,7 @@ package final class ArchiveReplay {
         let history = first.lineage.history
         while var current = next.take() {
             let backup = current.backup
-            try follow(&current.replay, from: backup, through: nil) { replay, result in
+            try follow(&current.replay, from: backup, through: nil) { replay, result, _ in
                 noteChanges(in: replay, isRestored: false)
                 if let result { later.note(result.command, result.outcome, in: replay) }
             }
@@ -220,7 +228,8 @@ package final class ArchiveReplay {
     /// every one that a node has recorded.
     private func follow(
         _ replay: inout OfflineReplay, from backup: BaseBackup, through limit: LogIndex?,
-        _ visit: (OfflineReplay, (command: Command, outcome: Outcome)?) throws -> Void
+        _ visit: (OfflineReplay, (command: Command, outcome: Outcome)?, ArchiveCatalog.Segment)
+            throws -> Void
     ) throws {
         let segments = intactSegments(of: backup.lineage.history)
         let ends = Dictionary(grouping: segments, by: \.file.last)
@@ -235,8 +244,9 @@ package final class ArchiveReplay {
                 guard entry.index > replay.index, entry.index <= limit else { return }
                 let result = try replay.apply(entry, from: segment.file.path)
                 if let ending = ends[entry.index] { compare(ending, with: replay.mark.digest) }
-                try visit(replay, result)
+                try visit(replay, result, segment)
             }
+            if let key = segment.key { keys.insert(key) }
         }
     }
 

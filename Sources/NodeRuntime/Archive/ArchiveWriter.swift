@@ -1,6 +1,7 @@
 import Base
 import Foundation
 import Raft
+import Replica
 import Storage
 
 /// Writes, checks and expires one node's segments. Not for the loop's thread.
@@ -12,7 +13,7 @@ struct ArchiveWriter: Sendable {
         /// The log has, or soon will have, no entry up to this one.
         let floor: LogIndex
         let applied: LogIndex
-        let digest: UInt64
+        let header: SegmentCodec.Header
     }
 
     /// Appended to the folder's path for the file that names the newest segment.
@@ -24,6 +25,7 @@ struct ArchiveWriter: Sendable {
     private(set) var position: LogIndex?
     /// Whether the segments fail to lead from the newest backup to `position`.
     private(set) var needsBase = false
+    /// One outage counts once, however many entries and segments it loses.
     private(set) var gaps = 0
     /// How many segments this process has written.
     private(set) var written = 0
@@ -38,6 +40,8 @@ struct ArchiveWriter: Sendable {
     private let log: Log
     private var lineage: Lineage?
     private var statePath = ""
+    /// Whether no segment has been written since the last gap.
+    private var isInGap = false
     /// The segments that should exist.
     private var known: Set<SegmentFile> = []
     /// The newest segment of an earlier run, until it is compared with the log.
@@ -77,10 +81,11 @@ struct ArchiveWriter: Sendable {
         }
         let segment = SegmentFile(
             in: folder, time: now, lineage: lineage, first: position.next, last: source.applied)
-        try segment.write(from: source.log, digest: source.digest, draft: folder + ".partial")
+        try segment.write(from: source.log, header: source.header, draft: folder + ".partial")
         self.position = segment.last
         known.insert(segment)
         written += 1
+        isInGap = false
         try DurableFile.write(
             String(segment.path.dropFirst(folder.count)), to: folder + Self.newestEnd)
     }
@@ -183,7 +188,8 @@ struct ArchiveWriter: Sendable {
     }
 
     private mutating func noteGap(_ reason: String) {
-        gaps += 1
+        if !isInGap { gaps += 1 }
+        isInGap = true
         log.warning("the log archive has a gap", ["reason": .text(reason)])
     }
 

@@ -172,10 +172,13 @@ final class LogArchive {
         let hasCaughtUp = report.position != nil || end.isGiven || node.whyNotCurrent == nil
         let isSound = !status.isSuspended && node.readReplica { $0.failure == nil }
         guard hasCaughtUp, isSound, status.applied > .zero else { return nil }
+        let key = node.secrets.active.fingerprint
+        let isRotated = key == node.state.keyRotation?.fingerprint
         return ArchiveWriter.Source(
             log: node.stores.log.store, statePath: node.stores.statePath,
             floor: report.position == nil ? node.compaction.floor : node.logBase,
-            applied: status.applied, digest: status.digest)
+            applied: status.applied,
+            header: SegmentCodec.Header(digest: status.digest, key: isRotated ? nil : key))
     }
 
     private func lookLater() {

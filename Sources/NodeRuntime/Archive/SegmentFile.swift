@@ -53,7 +53,7 @@ struct SegmentFile: Hashable, Sendable {
     }
 
     /// Copies the entries from the log. The file is at `draft` until it is complete and durable.
-    func write(from log: LogStore, digest: UInt64, draft: String) throws {
+    func write(from log: LogStore, header: SegmentCodec.Header, draft: String) throws {
         try FileManager.default.createDirectory(
             atPath: directory, withIntermediateDirectories: true)
         defer { unlink(draft) }
@@ -63,7 +63,7 @@ struct SegmentFile: Hashable, Sendable {
             try file.write(block, at: offset)
             offset += UInt64(block.count)
         }
-        try append(codec.header(digest: digest))
+        try append(codec.block(of: header))
         while codec.last < last {
             let next = codec.last.next
             let entries = try log.read(from: next, through: last, maxBytes: Self.blockBytes)
@@ -78,8 +78,8 @@ struct SegmentFile: Hashable, Sendable {
         try syncDirectory(of: directory)
     }
 
-    /// Visits the entries, and returns the digest of the state after the last one.
-    @discardableResult func read(_ visit: (Entry) throws -> Void) throws -> UInt64 {
+    /// Visits the entries, and returns the header.
+    @discardableResult func read(_ visit: (Entry) throws -> Void) throws -> SegmentCodec.Header {
         let file = try SnapshotFile.open(path)
         var (codec, offset) = (codec, UInt64(0))
         func next<Value>(_ decode: ([UInt8]) throws -> Value) throws -> Value {
@@ -93,8 +93,8 @@ struct SegmentFile: Hashable, Sendable {
                 throw StorageError(.corrupt, file: path, "is damaged from byte \(offset) on")
             }
         }
-        let digest = try next { try codec.digest(in: $0) }
+        let header = try next { try codec.header(in: $0) }
         while codec.last < last { try next { try codec.entries(in: $0) }.forEach(visit) }
-        return digest
+        return header
     }
 }

@@ -19,6 +19,33 @@ package struct NewHistoryFile {
         case empty
     }
 
+    /// What the audit log records about the command that begins the history.
+    package struct Origin {
+        private let act: AuditLine.Act
+        private let members: (before: Configuration, after: Configuration)
+        private let flags: [String]
+
+        /// `flags` are the command's options, without their dashes.
+        package init(
+            _ act: AuditLine.Act, from before: Configuration, to after: Configuration,
+            flags: Set<String> = []
+        ) {
+            (self.act, members) = (act, (before, after))
+            self.flags = flags.subtracting(["force-new-cluster"]).sorted()
+        }
+
+        fileprivate func audit(in history: inout Continuation) {
+            var (before, after) = (AuditFacts(), AuditFacts())
+            after.add("restoredTo", Text(RFC3339.text(milliseconds: history.time.milliseconds)))
+            after.add("commandOptions", Text(flags.map { "--\($0)" }.joined(separator: " ")))
+            for id in Set(members.before.members + members.after.members).sorted() {
+                before.add(Text("node \(id)"), members.before.auditText(of: id))
+                after.add(Text("node \(id)"), members.after.auditText(of: id))
+            }
+            history.audit(act, from: before, to: after)
+        }
+    }
+
     /// Where the new log begins.
     package let mark: AppliedMark
     /// The broadcasts that wait for a manager's decision.
@@ -30,7 +57,7 @@ package struct NewHistoryFile {
     /// entries that follow the rows of `source`; they count as committed.
     package init(
         from source: Source, followedBy entries: [Entry] = [], in directory: DataDirectory,
-        identity: StoreIdentity, progress: BackupProgress
+        identity: StoreIdentity, origin: Origin, progress: BackupProgress
     ) throws {
         try self.init(source, in: directory, identity, progress) { store, name in
             var replay = OfflineReplay(try Self.load(store, from: name), at: store.applied)
@@ -42,34 +69,40 @@ package struct NewHistoryFile {
             try store.write(rows, applied: replay.mark)
             let wall = LogTime(milliseconds: WallClock.now())
             let index = NewHistory.index(after: Int64(replay.index.rawValue), at: wall)
-            return Continuation(replay.state.routing, at: index, time: replay.meta.time, wall: wall)
+            let history = Continuation(
+                replay.state.routing, at: index, time: replay.meta.time, wall: wall)
+            return (history, origin)
         }
     }
 
     /// Makes the file from a backup and the log archive. `review` can refuse what was found there.
     package init(
         _ archive: ArchiveReplay, erases: Bool, unsubscribes: Bool, in directory: DataDirectory,
-        configuration: NodeConfiguration, progress: BackupProgress, review: () throws -> Void
+        configuration: NodeConfiguration, progress: BackupProgress, review: () throws -> Origin
     ) throws {
         let identity = Stores.identity(configuration)
         try self.init(.file(archive.base.path), in: directory, identity, progress) { store, _ in
             try archive.run(writingTo: store)
-            try review()
-            return try archive.continuation(
+            let origin = try review()
+            let history = try archive.continuation(
                 erases: erases, unsubscribes: unsubscribes, newest: configuration.newestLevel)
+            return (history, origin)
         }
     }
 
     /// `prepare` brings the staged rows to the point from which the new history continues.
     private init(
         _ source: Source, in directory: DataDirectory, _ identity: StoreIdentity,
-        _ progress: BackupProgress, prepare: (StateStore, _ name: String) throws -> Continuation
+        _ progress: BackupProgress,
+        prepare: (StateStore, _ name: String) throws -> (Continuation, Origin)
     ) throws {
         (self.directory, self.identity) = (directory, identity)
         do {
             let (store, name) = try Self.stage(source, in: directory, identity, progress)
             defer { store.close() }
-            let history = try prepare(store, name)
+            let (prepared, origin) = try prepare(store, name)
+            var history = prepared
+            origin.audit(in: &history)
             var mark = store.applied
             mark.index = LogIndex(UInt64(history.index))
             try store.write(history.applied.rows, applied: mark)

@@ -59,6 +59,9 @@ package struct NodeHandle {
     /// The stored outcome of the request with this idempotency key.
     package func outcome(of key: RequestKey) -> Outcome? { node.replica.outcome(of: key) }
 
+    /// The fingerprint of the request that has used this idempotency key, whichever it was.
+    package func request(under key: RequestKey) -> UInt64? { node.replica.request(under: key) }
+
     /// Whether any request has used this idempotency key.
     package func hasAnswered(_ key: RequestKey) -> Bool { node.replica.state.hasAnswered(key) }
 

@@ -54,6 +54,8 @@ package struct NodeServices {
     package let callbackAnswers: CallbackAnswers
     /// Looks up Business connections.
     package let connections: ConnectionLookups
+    /// Finds the groups that became supergroups unnoticed.
+    package let upgrades: UpgradeLookups
     /// Sends typing indicators.
     package let typing: TypingIndicator
     /// Marks the chats of Business accounts as read.
@@ -87,6 +89,7 @@ package struct NodeServices {
         botInquiries = bots.inquiries
         callbackAnswers = bots.callbackAnswers
         connections = bots.connections
+        upgrades = bots.upgrades
         typing = bots.typing
         readMarks = bots.readMarks
         programCalls = bots.programCalls

@@ -1,6 +1,7 @@
 import APIModels
 import Base
 import Foundation
+import Replica
 import Routing
 import Storage
 import Wire
@@ -42,12 +43,12 @@ package struct KeyEvidence {
         (rotation, current) = (state.keyRotation, SealedSecret.all(in: state))
     }
 
-    /// The evidence in a backup and the state that the log archive has made of it.
-    package init(backup file: String, continuedTo state: RoutingState) throws(StorageError) {
+    /// The evidence in the state that a replay of the log archive restores.
+    package init(_ replay: ArchiveReplay) {
         place = "the data at the target time"
         remedy = "restore with a new key and --adopt-key"
-        let base = try KeyEvidence(backup: file)
-        recorded = base.rotation == state.keyRotation ? base.recorded : nil
+        recorded = replay.restoredKey
+        let state = replay.restored.state.routing
         (rotation, current) = (state.keyRotation, SealedSecret.all(in: state))
     }
 

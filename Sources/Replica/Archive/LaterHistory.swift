@@ -23,6 +23,8 @@ package struct LaterHistory {
     /// Those that an erasure has removed, which count if the erasure is undone.
     private var erasedUnsubscribes: [(chat: Chat, by: Unsubscriber)] = []
     private var lastUpdateIDs: [ProjectID: Int64] = [:]
+    /// The commands that made the target's groups supergroups.
+    private var upgrades: [ConnectedChatID: Command] = [:]
 
     /// Nothing has followed this state yet.
     package init(after state: ReplicatedState) {
@@ -79,6 +81,11 @@ package struct LaterHistory {
         if let update = Self.update(in: command) {
             if case .message = update.content { customerMessages += 1 }
             return
+        }
+        if case .migrate(let project, let old, _) = command.of(ChatCommand.self),
+            let group = target.connectedChat(telegramID: old, in: project)
+        {
+            upgrades[group.id] = upgrades[group.id] ?? command
         }
         erasures.note(command, at: index)
         deliveries.noteMessages(command, in: state)
@@ -165,6 +172,7 @@ package struct LaterHistory {
             state.skipUpdateIDs(of: project, through: id)
         }
         var history = Continuation(state, at: index, time: time, wall: wall)
+        for (_, upgrade) in upgrades.sorted(by: { $0.key < $1.key }) { history.issue(upgrade) }
         deliveries.carry(into: &history)
         var handovers = self.handovers
         if erases { handovers.forget(try erasures.carry(into: &history, reading: read)) }

@@ -6,6 +6,17 @@ import Wire
 /// A block is its body's length, a CRC32C that continues the previous block's, and the body. One
 /// value writes or reads one segment.
 package struct SegmentCodec {
+    /// What held after a segment's last entry.
+    package struct Header: Sendable {
+        /// The digest of the state.
+        package let digest: UInt64
+        /// The fingerprint of the node's cluster key; nil if the state's last rotation names it.
+        package let key: [UInt8]?
+
+        /// A header of these parts.
+        package init(digest: UInt64, key: [UInt8]?) { (self.digest, self.key) = (digest, key) }
+    }
+
     /// The bytes of a block before its body.
     package static let prefixBytes = 8
     /// No block is longer, so a damaged length cannot exhaust memory.
@@ -21,11 +32,12 @@ package struct SegmentCodec {
         (last, checksum) = (index, CRC32C.checksum(label.utf8))
     }
 
-    /// The first block. `digest` is that of the state after the segment's last entry.
-    package mutating func header(digest: UInt64) -> [UInt8] {
+    /// The first block.
+    package mutating func block(of header: Header) -> [UInt8] {
         var body = ByteWriter()
         body.u8(Self.version)
-        body.u64(digest)
+        body.u64(header.digest)
+        if let key = header.key { body.blob(key) }
         return seal(body.bytes)
     }
 
@@ -51,13 +63,14 @@ package struct SegmentCodec {
     }
 
     /// Reads the first block.
-    package mutating func digest(in block: [UInt8]) throws(WireError) -> UInt64 {
+    package mutating func header(in block: [UInt8]) throws(WireError) -> Header {
         var reader = try open(block)
         let version = try reader.u8()
         guard version == Self.version else {
             throw WireError(.unknownTag(UInt64(version)), offset: 0)
         }
-        return try reader.u64()
+        let digest = try reader.u64()
+        return Header(digest: digest, key: reader.isAtEnd ? nil : try reader.blob())
     }
 
     /// Reads the next block.

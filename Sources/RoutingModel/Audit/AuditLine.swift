@@ -37,6 +37,10 @@ public struct AuditLine: Hashable, Sendable {
         case failedSignIns = 175
         /// A node was added, promoted, moved or removed. The subject is the change's log index.
         case changedClusterMembers = 176
+        /// An operator ran `restore`. The subject is the first log index of the new history.
+        case restoredCluster = 177
+        /// An operator ran `recover`. The subject is the first log index of the new history.
+        case recoveredCluster = 178
         /// An account added, changed or removed a device for push notifications.
         case changedPushDevices = 140
         /// An agent's Telegram account was linked or unlinked.
@@ -262,6 +266,11 @@ extension AuditLine.Change: Coded {
 }
 
 extension AuditLine.Act {
+    /// Whether it changes the cluster's membership, so that its subject is a log index.
+    package var isAboutMembership: Bool {
+        [.changedClusterMembers, .restoredCluster, .recoveredCluster].contains(self)
+    }
+
     /// Whether a `SecurityCommand` did it.
     package var isAboutSignIn: Bool {
         [

@@ -5,7 +5,8 @@
 public enum MessageNumber {
     /// Telegram's numbers have 31 bits.
     private static let basicGroupOffset: Int64 = 10_000_000_000
-    private static let basicGroupIDs: ClosedRange<Int64> = -999_999_999_999 ... -1
+    /// The chat IDs of supergroups are below these.
+    package static let basicGroupIDs: ClosedRange<Int64> = -999_999_999_999 ... -1
 
     /// The stored form of a number in the chat with this Telegram ID; 0 stays 0.
     public static func stored(_ id: Int64, inChat chatID: Int64) -> Int64 {

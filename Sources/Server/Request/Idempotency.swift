@@ -7,6 +7,10 @@ import Wire
 
 /// The `Idempotency-Key` header. The cluster stores a hash of the account and the key, and a
 /// fingerprint of the request. A request may contain a password, so its fingerprint is a MAC.
+///
+/// From level 6, the fingerprint has three parts: 16 bits of a hash of the method and path, 16 bits
+/// that identify the cluster key, and 32 bits of the MAC. The first two still identify a retry
+/// after that cluster key was lost.
 extension APICall {
     /// The request header with the client's own name for a change that it may repeat.
     static let keyHeader = "Idempotency-Key"
@@ -36,6 +40,7 @@ extension APICall {
     var requestKey: RequestKey? {
         get throws(Problem) {
             guard let hashes = try hashes else { return nil }
+            if node.level >= .sixth { return hashes.labelledKey(under: context.requestKey) }
             let path = exchange.request.path
             let isUnkeyed =
                 node.level < .fourth
@@ -45,12 +50,23 @@ extension APICall {
     }
 
     /// The stored outcome of this same request, as far as this node knows. The first attempt may
-    /// have been fingerprinted under another cluster key, or under none.
+    /// have been fingerprinted under another cluster key, a lost one, or none.
     var earlierOutcome: Outcome? {
         get throws(Problem) {
             guard let hashes = try hashes else { return nil }
-            let keys = secrets.signers.map { hashes.key(under: HMACKey($0.key.requestKey)) }
-            return (keys + [hashes.key(under: nil)]).compactMap(node.outcome).first
+            let unkeyed = hashes.key(under: nil)
+            guard let stored = node.request(under: unkeyed) else { return nil }
+            let signers = secrets.signers.map { HMACKey($0.key.requestKey) }
+            let labelled = signers.map { hashes.labelledKey(under: $0) }
+            let isUnderLostKey = labelled.allSatisfy {
+                $0.request >> 48 == stored >> 48 && $0.request >> 32 != stored >> 32
+            }
+            if isUnderLostKey {
+                return node.outcome(
+                    of: RequestKey(high: unkeyed.high, low: unkeyed.low, request: stored))
+            }
+            let keys = labelled + signers.map { hashes.key(under: $0) } + [unkeyed]
+            return keys.compactMap(node.outcome).first
         }
     }
 
@@ -72,12 +88,23 @@ extension APICall {
         var name: [UInt8]
         /// Of the method, path, body and query.
         var request: [UInt8]
+        /// The method and the path.
+        var route: [UInt8] = []
 
         func key(under key: HMACKey?) -> RequestKey {
+            self.key(fingerprint: key?.mac(name + request) ?? request)
+        }
+
+        func labelledKey(under key: HMACKey) -> RequestKey {
+            var fingerprint = Array(SHA256.hash(name + route).prefix(2))
+            fingerprint += key.mac(name).prefix(2)
+            return self.key(fingerprint: fingerprint + key.mac(name + request))
+        }
+
+        private func key(fingerprint: [UInt8]) -> RequestKey {
             func word(_ bytes: [UInt8], at start: Int) -> UInt64 {
                 bytes[start..<start + 8].reduce(0) { $0 << 8 | UInt64($1) }
             }
-            let fingerprint = key?.mac(name + request) ?? request
             return RequestKey(
                 high: word(name, at: 0), low: word(name, at: 8), request: word(fingerprint, at: 0))
         }
@@ -106,7 +133,8 @@ extension APICall {
             let method = request.method == .post ? "post" : "\(request.method)"
             return Hashes(
                 name: hash(name: Array(name.utf8)),
-                request: Self.hash(Array(method.utf8), request.path, body + (query ?? [])))
+                request: Self.hash(Array(method.utf8), request.path, body + (query ?? [])),
+                route: Array(method.utf8) + request.path)
         }
     }
 }

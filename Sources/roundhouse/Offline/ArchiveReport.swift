@@ -74,7 +74,7 @@ struct ArchiveReport {
         }
         if line.changes.count > Self.maxFields { fields.append("...") }
         if line.act == .erasedCustomer { fields = ["the audit log does not name the customer"] }
-        let isAboutCluster = line.subject == 0 || line.act == .changedClusterMembers
+        let isAboutCluster = line.subject == 0 || line.act.isAboutMembership
         let subject = isAboutCluster ? "" : " \(line.subject)"
         print(
             "  \(line.at.text)  entry \(change.index)  \(line.act)\(subject) by "

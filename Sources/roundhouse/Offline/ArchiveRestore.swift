@@ -55,6 +55,7 @@ struct ArchiveRestore {
             }
             try RehearsalMark.set(isRehearsal, in: directory.path)
             try KeyEvidence.record(secrets, in: directory)
+            return Backup.origin(configuration, after: try members(replay), flags: flags)
         }
         try Backup.install(
             history, in: directory, configuration, try members(replay), isRehearsal: isRehearsal,
@@ -78,7 +79,7 @@ struct ArchiveRestore {
         let state = replay.restored.state.routing
         try BackupFile.check(state.level, of: replay.base.path, newest: configuration.newestLevel)
         _ = try members(replay)
-        let evidence = try KeyEvidence(backup: replay.base.path, continuedTo: state)
+        let evidence = KeyEvidence(replay)
         let (keyFile, adoptsKey) = (configuration.clusterKeyFile, flags.contains("adopt-key"))
         let secrets =
             adoptsKey

@@ -170,9 +170,12 @@ public enum Backup {
             try RehearsalMark.set(isRehearsal, in: directory.path)
             try KeyEvidence.record(secrets, in: directory)
             let identity = Stores.identity(configuration)
+            let flags = ["adopt-key": adoptsKey, "rehearsal": isRehearsal].filter { $0.value }.keys
+            let origin = Self.origin(configuration, after: members.configuration, flags: Set(flags))
             let history = try showingProgress {
                 try NewHistoryFile(
-                    from: .file(file), in: directory, identity: identity, progress: $0)
+                    from: .file(file), in: directory, identity: identity, origin: origin,
+                    progress: $0)
             }
             try install(
                 history, in: directory, configuration, members.configuration,
@@ -196,6 +199,14 @@ public enum Backup {
 
     private static func unwritable(_ file: String, _ why: String) -> Roundhouse.StartFailure {
         Roundhouse.StartFailure(description: "cannot write \(file): \(why)", code: 73)
+    }
+
+    /// What the audit log records about a restore. The directory must have its `RehearsalMark`.
+    static func origin(
+        _ configuration: NodeConfiguration, after members: Configuration, flags: Set<String>
+    ) -> NewHistoryFile.Origin {
+        let alone = SoleMember(configuration, after: members).configuration
+        return .init(.restoredCluster, from: members, to: alone, flags: flags)
     }
 
     /// Makes the directory that of a cluster with this node as its only member.

@@ -65,7 +65,8 @@ public enum ForcedRecovery {
         umask(0o077)
         let history = try NewHistoryFile(
             from: source, followedBy: entries + [membership], in: directory,
-            identity: Stores.identity(configuration), progress: BackupProgress())
+            identity: Stores.identity(configuration),
+            origin: .init(.recoveredCluster, from: members, to: alone), progress: BackupProgress())
         // The membership comes first, so that no crash leaves the new history in the old cluster.
         try found.log.write([
             Persist(

@@ -100,6 +100,22 @@ def test_an_unwritable_directory_delays_compaction_and_leads_to_a_new_base(new_c
     assert archive.desk.session_of(user)
 
 
+def test_one_outage_counts_as_one_gap(new_cluster, tmp_path):
+    archive = Archive(new_cluster, tmp_path, **SHORT_LOG)
+    archive.flush()
+    [folder] = tmp_path.glob("archive-*-node1")
+    # No segment can be written while a directory has the name of its draft.
+    draft = folder.with_name(f"{folder.name}.partial")
+    wait_until("the directory is in place", lambda: draft.mkdir() is None)
+    for count in (1, 2):
+        compact_logs(archive.desk)
+        archive.until("entries are lost", lambda count=count: (
+            archive.node.log.read_text().count("no longer in the log") >= count))
+    draft.rmdir()
+    archive.until("a new backup", lambda: len(archive.backups()) == 2)
+    assert metric(archive.node, GAPS) == 1
+
+
 def test_the_archive_is_behind_until_its_base_is_copied(new_cluster, tmp_path):
     archive = Archive(new_cluster, tmp_path / "backups", backup={
         "intervalMinutes": 1, "command": ["test", "-e", str(tmp_path / "online")]})

@@ -3,9 +3,11 @@
 import contextlib
 import pathlib
 import shutil
+from datetime import datetime
 
 import pytest
 from ad_platform import AdPlatform
+from connected_chats import client_group, new_person
 from desk import Desk, new_user
 from driver import outcomes
 from driver.api import Api, request
@@ -39,7 +41,51 @@ def go_back(cluster, file, way="restore"):
         shutil.copytree(file, node.data)
     words = ["restore", file] if way == "restore" else ["recover"]
     roundhouse(*words, "--config", node.path, "--force-new-cluster")
-    start_nodes(cluster)
+    start_nodes(cluster, node)
+
+
+@pytest.mark.parametrize("way", ["restore", "recover"])
+def test_a_group_that_became_a_supergroup_stays_approved(new_cluster, standin, tmp_path, way):
+    cluster = new_cluster(nodes=1, telegram=standin.url)
+    desk = Desk(cluster, standin, ["Ana"])
+    unchanged, group, second = (client_group(desk, supergroup=False) for _ in range(3))
+    ada = new_person(desk)
+    group.write(ada, "Before")
+    backup = back_up(cluster, tmp_path / "backup", way)
+    for each in (group, second):
+        each.upgrade()
+    go_back(cluster, backup, way)
+
+    # Until Telegram responds, it must deliver the update again.
+    standin.post(f"/standin/bots/{desk.bot}/faults", {
+        "method": "getChatMemberCount", "count": 1, "effect": "fail", "code": 502})
+    with pytest.raises(AssertionError, match="503"):
+        group.write(ada, "Refused")
+    group.write(ada, "After")
+    assert group.listed()["telegramId"] == str(group.chat_id)
+    history = desk.admin.get(f"/api/v1/sessions/{group.session()['id']}/history")["items"]
+    assert [item["text"] for item in history if item.get("text")] == ["Before", "After"]
+    assert client_group(desk, approve=False).listed()["status"] == "requested"
+    second.write(ada, "Hello")
+    assert second.session() and unchanged.listed()["telegramId"] == str(unchanged.chat_id)
+
+
+@pytest.mark.parametrize(("way", "act"), [
+    ("restore", "restoredCluster"), ("recover", "recoveredCluster")])
+def test_one_audit_record_has_the_time_and_the_lost_members(new_cluster, tmp_path, way, act):
+    cluster = new_cluster(nodes=3)
+    admin = Desk(cluster, None, ["Ana"]).admin
+    [last, *_] = admin.get("/api/v1/audit")["items"]
+    go_back(cluster, back_up(cluster, tmp_path / "backup", way), way)
+    admin = admin.at(cluster[1].url)
+    admin.post("/api/v1/agents", {"login": "bo", "name": "Bo", "password": "hunter2hunter2"})
+    _, record, earlier, *_ = admin.get("/api/v1/audit")["items"]
+    assert (record["act"], record["actor"], earlier) == (act, None, last)
+    changes = {change["field"]: change for change in record["changes"]}
+    times = [last["at"], changes["restoredTo"]["after"], record["at"]]
+    assert times == sorted(times, key=datetime.fromisoformat) and times[1] != times[2]
+    for lost in (changes["node 2"], changes["node 3"]):
+        assert lost["before"].startswith("voter") and lost["after"] is None
 
 
 @pytest.mark.parametrize(("way", "level"), [("restore", None), ("restore", 4), ("recover", None)])

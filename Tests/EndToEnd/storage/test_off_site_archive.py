@@ -3,6 +3,7 @@
 import concurrent.futures
 import contextlib
 import json
+import os
 import pathlib
 import re
 import shutil
@@ -98,6 +99,11 @@ def test_at_most_two_minutes_are_lost_with_all_three_nodes(new_cluster, tmp_path
                         "--time", f"2020-01-01 {hour}:00:00"], check=True)
     subprocess.run([*script, "backup", node.path], check=True)
     assert subprocess.check_output([*script, "snapshots"]).count(b"2020-01-01") == 2
+    # A series that has lasted for 30 days replaces them.
+    os.utime(node.data / "archive-source", (0, time.time() - 30 * 86_400 - 60))
+    (tmp_path / "disk/restic/base.pruned").unlink()
+    subprocess.run([*script, "backup", node.path], check=True)
+    assert b"2020-01-01" not in subprocess.check_output([*script, "snapshots"])
     shutil.rmtree(node.data)
 
     configure(node, command=None, archiveCommand=None)

@@ -11,6 +11,7 @@ import pytest
 from ad_platform import AdPlatform
 from archives import Archive, configure, last_entry, metric
 from clicks import BROWSER
+from connected_chats import client_group
 from desk import new_user
 from driver import outcomes
 from driver.api import request
@@ -168,6 +169,40 @@ def test_repeated_requests_send_only_what_was_not_sent(archive):
     keyed(archive, notices, "Failed")
     archive.until("the last notice", lambda: "Failed" in received(archive, user))
     assert received(archive, user) == ["Paid", "Answer", "Failed"]
+
+
+def test_an_upgrade_to_a_supergroup_is_carried_over_and_the_restore_is_audited(archive):
+    group = client_group(archive.desk, supergroup=False)
+    target = archive.moment()
+    group.upgrade()
+    archive.flush()
+    archive.restore(target, "--undo-erasures")
+    assert (group.listed()["telegramId"], group.listed()["status"]) == (
+        str(group.chat_id), "approved")
+    [record, *_] = archive.admin.get("/api/v1/audit")["items"]
+    changes = {change["field"]: change["after"] for change in record["changes"]}
+    assert (record["act"], changes["commandOptions"]) == ("restoredCluster", "--undo-erasures")
+
+
+def test_an_adopted_key_serves_restores_and_retries(archive):
+    def create():
+        account = {"login": "bo", "name": "Bo", "password": "hunter2hunter2"}
+        return archive.admin.attempt("POST", "/api/v1/agents", account, {"Idempotency-Key": "k"})
+
+    first = create().json()["id"]
+    before = archive.moment()
+    archive.node.stop()
+    write_secret(pathlib.Path(archive.node.configuration["clusterKeyFile"]), "5a" * 32)
+    roundhouse("key", "adopt", "--force", "--config", archive.node.path)
+    start_nodes(archive.cluster)
+    assert create().json().get("id") == first
+    other = archive.admin.attempt("PUT", archive.project, {"name": "x"}, {"Idempotency-Key": "k"})
+    assert other.status == 422
+    archive.flush()
+    assert len(archive.backups()) == 1
+    assert "--adopt-key" in archive.run(before, code=os.EX_CONFIG)
+    archive.restore("latest")
+    assert create().json().get("id") == first
 
 
 def test_a_later_backup_tells_what_happened_in_a_gap(archive):

@@ -271,6 +271,7 @@ import Wire
             .changedTelegramAccount, .changedColleagues, .changedChatTags,
             .changedSSO, .changedSSOAccount, .suspendedAgent,
             .signedIn, .signedOut, .failedSignIns, .changedClusterMembers,
+            .restoredCluster, .recoveredCluster,
             .createdBroadcast, .changedBroadcast, .removedBroadcast, .startedBroadcast,
             .pausedBroadcast, .resumedBroadcast, .cancelledBroadcast, .sentBroadcastTrial,
             .changedMenuDraft, .publishedMenu, .unpublishedMenu,

@@ -74,7 +74,7 @@ const FORMATS = new Map([
     [limit, ['seats', 'openLimit', 'newPerMinute', 'messagesPerMinute', 'clickRetentionDays']],
     [agents, ['agent', 'colleagueAgents', 'members', 'only', 'prefer', 'customerTagPrefer']],
     [hours, ['hours']],
-    [(value) => zoned(value), ['from', 'to']],
+    [(value) => zoned(value), ['from', 'to', 'restoredTo']],
     [filter, ['segment']],
     [(value) => value.replace(/(?<=^|, )(started|reachedPerson|outcome(?= \w+:))\b/g, word),
         ['conversionEvents']],
@@ -108,6 +108,8 @@ const RENAMED = {
         claim: 'ssoClaim', parameters: 'ssoParameters', rule: 'ssoRule', scopes: 'ssoScopes',
     },
     changedSSOAccount: { project: 'ssoProject' },
+    recoveredCluster: { node: 'clusterNode' },
+    restoredCluster: { node: 'clusterNode' },
     suspendedAgent: { project: 'ssoProject' },
 };
 

@@ -90,7 +90,7 @@ extension AuditTrail.Mark {
             kind = .signIn
         } else if line.act == .failedSignIns {
             kind = .failures
-        } else if line.act == .changedClusterMembers {
+        } else if line.act.isAboutMembership {
             kind = .clusterMembers
         } else if line.token != nil {
             kind = .throughToken

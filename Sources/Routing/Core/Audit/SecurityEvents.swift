@@ -57,7 +57,8 @@ extension RoutingState {
     mutating func auditMember(_ node: UInt64, at index: Int64, _ before: Text, _ after: Text)
         -> Outcome
     {
-        let later = trail.marks[trail.marks.partitionPoint { $0.index < index }...]
+        // The line of a restore comes just before the change that it makes.
+        let later = trail.marks[trail.marks.partitionPoint { $0.index < index &- 1 }...]
         guard !later.contains(where: { $0.kind == .clusterMembers && $0.subject == index }) else {
             return .duplicate
         }
@@ -69,6 +70,22 @@ extension RoutingState {
             at: now.time, act: .changedClusterMembers, subject: index, changes: changes, more: 0)
         append(line, to: .changes)
         return .done(id: 0)
+    }
+
+    /// Records a restore or recovery as the last offline step of its new history, and returns the
+    /// changed rows. The line is dated by the wall clock, because log time is still the backup's.
+    package mutating func auditNewHistory(
+        _ act: AuditLine.Act, from before: AuditFacts, to after: AuditFacts, at index: Int64,
+        wall: LogTime
+    ) -> [RowChange] {
+        guard level >= .sixth else { return [] }
+        now = Moment(index: index, time: now.time)
+        let changes = AuditLine.changes(from: before.list, to: after.list, at: level)
+        let line = AuditLine(
+            at: max(now.time, wall), act: act, subject: index + 1, changes: changes, more: 0)
+        append(line, to: .changes)
+        defer { draft.applied = Applied() }
+        return draft.applied.rows
     }
 
     private mutating func audit(

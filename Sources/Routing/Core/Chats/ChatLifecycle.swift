@@ -74,6 +74,20 @@ extension RoutingState {
         return .done(id: chat.id.rawValue)
     }
 
+    /// The approved basic groups that may have become this supergroup, the likeliest first.
+    public func possibleFormerIDs(of supergroup: Int64, titled title: Text, in project: ProjectID)
+        -> [Int64]
+    {
+        let basic = MessageNumber.basicGroupIDs
+        guard supergroup < basic.lowerBound,
+            allows(.group, in: project)
+        else { return [] }
+        let groups = connectedChatIDs(.group, .approved, in: project).map { chats.all[$0]! }
+            .filter { basic.contains($0.telegramID) }
+        return (groups.filter { $0.title == title } + groups.filter { $0.title != title })
+            .map(\.telegramID)
+    }
+
     /// Takes the supergroup's facts and customers. An approval of either chat holds for both.
     private mutating func absorb(_ twin: ConnectedChat, into chat: inout ConnectedChat) {
         (chat.title, chat.username, chat.isForum) = (twin.title, twin.username, twin.isForum)

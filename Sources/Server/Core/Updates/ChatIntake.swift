@@ -1,5 +1,6 @@
 import Bots
 import NodeRuntime
+import Raft
 import Replica
 import Routing
 import Telegram
@@ -45,12 +46,13 @@ final class ChatIntake {
 
     private let node: NodeHandle
     private let lookups: ConnectionLookups
+    private let upgrades: UpgradeLookups
     /// The first entry of each lane waits for a step.
     private var lanes: [Lane: [Entry]] = [:]
     private var count = 0
 
-    init(node: NodeHandle, lookups: ConnectionLookups) {
-        (self.node, self.lookups) = (node, lookups)
+    init(node: NodeHandle, services: NodeServices) {
+        (self.node, lookups, upgrades) = (node, services.connections, services.upgrades)
     }
 
     /// Completes a chat's updates in the order of these calls, at once if no step is needed.
@@ -80,6 +82,7 @@ final class ChatIntake {
 
     /// Returns nil if it has started a step, which continues the lane when it ends.
     private func takeStep(for entry: Entry, in lane: Lane) -> Resolution? {
+        entry.update.followsRestore = node.appliedIndex.rawValue >= NewHistory.lowestIndex
         switch entry.update.nextStep(in: node.state, now: node.logTime) {
         case .commit(let content): return .content(content)
         case .ignore(let isServed): return .nothing(isServed: isServed)
@@ -90,6 +93,12 @@ final class ChatIntake {
                 return takeStep(for: entry, in: lane)
             }
             lookUp(connection, token: token, for: entry, in: lane)
+        case .findFormerID(let groups):
+            guard let token = node.secrets.botToken(of: node.state.project(lane.project)) else {
+                entry.update.hasLookedUp = true
+                return takeStep(for: entry, in: lane)
+            }
+            findFormerID(among: groups, token: token, for: entry, in: lane)
         case .submit(let command):
             entry.commands += 1
             guard entry.commands <= Limits.commands else {
@@ -128,6 +137,18 @@ final class ChatIntake {
                 {
                     entry.resolution = .retry("the Business connection cannot be looked up now")
                 }
+            }
+            proceed(in: lane)
+        }
+    }
+
+    private func findFormerID(among groups: [Int64], token: Text, for entry: Entry, in lane: Lane) {
+        upgrades.find(lane.chat, among: groups, token: token) { [self] finding in
+            entry.update.hasLookedUp = true
+            switch finding {
+            case .found(let group): entry.update.foundFormerID = group
+            case .unknown: break
+            case .unavailable: entry.resolution = .retry("the group's former ID is not known yet")
             }
             proceed(in: lane)
         }

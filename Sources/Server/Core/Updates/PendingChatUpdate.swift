@@ -10,6 +10,8 @@ struct PendingChatUpdate {
         case catchUp
         /// Ask Telegram about a Business connection.
         case lookUp(Text)
+        /// Ask Telegram whether one of these basic groups has become the update's supergroup.
+        case findFormerID(among: [Int64])
         case submit(ChatCommand)
         /// The last step of an update for the agents.
         case commit(InboundUpdate.Content)
@@ -22,8 +24,11 @@ struct PendingChatUpdate {
     let content: ChatUpdate
     /// Whether the state has every entry that was committed before the update arrived.
     var isStateCurrent = false
+    /// Whether a restore or recovery can have lost the announcement of a group's upgrade.
+    var followsRestore = false
     var hasLookedUp = false
     var foundConnection: BusinessConnectionInfo?
+    var foundFormerID: Int64?
     private var hasMigrated = false
     private var hasObserved = false
     private var hasNotedDeletion = false
@@ -130,6 +135,14 @@ struct PendingChatUpdate {
             state.connectedChat(telegramID: old, in: project)?.telegramID == old
         {
             return .submit(.migrate(project, from: old, to: new))
+        }
+        if !hasMigrated, let old = foundFormerID {
+            return .submit(.migrate(project, from: old, to: content.chatID))
+        }
+        if followsRestore, !hasLookedUp, chat?.status ?? .requested == .requested {
+            let groups = state.possibleFormerIDs(
+                of: content.chatID, titled: sighting?.title ?? "", in: project)
+            if !groups.isEmpty { return .findFormerID(among: groups) }
         }
         // A cached result must not override an update that is about to grant the right.
         if let found = foundConnection, !found.canReply, chat?.isConnected == true,

@@ -46,7 +46,7 @@ final class UpdateHandler {
     ) {
         (self.node, self.clicks, self.moderation) = (node, clicks, moderation)
         (loop, log, callbackAnswers) = (services.loop, services.log, services.callbackAnswers)
-        chatIntake = ChatIntake(node: node, lookups: services.connections)
+        chatIntake = ChatIntake(node: node, services: services)
         editCheck = EditCheck(node: node, services: services)
         accountLinking = AccountLinking(node: node, services: services)
     }
