@@ -135,6 +135,9 @@ extension API {
         var columns: [ImportColumn]?
         var campaigns: [ImportCampaign]?
         var warnings: [ImportWarning]?
+        var possibleTotals: [PossibleTotal]?
+        var possibleTotalRows: Int?
+        var undecidedRows: Int?
 
         /// The limit of each list.
         private static let maxListed = 20
@@ -155,6 +158,9 @@ extension API {
             sample = file.entries.prefix(Self.maxListed).map { SpendView($0, links) }
             (columns, campaigns) = (file.shownColumns, file.campaigns.listed)
             warnings = file.warnings.list
+            possibleTotals = file.possibleTotals.listed
+            possibleTotalRows = file.possibleTotals.count
+            undecidedRows = file.possibleTotals.undecided
             skippedRows = file.skippedLines.count
             skippedLines = Array(file.skippedLines.prefix(Self.maxListed))
             unknownLinks = Array(file.unknownLinks.sorted().prefix(Self.maxListed))

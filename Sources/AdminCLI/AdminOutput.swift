@@ -50,6 +50,15 @@ package struct AdminOutput {
         }
     }
 
+    /// Prints the warnings of an import on standard error.
+    func warn(_ warnings: [JSONValue]) {
+        for warning in warnings {
+            let count = warning["count"]?.int ?? 1
+            let rows = count > 1 ? " (\(count) rows)" : ""
+            Terminal.complain("warning: \(TextTable.cell(warning["detail"]))\(rows)")
+        }
+    }
+
     private func json(_ value: JSONValue) {
         print(String(decoding: value.serialized(), as: UTF8.self))
     }

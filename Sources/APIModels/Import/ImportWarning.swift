@@ -25,13 +25,12 @@ enum Doubt: String, Encodable, Sendable {
     case laterOptIn = "later_opt_in"
     case unreadableActivity = "unreadable_activity"
     case assumedDateOrder = "assumed_date_order"
+    case assumedDecimalMark = "assumed_decimal_mark"
     case distantDay = "distant_day"
     case severalDays = "several_days"
     case splitNumber = "split_number"
     case possibleTotal = "possible_total"
-    case totalLabel = "total_label"
     case skippedTotal = "skipped_total"
-    case assumedSubtotal = "assumed_subtotal"
     case unusualRow = "unusual_row"
     case replacedAmount = "replaced_amount"
     case roundedAmount = "rounded_amount"
@@ -45,6 +44,7 @@ enum Doubt: String, Encodable, Sendable {
     case unknownLanguage = "unknown_language"
     case otherAmountColumn = "other_amount_column"
     case otherLink = "other_link"
+    case ambiguousLink = "ambiguous_link"
     case mergedRows = "merged_rows"
 
     /// Completes a sentence about the cell or column, and says what to do.
@@ -74,6 +74,9 @@ enum Doubt: String, Encodable, Sendable {
         case .assumedDateOrder:
             "may begin with the day or the year. The reading nearest to today was assumed. Give "
                 + "the date order."
+        case .assumedDecimalMark:
+            "is read with three decimal places, but its point may separate thousands. Give the "
+                + "decimal mark."
         case .distantDay: "is in the future or more than a year ago. Check the date and its order."
         case .severalDays:
             "is not the day for which the row's amount counts. If the row covers a period, export "
@@ -82,18 +85,14 @@ enum Doubt: String, Encodable, Sendable {
             "may be one number, but was read as two cells. If so, put quotation marks around it."
         case .possibleTotal:
             "equals the sum of other rows, and is counted too. If it is a total, remove the row."
-        case .totalLabel: "may mark a total, but its row is counted. If it does, remove the row."
         case .skippedTotal:
-            "looks like a total, so its row is left out. If it is a campaign, map it to a link."
-        case .assumedSubtotal:
-            "is in a row that equals the sum of others, and is left out as a subtotal. If such "
-                + "rows are real spend, give them a name of their own in this column."
+            "looks like a total, so its row is left out. If it is spend, name it in countLines."
         case .unusualRow:
             "is in a row whose cells may have moved to other columns. Check that it is the amount, "
                 + "and put quotation marks around values that contain the separator."
         case .replacedAmount:
             "already has another amount for this link, which is replaced. If several campaigns "
-                + "share the link, import them in one file."
+                + "or platforms share the link, import them in one file."
         case .roundedAmount: "has more decimal places than its currency, and is rounded."
         case .repeatedRow: "is in a row that repeats an earlier one. Both are counted."
         case .unknownLink: "has no link, so its row is left out. Map the campaign to a link."
@@ -114,6 +113,9 @@ enum Doubt: String, Encodable, Sendable {
         case .otherAmountColumn: "may be the spend, but another column was used. Check the mapping."
         case .otherLink:
             "names a link, but is remembered as the campaign of another. Check its link."
+        case .ambiguousLink:
+            "is the code or ID of one link, which gets the spend, and the name of another. Map "
+                + "the campaign to the right link."
         case .mergedRows:
             "may contain several rows, which are read as one. Remove any stray quotation marks."
         }

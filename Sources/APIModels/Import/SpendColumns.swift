@@ -52,6 +52,9 @@ struct SpendColumns {
         "nombredelconjuntodeanuncios", "nombredelanuncio", "названиегруппыобъявлений",
         "названиеобъявления", "广告组名称", "广告名称",
     ]
+    private static let impressionNames = [
+        "impressions", "impr", "sumofimpressions", "impressionen", "impresiones", "показы", "展示次数",
+    ]
 
     /// A column has no dates if this many of its different values are none.
     private static let testedValues = 20
@@ -62,6 +65,8 @@ struct SpendColumns {
     let end: Int?
     /// In Meta's reports, a column that is empty in the row with the sum of all others.
     let summary: Int?
+    /// A figure that a total adds up too.
+    let impressions: Int?
     let currency: Int?
     let link: Int?
     /// In a file that Roundhouse exported, the code of the link whose ID is in `link`.
@@ -179,6 +184,7 @@ struct SpendColumns {
         let isExport = parts.map(\.key).starts(with: ["day", "link", "name", "code"])
         code = isExport && link == 1 ? find(["code"]) : nil
         summary = isMeta ? link ?? ad ?? day : nil
+        impressions = parts.firstIndex { Self.impressionNames.contains($0.key) }
         self.repeated = repeated
     }
 

@@ -26,13 +26,10 @@ package struct SpendImport: Sendable {
         package var remembered: [CampaignLink] = []
         /// The project's spend before the import.
         package var stored = AdSpend()
+        /// The user's decisions.
+        package var possibleTotals = PossibleTotals()
 
         package init() {}
-    }
-
-    private struct Cell: Hashable {
-        let column: Int
-        let text: String
     }
 
     /// A row whose date and number may still depend on the other rows.
@@ -42,9 +39,6 @@ package struct SpendImport: Sendable {
         let currency: Currency
         let day: String
         let amount: (text: String, value: WrittenAmount)
-        let filledCells: Int
-        /// The cells that may label it as a total.
-        let labels: [Cell]
     }
 
     /// How far ahead a day may be. A later one is a typing error or a misread date.
@@ -66,6 +60,7 @@ package struct SpendImport: Sendable {
     private(set) var shownColumns: [API.ImportColumn] = []
     private(set) var warnings = ImportWarnings()
     private(set) var campaigns: CampaignFinder
+    package private(set) var possibleTotals: PossibleTotals
     private var days: RecentDays
     private let table: ImportTable
     private let today: Int64
@@ -82,7 +77,7 @@ package struct SpendImport: Sendable {
     /// Reads a file for a project with these links. A problem has the columns and campaigns that
     /// were found, so that a person can correct them.
     package init(_ file: [UInt8], links: [Link], today: Int64, _ options: Options) throws(Problem) {
-        (self.options, self.today) = (options, today)
+        (self.options, self.today, possibleTotals) = (options, today, options.possibleTotals)
         campaigns = CampaignFinder(links, options)
         days = RecentDays(order: options.dateOrder, today: today)
         table = try SpendColumns.table(in: file)
@@ -105,22 +100,18 @@ package struct SpendImport: Sendable {
         }
         var shapes = columns.amount.map { RowShapes(amount: $0) }
         let otherDates = columns.otherDates(in: table)
-        let pivot = PivotTable.find(in: table, columns, campaigns, mark: options.decimalMark)
-        while let written = try rest.next() {
-            if let column = table.columnWithRows(in: written) {
-                warn(.mergedRows, column, written.line, written[column])
+        let sums = SumRows.lines(in: table, columns, options, &days)
+        while let record = try rest.next() {
+            if let column = table.columnWithRows(in: record) {
+                warn(.mergedRows, column, record.line, record[column])
             }
-            let record = pivot?.filled(written) ?? written
             guard rows.count + skippedLines.count < Self.maxRows else {
                 throw Self.tooMany("\(Self.maxRows) rows")
             }
-            if let column = pivot?.doubtfulColumn(of: record, columns, &days) {
-                warn(.assumedSubtotal, column, record.line, record[column])
-            }
-            let isFirst = rows.isEmpty && skippedLines.isEmpty
-            guard pivot?.isTotal(record) != true,
-                let row = try row(record, columns, isFirst: isFirst)
-            else {
+            let (isFirst, isSum) = (
+                rows.isEmpty && skippedLines.isEmpty, sums.contains(record.line)
+            )
+            guard let row = try row(record, columns, isFirst: isFirst, isSum: isSum) else {
                 skippedLines.append(record.line)
                 continue
             }
@@ -172,7 +163,7 @@ package struct SpendImport: Sendable {
 
     /// Nil for a row that is skipped.
     private mutating func row(
-        _ record: CSVReader.Record, _ columns: SpendColumns, isFirst: Bool
+        _ record: CSVReader.Record, _ columns: SpendColumns, isFirst: Bool, isSum: Bool
     ) throws(Problem) -> Row? {
         let (dayText, amountText) = (record[columns.day], record[columns.amount])
         let isDate = days.isDate(dayText)
@@ -180,16 +171,25 @@ package struct SpendImport: Sendable {
         let named = campaigns.links(named: name, line: record.line)
         // Meta puts the sum of all campaigns first, without a name.
         let isSummary = isFirst && columns.summary != nil && record[columns.summary].isEmpty
-        let isTotal =
+        let isLabelled =
             (!isDate || named.isEmpty)
             && TotalLabels.isTotal(record, columns, hasLink: !named.isEmpty)
-        guard !Self.isBlank(amount: amountText), !isSummary else { return nil }
-        if isTotal {
-            // A campaign can be named "Total: Fitness". Its rows count once it has a link.
-            if isDate, !Self.blanks.contains(name), !TotalLabels.isLabel(name) {
-                warn(.skippedTotal, columns.link, record.line, name)
-                if options.link == nil { _ = campaigns.note(name, line: record.line) }
-            }
+        // With a day and a name such as "Total: Fitness", it can also be a campaign's row.
+        let lacksName = columns.link != nil && Self.blanks.contains(name)
+        let isTotal = isSummary || (isLabelled && (!isDate || lacksName))
+        let isChosen = possibleTotals.byLine[record.line] != nil
+        guard !Self.isBlank(amount: amountText), !isTotal || isChosen else { return nil }
+        let isDoubtful = isSum || isLabelled || isChosen
+        let decision = isDoubtful ? possibleTotals.add(record, columns) : .count
+        // A campaign's first line names it in a request, so it must not depend on a decision.
+        if options.link == nil, decision == .count || (isDate && !isLabelled),
+            let doubt = campaigns.note(name, line: record.line)
+        {
+            warn(doubt, columns.link, record.line, name)
+        }
+        if decision == .skip || (decision == nil && possibleTotals.rule == .ask) { return nil }
+        if decision == nil, isLabelled {
+            warn(.skippedTotal, columns.amount, record.line, amountText)
             return nil
         }
         func problem(
@@ -202,9 +202,6 @@ package struct SpendImport: Sendable {
                     detail, rule, field: field, line: record.line, value: text, hint: hint)
             }
             return Self.notUnicode(text, line: record.line)
-        }
-        if options.link == nil, let doubt = campaigns.note(name, line: record.line) {
-            warn(doubt, columns.link, record.line, name)
         }
         guard let link = options.link ?? named.first else {
             guard options.skipsUnknownLinks, !name.unicodeScalars.contains("\u{fffd}") else {
@@ -248,16 +245,10 @@ package struct SpendImport: Sendable {
                     units.joined(separator: ", "), "is not one known currency.", .choice,
                     "currency", "Use one code such as USD, XTR or USDT.")
         }
-        // Roundhouse's export has no totals, and the name of a link is no label.
-        let labelled = record.cells.indices.prefix(ImportTable.maxColumns).filter {
-            columns.code == nil && $0 != columns.currency && ($0 != columns.link || named.isEmpty)
-                && TotalLabels.mayBeLabel(record[$0])
-        }
+        if decision == nil { warn(.possibleTotal, columns.amount, record.line, amountText) }
         return Row(
             line: record.line, link: link, currency: currency, day: dayText,
-            amount: (amountText, amount),
-            filledCells: record.cells.count { !Self.blanks.contains($0) },
-            labels: labelled.map { Cell(column: $0, text: record[$0]) })
+            amount: (amountText, amount))
     }
 
     /// The currencies that agree with all of a row's codes and symbols.
@@ -284,7 +275,6 @@ package struct SpendImport: Sendable {
             $0.intersection($1.amount.value.marks)
         }
         var places: [SpendEntry: Int] = [:]
-        var parts: [UnlabelledTotals.Row] = []
         var firstRows: [Row] = []
         for row in rows {
             let day = try day(of: row)
@@ -303,32 +293,12 @@ package struct SpendImport: Sendable {
                 firstRows.append(row)
             }
             let sum = try add(row, marks, columns, to: entries[place].amount)
-            let units = (sum?.units ?? 0) - (entries[place].amount?.units ?? 0)
-            parts.append(
-                .init(
-                    link: row.link, entry: place, units: Int128(units), filledCells: row.filledCells
-                ))
             entries[place] = SpendEntry(link: row.link, day: day, amount: sum)
         }
-        warnOfTotals(in: rows, sums: Set(UnlabelledTotals.find(in: parts)), columns)
-        // Several campaigns can share a link, so the stored amount may be another campaign's.
-        let mapped = campaigns.mappedLinks
-        for (entry, row) in zip(entries, firstRows) where mapped.contains(entry.link) {
+        // The stored amount may be that of another campaign or platform with the same link.
+        for (entry, row) in zip(entries, firstRows) {
             if let old = options.stored.amount(of: entry.link, on: entry.day), old != entry.amount {
                 warn(.replacedAmount, columns.day, row.line, row.day)
-            }
-        }
-    }
-
-    /// `sums` has the places of the rows whose amount equals the sum of others.
-    private mutating func warnOfTotals(in rows: [Row], sums: Set<Int>, _ columns: SpendColumns) {
-        // A word that every row has, such as a kind of budget, marks none of them.
-        let common = rows.reduce(Set(rows.first?.labels ?? [])) { $0.intersection($1.labels) }
-        for (place, row) in rows.enumerated() {
-            if sums.contains(place) {
-                warn(.possibleTotal, columns.amount, row.line, row.amount.text)
-            } else if let label = row.labels.first(where: { !common.contains($0) }) {
-                warn(.totalLabel, label.column, row.line, label.text)
             }
         }
     }
@@ -365,6 +335,9 @@ package struct SpendImport: Sendable {
             throw problem(
                 "is ambiguous: its separator may mark decimals or thousands.", .required,
                 "decimalMark", "Give decimalMark=point or decimalMark=comma.")
+        }
+        if row.amount.value.decimal(inColumnOf: marks) == nil {
+            warn(.assumedDecimalMark, columns.amount, row.line, row.amount.text)
         }
         let tooLarge = { problem("is too large.", .range, "amount", "Correct the amount.") }
         var amount: Money

@@ -4,10 +4,12 @@ import Base
 enum TotalLabels {
     private static let totalWords: Set<String> = [
         "total", "totals", "subtotal", "grand", "sum", "gesamt", "summe", "итого", "всего", "总计",
-        "合计", "итог", "ergebnis", "汇总", "小计",
+        "合计",
     ]
-    /// Pivot tables label their totals so, but an audience can have the same name.
-    private static let allWords: Set<String> = ["all", "(all)", "alle", "все", "全部"]
+    /// These never skip a row by themselves, because an audience can have the same name.
+    private static let allWords: Set<String> = [
+        "all", "(all)", "alle", "все", "全部", "итог", "ergebnis", "汇总", "小计",
+    ]
 
     /// In a row with a campaign and a date or link, only a label such as `Total` or
     /// `Total: Account` marks a total, because a campaign or ad may be named "Total Fitness". The
@@ -16,8 +18,7 @@ enum TotalLabels {
         -> Bool
     {
         let (day, name) = (record[columns.day], record[columns.link])
-        if mayBeLabel(day) { return true }
-        if !hasLink, day.isEmpty, allWords.contains(name.lowercased()) { return true }
+        if mentionsTotal(day) { return true }
         let lacksName = columns.link != nil && SpendImport.blanks.contains(name)
         if lacksName || (!hasLink && !day.contains(where: \.isNumber)) {
             return record.cells.contains(where: mentionsTotal)
@@ -30,21 +31,15 @@ enum TotalLabels {
         }
     }
 
-    /// Whether a cell is a word for a total and nothing else.
-    static func isLabel(_ cell: String) -> Bool {
-        let word = cell.lowercased()
-        return word != "grand" && totalWords.contains(word)
+    /// Whether a cell can set a total apart from its part: it is empty, has a word for a total, or
+    /// adds a word to the part's name.
+    static func mayLabelTotal(_ cell: String, of part: String) -> Bool {
+        SpendImport.blanks.contains(cell) || hasWord(cell) || cell.hasPrefix("\(part) ")
+            || cell.hasSuffix(" \(part)")
     }
 
-    /// Whether a cell is what a subtotal has in the column that names its parts.
-    static func namesNoPart(_ cell: String) -> Bool {
-        SpendImport.blanks.contains(cell) || isLabel(cell) || allWords.contains(cell.lowercased())
-    }
-
-    /// Whether a cell can be the label of a total, although it can also be a name.
-    static func mayBeLabel(_ cell: String) -> Bool {
-        cell.utf8.contains { $0 >= UInt8(ascii: "A") }
-            && (mentionsTotal(cell) || allWords.contains(cell.lowercased()))
+    static func hasWord(_ cell: String) -> Bool {
+        mentionsTotal(cell) || allWords.contains(cell.lowercased())
     }
 
     private static func mentionsTotal(_ cell: String) -> Bool {

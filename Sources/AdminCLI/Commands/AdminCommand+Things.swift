@@ -202,6 +202,7 @@ extension AdminCommand {
             let id = try id(words[1], in: path, by: ["code"])
             output.show(try client.send(.put, "\(path)/\(id)", .object(fields)))
         case ("report", 2): try reportLinks(of: words[1])
+        case ("import-spend", 3): try importSpend(words[2], into: words[1])
         case ("archive", 2), ("restore", 2), ("delete", 2):
             try changeLifecycle(words, of: "link", id: id(words[1], in: path, by: ["code"]))
         default: throw AdminCommand.wrong("link")

@@ -105,7 +105,7 @@ struct CustomerImport {
                         + "\(TextTable.cell(value["value"])) (\(TextTable.cell(value["count"])))")
             }
         }
-        showWarnings(list("warnings"))
+        output.warn(list("warnings"))
         showRejected(list("rejected"), of: count("rejectedCount"))
         output.print(
             "\(count("rows")) rows: \(count("valid") - count("existing")) new customers, "
@@ -124,8 +124,11 @@ struct CustomerImport {
 
     /// Imports the file. Fails after the summary if any row was rejected.
     func run() throws {
-        let nodes = try client.get("/api/v1/me")["nodes"]?.elements?.compactMap(\.string) ?? []
+        let me = try client.get("/api/v1/me")
+        let nodes = me["nodes"]?.elements?.compactMap(\.string) ?? []
         var (tally, failures, lastProgress) = (Tally(), 0, ContinuousClock.now)
+        // A proxy that buffers the file, or a failed request, hides when the upload began.
+        tally.checkedIndex = me["index"]?.string
         while true {
             let before = tally.processed
             do {
@@ -150,7 +153,7 @@ struct CustomerImport {
                         .init("warnings", .array(tally.warnings)),
                     ]))
         } else {
-            showWarnings(tally.warnings)
+            output.warn(tally.warnings)
             showRejected(tally.rejected, of: count("rejectedCount"))
             output.print(
                 "\(count("created")) created, \(count("updated")) updated, "
@@ -196,14 +199,6 @@ struct CustomerImport {
         }
         guard last["done"]?.bool == true else {
             throw AdminFailure("the response ended before the import did", code: EX_PROTOCOL)
-        }
-    }
-
-    private func showWarnings(_ warnings: [JSONValue]) {
-        for warning in warnings {
-            let count = warning["count"]?.int ?? 1
-            let rows = count > 1 ? " (\(count) rows)" : ""
-            Terminal.complain("warning: \(TextTable.cell(warning["detail"]))\(rows)")
         }
     }
 

@@ -134,6 +134,20 @@ extension CommandSpec {
                 Option("--by GROUP", "Show revenue by agent, day, week, month, source or the like"),
             ],
             example: "link report shop_bot --from 7d"),
+        .init(
+            "link import-spend PROJECT FILE", "Import ad spend from a CSV file",
+            [
+                Option("--dry-run", "Only show the total and the rows that may be totals"),
+                Option("--skip-lines LINES", "These rows are totals, such as 4,7"),
+                Option("--count-lines LINES", "These rows are spend"),
+                Option("--totals DECISION", "For all other possible totals: skip or count"),
+                Option("--link LINK", "The link of all rows"),
+                Option("--currency CURRENCY", "The currency, if the file names none"),
+                Option("--date-order ORDER", "Read dates as dmy, mdy or ymd"),
+                Option("--decimal-mark MARK", "Read decimals after a point or a comma"),
+                Option("--unknown-links ACTION", "For campaigns without a link: refuse or skip"),
+            ],
+            example: "link import-spend shop_bot spend.csv --dry-run"),
     ]
 
     private static let hooks: [CommandSpec] = [

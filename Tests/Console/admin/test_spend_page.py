@@ -124,6 +124,53 @@ def test_a_manager_maps_columns_and_campaigns(office):
     expect(page.get_by_role("row").last).to_contain_text("Winter bikes120.00 USD")
 
 
+def pivot_table():
+    day = datetime.now(UTC).date() - timedelta(2)
+    audiences = {"Women": 20, "Men": 30, "All": 50, "Subtotal": 100}
+    return saved(workbook([["Date", "Campaign", "Audience", "Cost (USD)"],
+                           *([day, "ad-1", name, cost] for name, cost in audiences.items())]))
+
+
+def test_an_import_waits_until_each_possible_total_is_decided(office):
+    page = open_page(office)
+    button(page, "Import spend").click()
+    choose(page, pivot_table())
+    expect(page.get_by_text("2 rows may be totals")).to_be_visible()
+    page.get_by_label("Decision for line 5").select_option("skip")
+    expect(page.get_by_text("1 row may be a total")).to_be_visible()
+    expect(button(page, "Import")).to_be_disabled()
+    button(page, "Import").scroll_into_view_if_needed()
+    accessibility.check_both_themes(page, "spend-totals")
+    button(page, "Count all as spend").click()
+    expect(page.get_by_text("200.00 USD from")).to_be_visible()
+
+    # A decision about all rows does not cover those that another setting adds to the list.
+    page.get_by_label("Import Audience as").select_option("link")
+    expect(page.get_by_label("Decision for line 4")).to_have_count(0)
+    page.get_by_label("Import Campaign as").select_option("link")
+    expect(page.get_by_text("2 rows may be totals")).to_be_visible()
+
+    button(page, "Skip all as totals").click()
+    page.get_by_label("Decision for line 4").select_option("count")
+    expect(page.get_by_text("100.00 USD from")).to_be_visible()
+    button(page, "Import").click()
+    expect(page.get_by_role("heading", name="Spend by link and day")).to_be_visible()
+    expect(page.get_by_role("row").last).to_contain_text("100.00 USD")
+
+
+def test_possible_totals_fit_a_phone_in_chinese(office):
+    office.add_agent("Ana", ("reply", "manage"))
+    office.admin.post("/api/v1/links", {"name": "Ad", "code": "ad-1", "project": office.project})
+    page = office.desk_of("Ana", at="#/admin/links/spend/import", locale="zh-CN", width=375,
+                          height=740)
+    page.locator("input[type=file]").set_input_files(
+        {"name": "pivot.xlsx", "mimeType": "application/octet-stream", "buffer": pivot_table()})
+    page.get_by_label("第 5 行的处理方式").select_option(label="合计：跳过")
+    page.get_by_text("有 1 行可能是合计").scroll_into_view_if_needed()
+    accessibility.check_both_themes(page, "spend-totals-phone")
+    assert page.evaluate("document.querySelector('.content').scrollWidth") <= 375
+
+
 @pytest.mark.parametrize(("locale", "form"), [
     ("de_DE", "csv"), ("ja_JP", "csv"), ("ru_RU", "csv"), ("de_DE", "xlsx")])
 def test_a_report_that_libreoffice_saved_keeps_its_day_and_amount(office, tmp_path, locale, form):
@@ -184,6 +231,21 @@ def test_rates_are_not_carried_over_to_another_reporting_currency(office):
     for currency, rate in (("RUB", ""), ("usd", "0.013")):
         page.get_by_label("Reporting currency").fill(currency)
         expect(page.get_by_label("Value of one unit")).to_have_value(rate)
+
+
+def test_a_rate_whose_separator_is_ambiguous_is_refused(office):
+    path = f"/api/v1/projects/{office.project}/outcome-types"
+    office.admin.put(path, {"reportingCurrency": "IDR", "rates": {"USD": "1.085"}})
+    page = open_page(office)
+    dialog = page.get_by_role("dialog")
+    for typed, stored in (("16000", "16000"), ("16.1250", "16.125")):
+        page.get_by_role("button", name="Edit exchange rates").click()
+        dialog.get_by_label("Value of one unit").fill("16.000")
+        dialog.get_by_role("button", name="Save").click()
+        expect(dialog.get_by_role("alert")).to_contain_text("Enter 16000 or 16.0000.")
+        dialog.get_by_label("Value of one unit").fill(typed)
+        dialog.get_by_role("button", name="Save").click()
+        expect(page.get_by_text(f"1 USD = {stored} IDR")).to_be_visible()
 
 
 def test_large_amounts_and_long_names_stay_readable_on_a_phone(office):

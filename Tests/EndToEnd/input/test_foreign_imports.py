@@ -92,6 +92,9 @@ def opted_out(preview):
     ("订单状态", "已付款|退订", [0, 0], ["possible_opt_out"]),
     ("Durum", "Aktif|Abonelikten çıktı", [0, 0], ["possible_opt_out"]),
     ("DND", "false|true", [0, 0], ["possible_opt_out"]),
+    ("Newsletter unsubscribe date", "2026-03-01|2026-03-02", [0, 0], ["possible_opt_out"]),
+    ("City;Country", "Oslo;NO|Accra;GH", [0, 0], []),
+    ("City", "Oslo|unsubscribed", [0, 0], ["possible_opt_out"]),
     ("opted_in_at", "2026-03-01|", [0, 0], ["possible_opt_out"]),
     ("Tags", "vip|vip, unsubscribed", [0, 0], ["possible_opt_out"]),
     ("unsubscribed_at;Status", ";active|;cancelled", [0, 0], ["possible_opt_out"]),
@@ -103,6 +106,22 @@ def opted_out(preview):
 def test_opt_outs_are_recognised(shared, header, cells, expected, warnings):
     preview = shared.send("customers", customers(header, cells), preview=1)
     assert (opted_out(preview), codes(preview)) == (expected, warnings)
+
+
+@pytest.mark.parametrize("count", [25, 250])
+def test_a_column_with_many_reasons_is_questioned(shared, count):
+    rows = "".join(f"{584000000 + 7 * n},reason {n}\n" for n in range(count))
+    preview = shared.send("customers", f"chat_id,Left because\n700418226,\n{rows}", preview=1)
+    assert codes(preview) == ["possible_opt_out"]
+
+
+def test_a_flag_that_fills_a_field_is_questioned_unless_another_column_marks_opt_outs(shop):
+    text, mapping = customers("DND", "yes|no"), {"DND": "fields.dnd:boolean"}
+    assert codes(shop.send("customers", text, preview=1, mapping=mapping)) == []
+    shop.send("customers", text, mapping=mapping)
+    assert codes(shop.send("customers", text, preview=1)) == ["possible_opt_out"]
+    text = customers("DND;Unsubscribed", "yes;no|no;yes")
+    assert codes(shop.send("customers", text, preview=1)) == []
 
 
 def test_an_answer_ends_the_warning_and_a_mistyped_one_is_reported(shared):
@@ -241,16 +260,14 @@ def test_a_short_year_is_read_nearest_to_today(shared):
     ("clicks", ["{1},ad,7,31", "{0},ad,12,50"], []),
     ("ad set", ["{0},ad,5,A", "{0},ad,7,B", "{0},ad,12,All"], [("possible_total", 4)]),
     ("ad set", ["{0},ad,5,", "{0},ad,5,A"], [("possible_total", 2)]),
-    ("ad set", ["{1},ad,5,A", "{0},ad,7,A", "{0},ad,12,"], [("possible_total", 4)]),
     ("ad set", ["{0},ad,5,A", "{0},ad,5,B", "{1},ad,10,A"], []),
     ("ad set", ["{0},ad,10,A", "{0},ad,10,A toplam", "{0},ad,25,B", "{0},ad,25,B toplam"],
      [("possible_total", 3)]),
     ("ad set", ["{0},ad,5,A", "{0},ad,5,B", "{0},ad,5,C", "{0},ad,5,D"], []),
     ("note", ["{0},ad,5,", "{0},ad,5,"], [("repeated_row", 3)]),
     ("amount", ["{0},ad,5.50,9.00"], [("other_amount_column", None)]),
-    ("ad set", ["{0},ad,5,A", "{0},ad,5,Total"], [("total_label", 3)]),
+    ("ad set", ["{0},ad,5,A", "{0},ad,5,Total"], [("possible_total", 3)]),
     ("budget type", ["{0},ad,5,Total", "{1},ad,5,Total"], []),
-    ("note", ["{0},ad,5,", "All,,5,"], []),
     ("end date", ["{1},ad,5.50,{0}"], [("several_days", 2)]),
     ("end date", ["{0},ad,5.50,{0:%d.%m.%Y}"], []),
     ("views", ["{0},ad,5.50,20260314"], []),
@@ -274,95 +291,51 @@ def test_cells_that_moved_into_the_amount_are_questioned(shared, first, second, 
         ("unusual_row", line) for line in lines]
 
 
-@pytest.mark.parametrize(("labels", "rows"), [
-    ("Campaign,Day", "ad,{0},5|,{1},7|ad Result,,12|mail,{0},9|mail Result,,9|Total Result,,21"),
-    ("Day,Campaign", "{0},ad,5|,mail,9|{0} toplam,,14|{1},ad,7|{1} toplam,,7"),
-    ("Campaign,Day,Clicks", "ad,,3,12|,{0},1,5|,{1},2,7|mail,,4,9|,{0},4,9"),
-    *(("Day,Campaign,Ad set", "{0},ad,*,5|{0},ad,A,2|{0},ad,B,3|{0},mail,*,9|{0},mail,A,9|"
-       "{1},ad,*,7|{1},ad,A,7".replace("*", label)) for label in ("", "All", "Subtotal")),
-])
-def test_a_pivot_table_counts_each_amount_once(shared, labels, rows):
-    text = f"{labels},Sum of Cost (USD)|{rows}".replace("|", "\n").format(EARLIER, DAY)
-    result = shared.send("spend", text, preview=1)
-    assert sorted((each["amount"], each["day"]) for each in result["sample"]) == [
-        ("5.00", str(EARLIER)), ("7.00", str(DAY)), ("9.00", str(EARLIER))]
-    is_doubtful = "Ad set" in labels and "Subtotal" not in rows
-    assert codes(result) == (["assumed_subtotal"] if is_doubtful else [])
-
-
-@pytest.mark.parametrize("labels", ["ad,All", "ad,", "ad max,", "Total Fitness,--"])
-def test_a_subtotal_that_may_be_real_spend_is_questioned(shared, labels):
-    text = "day,link,ad set,cost (USD)\n" + "".join(
-        f"{day},ad,A,{half}\n{day},ad,B,{half}\n{day},{labels},{2 * half}\n"
-        for day, half in ((EARLIER, 10), (DAY, 15)))
-    [warning] = shared.send("spend", text, preview=1)["warnings"]
-    assert [warning[key] for key in ("code", "column", "line", "count")] == [
-        "assumed_subtotal", "ad set", 4, 2]
-
-
-@pytest.mark.parametrize(("name", "code"), [
-    ("All", "assumed_subtotal"), ("Grand", "skipped_total")])
-def test_a_campaign_that_equals_the_others_counts_once_it_has_a_link(shared, name, code):
-    text = "day,link,cost (USD)\n" + "".join(
-        f"{day},ad,{half}\n{day},mail,{half}\n{day},{name},{2 * half}\n"
-        for day, half in ((EARLIER, 10), (DAY, 15)))
-    assert codes(shared.send("spend", text, preview=1)) == [code]
-    result = shared.send("spend", text, preview=1, campaignLinks={name: shared.links["ad"]})
-    assert result["totals"][0]["amount"] == "100.00"
-
-
-def test_one_labelled_subtotal_is_skipped(shared):
-    text = f"day,link,ad set,cost (USD)\n{DAY},ad,A,5\n{DAY},ad,Subtotal,5"
-    result = shared.send("spend", text, preview=1)
-    assert (result["totals"][0]["amount"], codes(result)) == ("5.00", [])
-
-
-@pytest.mark.parametrize(("amounts", "total"), [
-    ([(2, 3, 5), (2, 3, 5)], "20.00"), ([(2, 3, 5), (3, 4, 7), (1, 2, 9)], "36.00")])
-def test_an_audience_named_all_is_no_subtotal(shared, amounts, total):
-    rows = [f"{DAY - timedelta(back)},ad,{name},{amount}" for back, day in enumerate(amounts)
-            for name, amount in zip(("A", "B", "All"), day, strict=True)]
-    result = shared.send("spend", "\n".join(["day,link,ad set,cost (USD)", *rows]), preview=1)
-    assert (result["totals"][0]["amount"], codes(result)[0]) == (total, "possible_total")
-
-
-def test_paused_ads_are_no_sign_of_a_pivot_table(shared):
-    text = "day,link,ad set,cost (USD)\n" + "".join(
-        f"{day},ad,A,{budget}\n{day},ad,B,0\n{day},ad,All,{budget}\n"
-        for day, budget in ((EARLIER, 10), (DAY, 0)))
-    assert shared.send("spend", text, preview=1)["totals"][0]["amount"] == "20.00"
-
-
-@pytest.mark.parametrize("name", ["mail", "ad max", "Total Fitness"])
-def test_another_campaign_with_the_same_budget_is_no_subtotal(shared, name):
-    text = "day,link,ad set,cost (USD)\n" + "".join(
-        f"{day},ad,A,{half}\n{day},ad,B,{half}\n{day},{name},,{2 * half}\n"
-        for day, half in ((EARLIER, 10), (DAY, 15)))
-    chosen = {} if name == "mail" else {"campaignLinks": {name: shared.links["mail"]}}
-    assert shared.send("spend", text, preview=1, **chosen)["totals"][0]["amount"] == "100.00"
-
-
-def test_a_grand_total_does_not_fill_an_empty_campaign(shared):
+def test_an_empty_campaign_is_refused(shared):
     text = f"link,day,cost (USD)\nad,{EARLIER},5\n,{DAY},7\nTotal,,12"
     assert shared.send("spend", text, preview=1)["field"] == "link"
 
 
-def test_a_campaign_named_like_a_total_can_be_mapped(shared):
-    text = f"day,campaign,cost (USD)\n{DAY},Total: Fitness,20"
-    result = shared.send("spend", text, preview=1)
-    assert (codes(result), result["campaigns"][0]["line"]) == (["skipped_total"], 2)
-    result = shared.send("spend", text, preview=1, campaignLinks={"#2": shared.links["ad"]})
-    assert (codes(result), result["entries"]) == ([], 1)
-
-
-def test_replacing_the_amount_of_a_mapped_link_is_questioned(shop):
+def test_replacing_an_amount_is_questioned(shop):
     def send(row, **query):
         return codes(shop.send("spend", f"day,campaign,cost (USD)\n{DAY},{row}", **query))
 
     chosen = {"#2": shop.links["ad"]}
     assert [send("A,100", campaignLinks=chosen), send("A,100")] == [[], []]
     assert send("B,40", campaignLinks=chosen) == send("A,100") == ["replaced_amount"]
-    assert [send("mail,1"), send("mail,2")] == [[], []]
+    assert [send("mail,1"), send("mail,1"), send("mail,2")] == [[], [], ["replaced_amount"]]
+
+
+@pytest.mark.parametrize(("amounts", "query", "total", "warnings"), [
+    (["1.234"], {}, "1.234", ["assumed_decimal_mark"]),
+    (["1.234"], {"decimalMark": "point"}, "1.234", []),
+    (["1.234"], {"decimalMark": "comma"}, "1234.000", []),
+    (["1.234", "0.500"], {}, "1.734", []), (["12"], {}, "12.000", [])])
+def test_a_guessed_decimal_mark_of_dinars_is_questioned(shared, amounts, query, total, warnings):
+    text = "day,link,cost (KWD)\n" + "".join(f"{DAY},ad,{each}\n" for each in amounts)
+    result = shared.send("spend", text, preview=1, **query)
+    assert (result["totals"][0]["amount"], codes(result)) == (total, warnings)
+
+
+def test_a_campaign_that_is_one_links_code_and_anothers_name_is_questioned(shop):
+    def create(name, code):
+        body = {"name": name, "code": code, "project": shop.desk.id}
+        return shop.admin.post("/api/v1/links", body)["id"]
+
+    def send(name, **query):
+        result = shop.send("spend", f"day,campaign,cost (USD)\n{DAY},{name},5", **query)
+        return [each.get("link") for each in result.get("campaigns", [])], codes(result)
+
+    coded = create("Old offer", "spring")
+    assert send("Spring") == ([], [])
+    named = create("Spring", "spring-2")
+    create("Autumn", "autumn")
+    create(coded, "number")
+    assert send("Spring") == send(coded) == ([coded], ["ambiguous_link"])
+    assert send("Autumn") == ([], [])
+    assert shop.campaigns() == {}
+    assert send("Spring", campaignLinks={"#2": named}) == ([named], [])
+    assert shop.campaigns() == {"Spring": named}
 
 
 @pytest.mark.parametrize(("amount", "rounded"), [

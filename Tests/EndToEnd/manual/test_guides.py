@@ -39,7 +39,7 @@ def test_every_guide_with_code_blocks_has_a_test():
 def test_ad_spend(new_desk):
     desk = new_desk(links=["spring"])
     project, link = f"/api/v1/projects/{desk.id}", desk.seeded.links[0]
-    [file] = (block.text for block in code_blocks(DOCS / "guides" / "ad-spend.md"))
+    file, pivot = (block.text for block in code_blocks(DOCS / "guides" / "ad-spend.md"))
     *_, entries, rates = (block.text for block in code_blocks(DOCS / LINKS_REFERENCE))
 
     def amounts():
@@ -52,6 +52,10 @@ def test_ad_spend(new_desk):
     answer = request(desk.admin.url, "POST", f"{project}/spend/import", headers, file.encode())
     assert answer.status == 200
     assert amounts() == [("2026-03-01", "120.00"), ("2026-03-02", "95.50")]
+    for decision, amount in (("skip", "50.00"), ("count", "100.00")):
+        request(desk.admin.url, "POST", f"{project}/spend/import?possibleTotals={decision}",
+                headers, pivot.encode())
+        assert amounts()[0] == ("2026-03-01", amount)
     stored = desk.admin.put(f"{project}/outcome-types", json.loads(rates))
     assert stored["rates"] == json.loads(rates)["rates"]
 

@@ -123,6 +123,7 @@ struct SpendHandlers: Handlers {
         } completion: { result throws(Problem) in
             let read = try result.get()
             guard isPreview else {
+                try read.possibleTotals.checkDecided()
                 return submit(read.entries, read.newCampaigns, of: project, call) {
                     API.SpendResult(read, changed: $0, links)
                 }
@@ -148,6 +149,9 @@ struct SpendHandlers: Handlers {
             try call.choice("unknownLinks", of: ["refuse", "skip"], { $0 }) == "skip"
         options.roundsAmounts = try call.number("roundAmounts", default: 0, in: 0...1) == 1
         options.mapping = try call.object("mapping", of: "strings", \.string)
+        options.possibleTotals.rule = try call.choice(
+            "possibleTotals", of: PossibleTotals.Rule.allCases, \.rawValue)
+        options.possibleTotals.byLine = try lineDecisions(call)
         options.remembered = state.campaignLinks(of: project)
         options.stored = state.adSpend(of: project)
         let chosen = try call.object("campaignLinks", of: "strings", \.string)
@@ -166,6 +170,22 @@ struct SpendHandlers: Handlers {
             options.campaigns.updateValue(link, forKey: name)
         }
         return options
+    }
+
+    private func lineDecisions(_ call: APICall) throws(Problem) -> [Int: PossibleTotals.Decision] {
+        var decisions: [Int: PossibleTotals.Decision] = [:]
+        for decision in [PossibleTotals.Decision.skip, .count] {
+            let name = "\(decision.rawValue)Lines"
+            for word in call.parameter(Text(name))?.split(separator: ",") ?? [] {
+                guard let line = Int(word.unpadded), line > 0 else {
+                    throw .invalidParameter(name, .format, "must be line numbers such as 4,7.")
+                }
+                guard decisions.updateValue(decision, forKey: line) ?? decision == decision else {
+                    throw .invalidParameter(name, .conflict, "has line \(line) of skipLines.")
+                }
+            }
+        }
+        return decisions
     }
 
     private func submit(

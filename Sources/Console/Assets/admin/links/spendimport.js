@@ -11,6 +11,7 @@ import { columnChooser } from '../import/columns.js';
 import { importPage } from '../import/page.js';
 import { table } from '../page.js';
 import { campaignChooser, linkOptions } from './campaigns.js';
+import { totalChooser } from './possibletotals.js';
 import { currencyField } from './rates.js';
 import { dayName, linksOf } from './spend.js';
 
@@ -26,6 +27,12 @@ const SAMPLE_ROWS = 5;
  * @param {() => void} start
  */
 function preview(result, start) {
+    if (result.undecidedRows > 0) {
+        return h('div.import-start',
+            h('p', { role: 'status' },
+                t('spend.totals.undecided', { count: result.undecidedRows })),
+            h('button.primary', { type: 'button', disabled: true }, t('spend.import.verb')));
+    }
     const { entries, changed, totals, sample, skippedRows, skippedLines } = result;
     const lines = skippedLines.join(', ') + (skippedRows > skippedLines.length ? ', …' : '');
     const total = totals.map(({ amount, currency }) => moneyText(amount, currency)).join(' + ');
@@ -53,6 +60,7 @@ const targets = () => Object.entries({
 async function editor(project, changed) {
     const links = await linksOf(project);
     const campaigns = campaignChooser(links, changed);
+    const possibleTotals = totalChooser(changed);
     const chooser = columnChooser(targets, [], (column) => {
         if (column) campaigns.forget();
         changed();
@@ -67,16 +75,17 @@ async function editor(project, changed) {
         node: h('div.import-steps', chooser.node,
             h('div.import-controls', field(t('spend.import.link'), link), currency.node,
                 chooser.dateOrder, chooser.decimalMark),
-            campaigns.node),
+            campaigns.node, possibleTotals.node),
         query: (isSheet) => ({
             ...chooser.query(), link: link.value, currency: currency.code(),
-            campaignLinks: campaigns.query(), unknownLinks: 'skip',
+            campaignLinks: campaigns.query(), unknownLinks: 'skip', ...possibleTotals.query(),
             // A spreadsheet stores more decimal places than it shows.
             roundAmounts: isSheet ? '1' : '',
         }),
         show(result) {
             chooser.show(result);
             campaigns.show(result.campaigns);
+            possibleTotals.show(result);
         },
         preview,
     };

@@ -1,0 +1,100 @@
+import Base
+
+/// Finds the rows of ad spend whose amount is the sum of adjacent rows. Whether they are totals is
+/// for the user to say.
+enum SumRows {
+    private struct Row {
+        let line: Int
+        /// Without the amount.
+        let cells: [String]
+        let amount: Double
+        let impressions: Double?
+        let hasDay: Bool
+    }
+
+    /// The cells of a row that are compared with its neighbour's.
+    private static let maxCells = 32
+    /// Each level of subtotals between a total and its parts repeats their amounts once.
+    private static let maxLevels = 4.0
+
+    /// Their lines. A row with a day is compared with the rows of its campaign and day, and any
+    /// other row with the whole file.
+    static func lines(
+        in table: ImportTable, _ columns: SpendColumns, _ options: SpendImport.Options,
+        _ days: inout RecentDays
+    ) -> Set<Int> {
+        var (rest, marks) = (table, Set(WrittenAmount.Mark.allCases))
+        var written: [(record: CSVReader.Record, amount: WrittenAmount, impressions: Double?)] = []
+        for _ in 0..<SpendImport.maxRows {
+            // A fault in the file recurs when the import reads it.
+            guard let record = try? rest.next() else { break }
+            guard let amount = WrittenAmount(record[columns.amount], mark: options.decimalMark)
+            else { continue }
+            marks.formIntersection(amount.marks)
+            let group = [record[columns.day], options.link == nil ? record[columns.link] : ""]
+            let others = record.cells.indices.prefix(maxCells).filter { $0 != columns.amount }
+            let impressions = UInt64(record[columns.impressions].filter(\.isNumber))
+            written.append(
+                (
+                    .init(line: record.line, cells: group + others.map { record[$0] }), amount,
+                    impressions.map { Double($0) }
+                ))
+        }
+        let rows = written.compactMap { record, amount, impressions -> Row? in
+            let decimal = amount.decimal(inColumnOf: marks) ?? amount.decimal(inColumnOf: [.point])
+            guard let value = Double(decimal ?? ""), value > 0 else { return nil }
+            return Row(
+                line: record.line, cells: record.cells, amount: value, impressions: impressions,
+                hasDay: days.isDate(record[0]))
+        }
+        let unit = rows.allSatisfy { $0.amount == $0.amount.rounded() } ? 1 : 0.01
+        let groups = Dictionary(grouping: rows.filter(\.hasDay)) { Array($0.cells.prefix(2)) }
+        var (found, labels, repeats) = (Set<Int>(), Set<String>(), [(line: Int, label: String)]())
+        for step in [-1, 1] {
+            for place in rows.indices where !rows[place].hasDay {
+                if match(rows, place, step, unit) != nil { found.insert(rows[place].line) }
+            }
+            for group in groups.values {
+                for (place, row) in group.enumerated() {
+                    guard let isPlain = match(group, place, step, unit) else { continue }
+                    let pair = zip(row.cells, group[place + step].cells).first { $0 != $1 }
+                    if isPlain {
+                        found.insert(row.line)
+                        if let pair { labels.insert(pair.0) }
+                    } else if let (own, other) = pair {
+                        if TotalLabels.mayLabelTotal(own, of: other) { found.insert(row.line) }
+                        repeats.append((row.line, own))
+                    } else if step < 0, row.cells.contains(where: TotalLabels.hasWord) {
+                        found.insert(row.line)
+                    }
+                }
+            }
+        }
+        // Equal budgets repeat amounts too, so such a match needs a label, in whatever language.
+        return found.union(repeats.filter { labels.contains($0.label) }.map { $0.line })
+    }
+
+    /// Compares a row with those before or after it. True if it is the sum of several, false if
+    /// they only repeat its amount, as one part or nested subtotals do, and otherwise nil.
+    private static func match(_ rows: [Row], _ place: Int, _ step: Int, _ unit: Double) -> Bool? {
+        let row = rows[place]
+        var (amount, impressions, next) = (0.0, Double?(0), place + step)
+        while rows.indices.contains(next), rows[next].amount <= row.amount * 1.01,
+            amount < row.amount * maxLevels
+        {
+            amount += rows[next].amount
+            impressions = impressions.flatMap { sum in rows[next].impressions.map { sum + $0 } }
+            let (count, times) = (abs(next - place), (amount / row.amount).rounded())
+            // The total and each part may have been rounded.
+            let slack = count == 1 ? 0 : min(Double(count + 1) * unit / 2, row.amount / 100)
+            let expected = row.impressions.map { $0 * times }
+            if times >= 1, abs(amount - row.amount * times) <= slack,
+                expected == nil || impressions == nil || expected == impressions
+            {
+                return times == 1 && count > 1
+            }
+            next += step
+        }
+        return nil
+    }
+}
