@@ -24,20 +24,35 @@ extension CustomerColumns {
             if hasRowNumbers(column, in: table) { continue }
             candidates.append(OptOutColumn(column, of: table, OptOutWords.kind(ofHeader: key)))
         }
+        var others: [OptOutColumn] = []
         for (candidate, seen) in zip(candidates, try survey(candidates, in: table)) {
-            let (isUsed, name) = (claims[seen.column] != nil, seen.listed.header)
             // A person who maps a column to a field has said what it means.
             if seen.isUnderstood, !chosen.contains(seen.column) {
-                if seen.hasOptOuts, isUsed { warnings.add(.fieldOptsOut, column: name) }
+                if seen.hasOptOuts, claims[seen.column] != nil {
+                    warnings.add(.fieldOptsOut, column: seen.listed.header)
+                }
                 adopt(candidate)
                 continue
             }
             if seen.kind != .unknown { optOuts.witnesses.append(candidate) }
-            let isOpen = !isUsed || (seen.kind != .unknown && !chosen.contains(seen.column))
-            if seen.hasOptOuts || seen.mentionsOptOut || (isOpen && seen.couldMarkOptOuts) {
-                warnings.add(.possibleOptOut, column: name)
-            }
+            others.append(seen)
         }
+        for seen in others where isDoubtful(seen, isChosen: chosen.contains(seen.column)) {
+            warnings.add(.possibleOptOut, column: seen.listed.header)
+        }
+    }
+
+    /// Whether a column that unsubscribes nobody may be meant to.
+    private func isDoubtful(_ seen: OptOutColumn, isChosen: Bool) -> Bool {
+        if seen.hasOptOuts || seen.mentionsOptOut { return true }
+        let key = keys[seen.column]
+        guard !isChosen, !OptOutWords.unrelatedHeaders.contains(key) else { return false }
+        if seen.hasValues, OptOutWords.hintsAtOptOut(header: key) { return true }
+        guard claims[seen.column] != nil, seen.kind == .unknown else {
+            return seen.couldMarkOptOuts
+        }
+        // The project has a field of this name, which may still be the file's only opt-out column.
+        return optOuts.columns.isEmpty && seen.isFlag
     }
 
     /// Takes a person's decisions about values, by column.
@@ -59,7 +74,7 @@ extension CustomerColumns {
     }
 
     /// Reads the whole file, because a sorted list has all its opt-outs at the end. It leaves an
-    /// unknown column once that has too many values for a status.
+    /// unknown column once the list of its values is full.
     private func survey(_ candidates: [OptOutColumn], in table: ImportTable) throws(Problem)
         -> [OptOutColumn]
     {

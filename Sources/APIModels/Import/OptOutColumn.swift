@@ -32,9 +32,8 @@ struct OptOutColumn: Sendable {
 
     /// The most different values that are listed, besides those that a person has decided.
     private static let maxValues = 200
-    /// The most different values of a column that looks like a status, and the most that get a
-    /// warning each.
-    private static let fewValues = 20
+    /// The most different values that get a warning each.
+    private static let maxWarnings = 20
 
     let column: Int
     let kind: Kind
@@ -133,20 +132,30 @@ struct OptOutColumn: Sendable {
         }
     }
 
-    /// Whether the column has the shape of a flag, a status or a date that only some rows have.
+    /// Whether the column has the shape of a flag, a status or a reason.
     var couldMarkOptOuts: Bool {
-        if places[DatedText.token] != nil, places[""] != nil { return true }
+        if hasSomeDates { return true }
         guard kind == .unknown else { return unknownCells > 0 }
         // Addresses and long numbers are no status.
-        return texts.count <= Self.fewValues
-            && texts.contains { $0.utf8.count(where: \.isDigit) < 4 && !$0.contains("@") }
+        return texts.contains { $0.utf8.count(where: \.isDigit) < 4 && !$0.contains("@") }
     }
+
+    /// Whether the column has only yes and no, or a date in only some rows.
+    var isFlag: Bool {
+        // A failure only means that the value is something else.
+        hasSomeDates
+            || (!texts.isEmpty && texts.allSatisfy { (try? CustomerCells.boolean($0)) != nil })
+    }
+
+    var hasValues: Bool { listed.values.contains { !$0.value.isEmpty } }
+
+    private var hasSomeDates: Bool { places[DatedText.token] != nil && places[""] != nil }
 
     /// Reports the values that need a decision, and the decisions that match no value.
     func warn(_ warnings: inout ImportWarnings) {
         var unnamed = unknownCells
         let unknown = zip(listed.values, firstLines).filter { $0.0.optedOut == nil }
-        for (entry, line) in unknown.prefix(Self.fewValues) {
+        for (entry, line) in unknown.prefix(Self.maxWarnings) {
             warnings.append(
                 .unknownOptOutValue, column: listed.header, line: line, value: entry.value,
                 count: entry.count)

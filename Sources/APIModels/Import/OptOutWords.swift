@@ -27,6 +27,20 @@ enum OptOutWords {
         狀態 订阅状态 訂閱狀態
         """)
 
+    /// Headers of contact details and the like, which never mark an opt-out.
+    static let unrelatedHeaders = words(
+        """
+        city town country countrycode region province address street zip zipcode postcode \
+        postalcode timezone company organisation organization jobtitle email emailaddress phone \
+        phonenumber mobile website gender age birthday birthdate dateofbirth currency город страна \
+        регион адрес компания телефон почта пол датарождения stadt ort land firma ciudad cidade \
+        país empresa ville pays 城市 国家 地区 省份 地址 公司 邮箱 电话 手机号 性别 年龄 生日
+        """)
+    private static let hints = out.union(words("block отпис відпис abmeld"))
+
+    /// Whether a header contains a word for an opt-out, as `Newsletter unsubscribe date` does.
+    static func hintsAtOptOut(header key: String) -> Bool { hints.contains { key.contains($0) } }
+
     /// Only a whole header counts, because `Premium status` is about something else.
     static func kind(ofHeader key: String) -> OptOutColumn.Kind {
         if outHeaders.contains(key) { return .optOut }
