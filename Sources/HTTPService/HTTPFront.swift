@@ -11,6 +11,8 @@ package final class HTTPFront {
     /// Asked before a body that is larger than the ordinary bound is read; must say once, now or
     /// later, what becomes of it. Without it such a body is refused.
     package var onLargeBody: ((LargeBody) -> Void)?
+    /// Supplies `Exchange.startIndex`.
+    package var appliedIndex: (() -> UInt64?)?
     /// Formats the protocol errors of bot programs' calls.
     package var programError: ((HTTPError) -> HTTPResponse)?
     /// Where it listens.
@@ -147,6 +149,8 @@ package struct Exchange {
     fileprivate let session: HTTPSession
     /// What was set aside for its large body, for as long as somebody has it.
     package var room: AnyObject?
+    /// The applied log index when the request's head arrived; nil if the body came with it.
+    package var startIndex: UInt64?
 
     /// Whether the client can still receive a response.
     package var isOpen: Bool { session.connection.isOpen }
@@ -287,6 +291,8 @@ private final class HTTPSession {
     private var hasAsked = false
     /// What was set aside for the large body that is being read.
     private var room: AnyObject?
+    /// The `Exchange.startIndex` of the request that is being read.
+    private var startIndex: UInt64?
     private var isIdleTimeoutSuspended = false
     /// The bytes received since the last response, and their share of `HTTPFront.bodyBytes`.
     private var received = 0
@@ -326,8 +332,9 @@ private final class HTTPSession {
         do {
             repeat {
                 while let request = try machine.nextRequest() {
-                    let exchange = Exchange(request: request, session: self, room: room)
-                    room = nil
+                    let exchange = Exchange(
+                        request: request, session: self, room: room, startIndex: startIndex)
+                    (room, startIndex) = (nil, nil)
                     dispatch(exchange)
                 }
             } while ask()
@@ -408,6 +415,9 @@ private final class HTTPSession {
         let phase = machine.phase
         isBusy = phase != .idle && phase != .upgraded
         if phase == .idle { front.lastIdleAt = front.loop.now }
+        if startIndex == nil, phase == .asking || phase == .readingBody {
+            startIndex = front.appliedIndex?()
+        }
         switch phase {
         case .readingHead, .readingBody:
             if !hasDeadline { connection.setDeadline(after: front.requestTime) }

@@ -169,6 +169,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         if let listen = host.listenAddresses.peer { try peers.start(listen: listen) }
         host.publicFront.onRequest = delegate.route
         host.publicFront.onLargeBody = delegate.consider
+        host.publicFront.appliedIndex = { [weak self] in self?.appliedIndex.rawValue }
         host.operationsFront.onRequest = delegate.routeOperations
         jobs = JobList(makeJobs())
         jobs.start()

@@ -8,8 +8,10 @@ from datetime import date
 import accessibility
 import openpyxl
 import pytest
+from driver.waiting import wait_until
 from office import Office
 from playwright.sync_api import Locator, Page, Route, expect
+from steps import hold
 from test_every_page import ALLOW_NOTIFICATIONS
 
 # The example of the customers guide.
@@ -70,6 +72,32 @@ def test_a_manager_imports_a_list_into_an_empty_project(office: Office) -> None:
     expect_counts(page, 1, 0, 3, 0)
     page.get_by_role("link", name="Show customers").click()
     expect(page.get_by_role("row", name="Marta Kowalska")).to_contain_text("Kraków")
+
+
+def test_a_file_without_a_valid_row_still_unsubscribes(office: Office) -> None:
+    page = import_page(office)
+    choose(page, b"User ID,Language,Unsubscribed\n584123456,?!,yes\n700418226,?!,no\n")
+    expect_counts(page, 0, 0, 1, 2)
+    button(page, "Import 1 opt-out").click()
+    expect(page.get_by_text("only its opt-outs were imported")).to_be_visible()
+    listed = office.admin.get(f"/api/v1/projects/{office.project}/customers", fresh=1)
+    assert [each["unsubscribedBy"] for each in listed["items"]] == ["import"]
+
+
+def test_an_erasure_while_a_proxy_holds_the_file_stops_the_import(office: Office) -> None:
+    project = f"/api/v1/projects/{office.project}"
+    office.customer_writes("Marta Kowalska", "Hello", user=584123456)
+    page = import_page(office)
+    choose(page, SHOP)
+    let_go = hold(page, "**/customers/import?*skip=0")
+    with page.expect_request("**/customers/import?*skip=0"):
+        button(page, "Import 3 customers").click()
+    office.admin.send("DELETE", f"{project}/customers/584123456")
+    wait_until("the erasure has finished",
+               lambda: office.admin.get(f"{project}/erasures")["items"][0]["finishedAt"])
+    let_go()
+    expect(page.get_by_role("heading", name="Import stopped")).to_be_visible()
+    assert office.admin.attempt("GET", f"{project}/customers/584123456").status == 404
 
 
 def test_several_columns_can_unsubscribe(office: Office) -> None:
@@ -155,7 +183,7 @@ def test_an_import_continues_after_a_broken_response_and_after_stop(office: Offi
             route.continue_()
 
     page.route("**/customers/import?*skip=*", interrupt)
-    choose(page, SHOP)
+    choose(page, SHOP.replace(b"City", b"Stage"))
     page.get_by_label("Which column marks an opt-out?").select_option(label="No other column")
     expect(page.locator(".import-warnings")).to_have_count(0)
     with page.expect_request("**/customers/import?*checkedIndex=1&skip=1"):

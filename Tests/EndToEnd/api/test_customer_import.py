@@ -4,6 +4,7 @@ import contextlib
 import http.client
 import http.server
 import json
+import socket
 import subprocess
 import threading
 import urllib.parse
@@ -238,6 +239,25 @@ def test_an_erasure_during_a_pause_ends_the_resumed_import(shop: Shop) -> None:
     assert shop.admin.attempt("GET", f"{shop.path}/customers/101").status == 404
 
 
+@pytest.mark.parametrize("rows", [2, 40_000])
+def test_an_erasure_during_the_upload_ends_the_import(shop: Shop, rows: int) -> None:
+    shop.send(numbered(2))
+    file = numbered(rows)
+    with contextlib.closing(http.client.HTTPConnection(
+            urllib.parse.urlsplit(shop.admin.url).netloc, timeout=60)) as connection:
+        connection.request("POST", f"{shop.path}/customers/import", headers={
+            **shop.headers(shop.admin), "Content-Length": str(len(file)), "Expect": "100-continue"})
+        assert connection.sock.recv(12, socket.MSG_PEEK | socket.MSG_WAITALL) == b"HTTP/1.1 100"
+        shop.admin.send("DELETE", f"{shop.path}/customers/101")
+        wait_until("the erasure has finished",
+                   lambda: shop.admin.get(f"{shop.path}/erasures")["items"][0]["finishedAt"])
+        connection.send(file)
+        *_, last = map(json.loads, connection.getresponse())
+    assert last["error"]["code"] == "import_interrupted"
+    assert shop.admin.attempt("GET", f"{shop.path}/customers/101").status == 404
+    assert counts(shop.send(numbered(2))[-1]) == [1, 0, 1, 0]
+
+
 class InterruptedNode(http.server.BaseHTTPRequestHandler):
     """Responds like the node in the test above. A real import could end before the erasure."""
 
@@ -249,10 +269,11 @@ class InterruptedNode(http.server.BaseHTTPRequestHandler):
         self.wfile.write(body)
 
     def do_GET(self) -> None:
-        self.respond({"items": [{"id": "1", "name": "Shop"}]})
+        self.respond({"items": [{"id": "1", "name": "Shop"}], "index": "7"})
 
     def do_POST(self) -> None:
         self.rfile.read(int(self.headers["Content-Length"]))
+        assert "checkedIndex=7&" in self.path
         progress = {"total": 2, "processed": 1, "created": 1, "done": False}
         error = {"status": 409, "code": "import_interrupted"}
         self.respond(progress, {**progress, "error": error})

@@ -46,10 +46,16 @@ struct CustomerImportHandlers: Handlers {
             isPreview: try call.number("preview", default: 0, in: 0...1) == 1,
             skip: try call.number("skip", default: 0, in: 0...CustomerFile.maxRows),
             checkedIndex: try call.number(
-                "checkedIndex", default: Int(appliedIndex.rawValue), in: 0...Int.max))
+                "checkedIndex", default: startIndex(of: call.exchange), in: 0...Int.max))
         try call.hold(imports)
         call.exchange.suspendIdleTimeout()
         read(request, call)
+    }
+
+    /// The log index at which the upload began. The client may have been ahead of this node.
+    private func startIndex(of exchange: Exchange) -> Int {
+        let seen = exchange.request.header(Agreed.atLeastHeader).flatMap { UInt64($0.string) }
+        return Int(clamping: max(exchange.startIndex ?? appliedIndex.rawValue, seen ?? 0))
     }
 
     private struct Request {

@@ -52,6 +52,7 @@ export function previewOf(preview, fields, start) {
     if (!preview.columns.some(({ target }) => target === 'telegramId')) {
         return h('p.alarm', { role: 'alert' }, t('importing.needsID'));
     }
+    const hasOnlyOptOuts = valid === 0 && unsubscribed > 0;
     return h('div.import-steps',
         tiles([
             [t('importing.count.created'), number(valid - existing)],
@@ -59,9 +60,10 @@ export function previewOf(preview, fields, start) {
             [t('importing.part.unsubscribed'), number(unsubscribed)],
             [t('importing.count.rejected'), number(rejectedCount)],
         ]),
-        additions(preview, fields), sampleTable(preview.sample, fields),
+        additions(preview, fields), !hasOnlyOptOuts && sampleTable(preview.sample, fields),
         rejectedRows(rejected, rejectedCount),
-        valid > 0 && h('div.import-start', h('p.hint', t('importing.rules')),
+        (valid > 0 || hasOnlyOptOuts) && h('div.import-start', h('p.hint', t('importing.rules')),
             h('button.primary', { type: 'button', onclick: start },
-                t('importing.start', { count: valid }))));
+                hasOnlyOptOuts ? t('importing.startOptOuts', { count: unsubscribed })
+                    : t('importing.start', { count: valid }))));
 }

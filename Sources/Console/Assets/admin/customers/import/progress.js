@@ -43,6 +43,7 @@ export function importProgress(file, listAddress, startOver) {
         show(t(isFinished ? 'importing.finished' : 'importing.stopped'),
             problem && h('p.alarm', { role: 'alert' }, explain(problem)),
             !isFinished && h('p', t('importing.stoppedText', tally)),
+            isFinished && !tally.total && h('p', t('importing.onlyOptOuts')),
             tiles([
                 [t('importing.count.created'), number(tally.created)],
                 [t('importing.count.updated'), number(tally.updated)],

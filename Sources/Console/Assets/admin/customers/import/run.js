@@ -1,7 +1,7 @@
 // Sends a file to be imported and follows its progress. If the connection or the node is lost, it
 // sends the file again and names the rows that are finished.
 
-import { call, Problem } from '../../../lib/api.js';
+import { call, get, Problem } from '../../../lib/api.js';
 
 /** The pause before another attempt, in milliseconds. */
 const RETRY_PAUSE = 2_000;
@@ -33,6 +33,9 @@ async function readLines(response, take) {
 async function attempt({ url, body }, tally, signal, changed) {
     // A request that skips nothing lists the file's rejected rows again.
     if (!tally.processed) Object.assign(tally, newTally(tally.total));
+    // A proxy that buffers the file, or a failed request, hides when the upload began.
+    tally.checkedIndex ??= (await get('/me')).data.index;
+    signal.throwIfAborted();
     const [before, control] = [{ ...tally }, new AbortController()];
     const abort = () => control.abort();
     let timer = setTimeout(abort, FIRST_LINE_TIMEOUT);
