@@ -60,6 +60,9 @@ package enum LiveMessage {
     package static func gone(_ id: SessionID, index: LogIndex) -> [UInt8] {
         JSON.encode(Message(type: "gone", index: "\(index)", session: "\(id)"))
     }
+    package static func erased(_ id: SessionID) -> [UInt8] {
+        JSON.encode(Message(type: "erased", session: "\(id)"))
+    }
     /// The start of an `item` message, for `indexed`.
     package static func item(_ item: API.Item, of id: SessionID) -> [UInt8] {
         var json = begin("item")

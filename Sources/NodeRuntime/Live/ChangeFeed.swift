@@ -124,12 +124,15 @@ final class ChangeFeed {
         var rows: [ChangeStream.ItemKey: [UInt8]] = [:]
         rows.reserveCapacity(effects.commandCount)
         var notes: [Int64: [UInt8]] = [:]
+        var isErasing = false
         for row in effects.rows {
             if row.table == .history {
                 rows[.init(session: SessionID(row.major), ordinal: row.minor)] = row.value
                 period.bytes += row.value?.count ?? 0
             } else if row.table == .note {
                 notes[row.minor] = row.value
+            } else if row.table == .erasure {
+                isErasing = true
             }
         }
         var changedAgents: Set<AgentID> = []
@@ -148,6 +151,9 @@ final class ChangeFeed {
                 let isProgress = isProgress(route, in: state)
                 append(isProgress ? .progress(id) : .session(id), to: route?.all, at: index)
                 append(.session(id), to: route?.repliers, at: index)
+                if isErasing, state.isErased(id) == true, let project = route?.project {
+                    append(.erasure(id), to: stream(.project(project)), at: index)
+                }
                 guard let audience = left[id], let project = route?.project else { continue }
                 append(.departure(id), to: stream(of: audience, in: project), at: index)
                 if state.isOfBot(id) { append(.departure(id), to: route?.all, at: index) }

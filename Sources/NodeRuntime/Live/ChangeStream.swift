@@ -10,7 +10,7 @@ final class ChangeStream {
         case sessions(ProjectID)
         /// The waiting sessions of a project, for agents who may reply.
         case waiting(ProjectID)
-        /// A project's settings and its members' presence, for agents with any permission in it.
+        /// A project's settings, erasures and members' presence, for agents with any permission.
         case project(ProjectID)
         /// An agent's own sessions and presence.
         case agent(AgentID)
@@ -33,6 +33,8 @@ final class ChangeStream {
         case progress(SessionID)
         /// The session no longer belongs to this stream's audience.
         case departure(SessionID)
+        /// The session was erased. A console may still hold data of one that it no longer sees.
+        case erasure(SessionID)
         /// `note` is the row of the private note that the item refers to, if any.
         case item(ItemKey, row: [UInt8], note: [UInt8]?)
         /// A message to a customer is being sent or was queued again, which writes no history row.
@@ -44,7 +46,7 @@ final class ChangeStream {
         var itemSession: SessionID? {
             switch self {
             case .item(let key, _, _), .delivery(let key, _): key.session
-            case .session, .progress, .departure, .agent, .project: nil
+            case .session, .progress, .departure, .erasure, .agent, .project: nil
             }
         }
 

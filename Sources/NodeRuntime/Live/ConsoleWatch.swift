@@ -57,6 +57,9 @@ struct ConsoleFilter {
     /// The sessions whose latest change was not sent, with the index of that change.
     private var withheld: [SessionID: LogIndex] = [:]
 
+    /// The sessions in the console's latest `watch` message.
+    var namedSessions: Set<SessionID> { (requested ?? watch)?.sessions ?? [] }
+
     /// Replaces the watch before the next batch.
     mutating func request(_ next: ConsoleWatch) {
         let after = [requested?.after, next.after].compactMap { $0 }.min()

@@ -174,6 +174,8 @@ package final class LiveHub {
         guard let watch = ConsoleWatch(message: message) else {
             return console.socket.close(code: 1008, reason: ConsoleWatch.usage)
         }
+        let added = watch.sessions.subtracting(console.filter.namedSessions)
+        pusher.sendErasures(among: added, to: console)
         console.filter.request(watch)
         pusher.wake(console)
     }

@@ -18,6 +18,7 @@ struct PushBatch {
         case agent(AgentID, changedAt: LogIndex)
         case project(ProjectID)
         case session(SessionID, SessionChange)
+        case erased(SessionID)
         case item(ChangeStream.ItemKey, ItemSource)
         /// Confirms a `watch` message.
         case watching(showsAll: Bool)
@@ -49,7 +50,7 @@ struct PushBatch {
 
     /// The index of the newest change in the batch.
     private(set) var index = LogIndex.zero
-    /// In the order of sending: agents, projects, sessions, history items.
+    /// In the order of sending: agents, projects, sessions, erasures, history items.
     var updates: ArraySlice<Update> = []
 
     init() {}
@@ -115,6 +116,7 @@ struct PushBatch {
         var agents: [AgentID: LogIndex] = [:]
         var projects: Set<ProjectID> = []
         var sessions: [SessionID: SessionChange] = [:]
+        var erased: Set<SessionID> = []
         var items: [ChangeStream.ItemKey: ItemSource] = [:]
 
         mutating func add(_ record: ChangeStream.Record) {
@@ -126,6 +128,7 @@ struct PushBatch {
                 sessions[id, default: .init()].note(at: record.index, isProgress: true)
             case .departure(let id):
                 sessions[id, default: .init()].note(at: record.index, hasLeft: true)
+            case .erasure(let id): erased.insert(id)
             case .item(let key, let row, let note):
                 if record.index <= openedAt {
                     sessions[key.session, default: .init()].note(at: record.index)
@@ -145,6 +148,7 @@ struct PushBatch {
             agents.inKeyOrder { all.append(.agent($0, changedAt: $1)) }
             if !projects.isEmpty { all += projects.sorted().map(Update.project) }
             sessions.inKeyOrder { if admits($0, $1) { all.append(.session($0, $1)) } }
+            if !erased.isEmpty { all += erased.sorted().map(Update.erased) }
             items.inKeyOrder { all.append(.item($0, $1)) }
             return all
         }

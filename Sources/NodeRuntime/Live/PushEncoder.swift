@@ -21,6 +21,7 @@ final class PushEncoder {
         case project(ProjectID, Permissions, LogIndex)
         case session(SessionID, canClaim: Bool, changedAt: LogIndex)
         case gone(SessionID, LogIndex)
+        case erased(SessionID)
         /// `reader` is set for a private note, whose text only the author gets.
         case item(ChangeStream.ItemKey, changedAt: LogIndex, reader: AgentID?)
     }
@@ -46,6 +47,7 @@ final class PushEncoder {
         case .agent(let id, let changedAt): agent(id, for: viewer, changedAt: changedAt, state)
         case .project(let id): project(id, for: viewer, index: index, state)
         case .session(let id, let change): session(id, change, for: viewer, index: index, state)
+        case .erased(let id): erased(id, for: viewer, state)
         case .item(let key, let source): item(key, source, for: viewer, index: index, state)
         case .watching(let showsAll): LiveMessage.watching(showsAll: showsAll)
         }
@@ -102,6 +104,13 @@ final class PushEncoder {
             guard let session = state.session(id) else { return nil }
             return LiveMessage.session(state.view(session, for: viewer, at: node.logTime))
         }.map { LiveMessage.indexed($0, index) }
+    }
+
+    private func erased(_ id: SessionID, for viewer: AgentID, _ state: RoutingState) -> [UInt8]? {
+        guard state.isErased(id) == true, let project = state.project(of: id),
+            !state.permissions(of: viewer, in: project).isEmpty
+        else { return nil }
+        return cached(.erased(id)) { LiveMessage.erased(id) }
     }
 
     private func item(

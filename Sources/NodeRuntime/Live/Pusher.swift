@@ -88,6 +88,15 @@ final class Pusher {
         console.socket.send(message)
     }
 
+    /// Tells a console which of these sessions are erased, in case it has missed their erasure.
+    func sendErasures(among ids: Set<SessionID>, to console: LiveConsole) {
+        for id in ids {
+            guard let message = node.read({ encoder.message(.erased(id), for: console, $0) })
+            else { continue }
+            send(message, to: console)
+        }
+    }
+
     private func enqueue(_ console: LiveConsole) {
         guard !console.isQueued, console.pause == nil else { return }
         console.isQueued = true
@@ -200,6 +209,7 @@ final class Pusher {
         console.cursor = node.appliedIndex
         feed.subscribe(console)
         send(LiveMessage.refresh, to: console)
+        sendErasures(among: console.filter.namedSessions, to: console)
         if console.hasOverflowed { pause(console, for: Limits.reloadPause) }
         return true
     }

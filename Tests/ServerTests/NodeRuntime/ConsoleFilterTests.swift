@@ -43,6 +43,7 @@ import Testing
                 switch $0 {
                 case .session(let id, _): "session \(id)"
                 case .item(let key, _): "item \(key.session).\(key.ordinal)"
+                case .erased(let id): "erased \(id)"
                 case .watching(let all): "all \(all)"
                 case .agent, .project: "other"
                 }

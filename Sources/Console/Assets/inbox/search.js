@@ -14,7 +14,7 @@ import { enclosureName } from './conversation/places.js';
 import { standingOf } from './row.js';
 import { openFilters } from './searchfilters.js';
 import {
-    isConnectedChat, isErased, listed, nameCustomer, project, session, state,
+    isConnectedChat, isErased, isErasedSession, listed, nameCustomer, project, session, state,
 } from '../state/store.js';
 
 await loadStyles('/assets/inbox/search.css');
@@ -155,7 +155,9 @@ function grouped({ found: all, words }) {
     const groups = { session: new Map(), customer: new Map(), text: new Map() };
     for (const found of all) {
         const each = session(found.session.id) ?? found.session;
-        if (state.gone.has(each.id) || (isErased(each) && !isErased(found.session))) continue;
+        if (state.gone.has(each.id) || (isErasedSession(each.id) && !isErased(found.session))) {
+            continue;
+        }
         const isCustomer = found.match === 'customer' || found.match === 'profile';
         const group = isCustomer ? 'customer' : found.item ? found.match : 'session';
         const key = group === 'customer' ? `customer ${each.project} ${each.customer?.id}`

@@ -49,6 +49,14 @@ export function clearAbout(subject, selector = '*') {
     dispatchEvent(new CustomEvent('erased', { detail: subject }));
 }
 
+/**
+ * The subjects of the warnings and dialogs that stay until they are closed.
+ * @returns {string[]}
+ */
+export const lastingSubjects = () => Array.from(
+    document.querySelectorAll(':is(.lasting, dialog, dialog *)[data-subject]'),
+    (node) => node.getAttribute('data-subject') ?? '');
+
 /** @param {string} subject */
 export function markErased(subject) {
     if (erased.has(subject)) return;

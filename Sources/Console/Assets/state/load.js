@@ -8,8 +8,9 @@ import { conclusively } from './outcome.js';
 import { inTurn, loadList, loadRestOfMine, watched } from './sessions.js';
 import {
     absorbAgent, absorbItem, absorbMe, absorbProject, absorbSession, beginList, changed,
-    clearSessions, dropOldItems, dropSessionsBefore, forgetSession, isAlerted, isEdited,
-    isEditedLate, isIdle, isMine, LISTS, newer, project, state, talk, unsentIn, watch, workOn,
+    clearSessions, dropOldItems, dropSessionsBefore, eraseSession, forgetSession, isAlerted,
+    isEdited, isEditedLate, isIdle, isMine, LISTS, newer, project, state, talk, unsentIn, watch,
+    workOn,
 } from './store.js';
 import { Watching } from './watching.js';
 import { alertsAbout } from './alerts.js';
@@ -212,6 +213,9 @@ function received(message) {
         break;
     case 'gone':
         forgetSession(message.session, Number(message.index));
+        break;
+    case 'erased':
+        eraseSession(message.session);
         break;
     case 'item':
         absorbItem(message.session, message.item, Number(message.index));

@@ -1,7 +1,9 @@
 // What the page knows. Every object remembers the log index it is from, so that answers and live
 // events may arrive in any order: the newer wins.
 
-import { clearAbout, forgetErasures, markErased, personIn } from '../lib/erasure.js';
+import {
+    clearAbout, forgetErasures, lastingSubjects, markErased, personIn, wasErased,
+} from '../lib/erasure.js';
 import { t } from '../lib/i18n.js';
 import { guarded } from '../lib/placeholder.js';
 import { ReadMarks } from './seen.js';
@@ -130,7 +132,10 @@ export function absorbMe(me) {
     const others = me.projects.filter(({ id }) => !told.some((each) => each.id === id));
     const projects = [...others.map((each) => ({ ...each, index })), ...told]
         .sort((a, b) => Number(a.id) - Number(b.id));
+    const left = (state.me?.projects ?? []).filter(
+        ({ id }) => !projects.some((each) => each.id === id));
     state.me = { ...me, projects };
+    if (left.length) leaveProjects(left.map(({ id }) => id));
     state.seen.open(me.agent.id);
     // Permissions decide which sessions a list includes.
     orders.clear();
@@ -139,6 +144,17 @@ export function absorbMe(me) {
     absorbAgent(me.agent);
     if (!projects.some((each) => each.id === state.project && isInUse(each))) state.project = '';
     changed();
+}
+
+/** The node reports no erasure in a project that the agent has left, so nothing of it may stay. */
+function leaveProjects(ids) {
+    for (const one of state.talks.values()) {
+        if (ids.includes(session(one.id)?.project ?? one.project)) dropMessages(one);
+    }
+    for (const subject of lastingSubjects()) {
+        const known = session(subject)?.project ?? state.talks.get(subject)?.project;
+        if (!known || ids.includes(known)) clearAbout(subject);
+    }
 }
 
 /** Takes one of this agent's projects as of a log index. */
@@ -168,8 +184,8 @@ export function isErased(session) {
     return Number(session.customer?.id) < 0;
 }
 
-/** The same by session ID; false for a session that is not loaded. */
-export const isErasedSession = (id) => isErased(session(id) ?? {});
+/** The same by session ID, also for a session that this agent no longer sees. */
+export const isErasedSession = wasErased;
 
 /** Whether a session is in a Business account's chat or a group, not in the bot's own chat. */
 export const isConnectedChat = ({ customer }) => (customer.kind ?? 'private') !== 'private';
@@ -206,13 +222,30 @@ export function absorbSession(session, index) {
     return { before };
 }
 
-/** An erasure leaves no unsent work, notice, dialog or text of an earlier session in the page. */
-function absorbErasure(id, before) {
+/** Removes the unsent work, notices and dialogs of a session, and its messages if it is hidden. */
+export function eraseSession(id) {
+    const isNews = !wasErased(id);
     state.work.get(id)?.apply(erase);
     markErased(id);
+    if (isNews && id === state.route.id) clearAbout('editor');
+    const one = state.talks.get(id);
+    if (one?.person) markErased(one.person);
+    if (one?.isGone) dropMessages(one);
+    if (one) changed();
+    else listChanged();
+}
+
+/** Removes a conversation's history. It is loaded again if the agent regains the session. */
+function dropMessages(one) {
+    one.items.clear();
+    Object.assign(one, { hidesMessages: true, earlier: null, next: null });
+}
+
+/** Takes the erasure of a session that this agent sees. Its earlier sessions are erased with it. */
+function absorbErasure(id, before) {
+    eraseSession(id);
     if (!before || isErased(before)) return;
     markErased(personIn(before.project, before.customer.id));
-    if (id === state.route.id) clearAbout('editor');
     if (state.talks.has(id)) Object.assign(talk(id), { earlier: [], hasNoEarlier: true });
 }
 
@@ -269,22 +302,37 @@ const KEPT_GONE = 2000;
 
 /** Forgets a session that this agent no longer sees, as of a log index if one is known. */
 export function forgetSession(id, index) {
-    const lastState = session(id)?.state;
-    for (const order of orders.values()) order.replace(session(id), null);
+    const last = session(id);
+    for (const order of orders.values()) order.replace(last, null);
     state.sessions.delete(id);
     outdateCounts(index);
     if (index) state.gone.set(id, index);
     if (state.gone.size > KEPT_GONE) state.gone.delete(state.gone.keys().next().value);
     const talk = state.talks.get(id);
-    if (talk) Object.assign(talk, { isGone: true, lastState: lastState ?? talk.lastState });
-    // Retention deletes completed sessions, and their messages must not stay on the screen.
-    if (talk && lastState === 'completed') talk.hidesMessages = true;
+    if (talk) talk.isGone = true;
+    if (talk && last) hideTalk(talk, last);
+    if (wasErased(id)) eraseSession(id);
     for (const later of state.talks.values()) {
         if (!later.earlier?.some((part) => part.id === id)) continue;
         later.earlier = later.earlier.filter((part) => part.id !== id);
         later.hasNoEarlier = true;
     }
     changed();
+}
+
+/** Keeps of a hidden session only what the node will report the erasure of. */
+function hideTalk(one, last) {
+    const person = isErased(last) ? null : personIn(last.project, last.customer.id);
+    Object.assign(one, { lastState: last.state, project: last.project, person });
+    // Another person's erasure redacts single messages of a group or Business chat.
+    if (isConnectedChat(last)) {
+        clearAbout(one.id, '.toast, dialog:not(:has(form))');
+        for (const { author } of itemsOf(one)) {
+            if (author) clearAbout(personIn(last.project, author.id), 'dialog');
+        }
+    }
+    // Retention deletes completed sessions, and their messages must not stay on the screen.
+    if (isConnectedChat(last) || last.state === 'completed') dropMessages(one);
 }
 
 /** A session by id, or undefined. */

@@ -1,6 +1,7 @@
 // Tells the node what the page displays, so that it sends nothing else.
 
 import { hasSeen } from '../lib/api.js';
+import { lastingSubjects } from '../lib/erasure.js';
 import { loadList } from './sessions.js';
 import { beginList, dropBotSessionsBefore, seesAll, state } from './store.js';
 
@@ -11,13 +12,14 @@ const MAX_SESSIONS = 200;
 const KEPT_ENDED = 500;
 
 /**
- * The conversations in memory, the open one first, and the earlier sessions that they show. An
- * address may contain any text as an ID.
+ * The conversations in memory, the open one first, the earlier sessions that they show, and the
+ * sessions of warnings and dialogs. The node reports any of them that was erased while the page was
+ * disconnected. An address may contain any text as an ID.
  */
 function named() {
     const talks = [...state.talks.values()].reverse();
     const shown = [state.route, ...talks, ...talks.flatMap((one) => one.earlier ?? [])];
-    const ids = new Set(shown.map(({ id }) => id));
+    const ids = new Set([...shown.map(({ id }) => id), ...lastingSubjects()]);
     return [...ids].filter((id) => /^\d{1,18}$/.test(id)).slice(0, MAX_SESSIONS).sort();
 }
 
