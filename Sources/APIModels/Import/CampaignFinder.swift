@@ -41,11 +41,6 @@ struct CampaignFinder: Sendable {
         return isListing ? Array(all.prefix(CampaignLink.maxChanges)) : []
     }
 
-    /// The links that have a remembered or chosen campaign.
-    var mappedLinks: Set<LinkID> {
-        Set(remembered.values.compactMap(\.link)).union(chosen.values.compactMap { $0 })
-    }
-
     /// The links that a cell can mean.
     func links(named name: String, line: Int) -> Set<LinkID> {
         let key = LinkFinder.key(name)
@@ -63,11 +58,14 @@ struct CampaignFinder: Sendable {
         let (links, old) = (links(named: name, line: line), remembered[key])
         known[key] = links
         let link = links.count == 1 ? links.first : nil
-        guard link == nil || old != nil || choice(key, line) != nil else { return nil }
+        let isMapped = old != nil || choice(key, line) != nil
+        let isAmbiguous = !isMapped && link.map { finder.namesOnlyOthers(name, than: $0) } == true
+        guard link == nil || isMapped || isAmbiguous else { return nil }
         found.append(
             API.ImportCampaign(
                 name: name.excerpt, line: line, link: link.map { "\($0)" }, isRemembered: old != nil
             ))
+        if isAmbiguous { return .ambiguousLink }
         guard let link, link != old?.link, name.utf8.count <= CampaignLink.nameBytes else {
             let named = finder.links(named: name)
             return link != nil && named.count == 1 && named != links ? .otherLink : nil

@@ -34,6 +34,12 @@ struct LinkFinder: Sendable {
         return []
     }
 
+    /// Whether a cell is the name of a link in use, but not of `link`.
+    func namesOnlyOthers(_ cell: String, than link: LinkID) -> Bool {
+        let named = byName[Self.key(cell)] ?? []
+        return named.contains { $0.lifecycle != .deleted } && !named.contains { $0.id == link }
+    }
+
     /// The cell that names the link of an exported row. In another cluster, its ID may belong to
     /// a different link.
     func cell(id: String, code: String) -> String {
