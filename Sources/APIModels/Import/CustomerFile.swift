@@ -62,6 +62,8 @@ package struct CustomerFile: Sendable {
     package static let maxRejected = 10_000
     /// The export's column that marks the customer of a connected chat, and has its number.
     package static let customerNumberColumn = "chatCustomerId"
+    /// The export's column that has the kind of a customer's chat.
+    package static let chatKindColumn = "chatKind"
     private static let sampleRows = 10
 
     package var preview = API.CustomerImportPreview()

@@ -75,6 +75,7 @@ enum RowFault: String, Error {
     case invalidID = "invalid_id"
     case groupID = "group_id"
     case unknownCustomer = "unknown_customer"
+    case missingChatCustomer = "missing_chat_customer_id"
     case roundedID = "id_in_scientific_notation"
     case duplicateID = "duplicate_id"
     case extraCells = "extra_cells"
@@ -104,6 +105,9 @@ enum RowFault: String, Error {
         case .groupID: "is the ID of a group or channel. Remove the row."
         case .unknownCustomer:
             "names no Business chat or group of this project. Remove the row."
+        case .missingChatCustomer:
+            "marks a Business chat, but the row has no chatCustomerId. Keep that column of the "
+                + "export, or remove the row."
         case .roundedID, .roundedNumber:
             "is in scientific notation, so a spreadsheet has dropped some of its digits. Open the "
                 + "original list, format the column as text, and save it again."

@@ -39,6 +39,7 @@ struct CustomerRowReader: Sendable {
     private(set) var activity: ActivityColumn?
     private(set) var splitNumbers: [SplitNumbers] = []
     private let numberColumn: Int?
+    private let kindColumn: Int?
     private let header: CSVReader.Record
     private let isExport: Bool
     private let fields: [CustomerField]
@@ -54,6 +55,7 @@ struct CustomerRowReader: Sendable {
         (header, isExport, fields) = (table.header, table.isCustomerExport, columns.fields)
         idColumn = columns.targets.firstIndex(of: .part(.telegramId))
         numberColumn = table.header.cells.firstIndex(of: CustomerFile.customerNumberColumn)
+        kindColumn = table.header.cells.firstIndex(of: CustomerFile.chatKindColumn)
         targets = columns.targets.enumerated().filter { $1 != .ignore }.map { ($0, $1) }
         existingTags = CustomerVocabulary(tags.map(\.name))
         words = Words(tags: existingTags, choices: fields.map { CustomerVocabulary($0.choices) })
@@ -86,6 +88,10 @@ struct CustomerRowReader: Sendable {
     func user(of record: CSVReader.Record) throws(Rejection) -> TelegramID {
         guard !record.exceeds(header) else { throw Rejection(fault: .extraCells) }
         let isOfChat = !record[numberColumn].isEmpty
+        // The Telegram ID of such a row is also that of the person's private chat.
+        guard isOfChat || record[kindColumn] != ChatKind.business.word else {
+            throw Rejection(fault: .missingChatCustomer, column: kindColumn)
+        }
         do throws(RowFault) {
             if isOfChat { return try CustomerCells.customerNumber(record[numberColumn]) }
             guard !record[idColumn].isEmpty else { throw .missingID }

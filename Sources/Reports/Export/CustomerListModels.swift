@@ -76,7 +76,9 @@ package struct CustomerCSV: Sendable {
         let fixed = [
             "telegramId", "name", "username", "language", "linkId", "link", "lastActiveAt", "tags",
         ]
-        let chats = hasChats ? ["chatKind", "chatTitle", CustomerFile.customerNumberColumn] : []
+        let chats =
+            hasChats
+            ? [CustomerFile.chatKindColumn, "chatTitle", CustomerFile.customerNumberColumn] : []
         return CSV.bytes([
             fixed + schema.fields.map { "fields.\($0.key)" } + ["unsubscribed"] + chats
         ])

@@ -143,6 +143,8 @@ def test_the_export_imports_back_without_creating_customers(shop: Shop) -> None:
     header = "telegramId,tags,chatCustomerId\n"
     assert imported(f"{header}1,New,#{number}\n1,New,#{2 ** 52 + 1}\n{number},New,\n") == (
         [0, 1, 0], ["invalid_id", "unknown_customer"])
+    assert imported(f"telegramId,tags,chatKind\n{shop.person},New,business\n") == (
+        [0, 0, 0], ["missing_chat_customer_id"])
     listed = shop.customers()
     assert (listed["business"]["id"], listed["business"]["tags"]) == (number, ["New"])
     assert listed["private"]["tags"] == []
