@@ -45,6 +45,16 @@ export function ratesCard(path, settings, changed) {
             t('spend.rates.edit'))));
 }
 
+/**
+ * Why a typed rate is refused. One such as "16.000" gets both readings in a clear form.
+ * @param {string} typed
+ */
+function unreadableRate(typed) {
+    const [, whole, rest] = /^(\d{1,3})[.,](\d{3})$/.exec(plain(typed)) ?? [];
+    return whole ? t('spend.rates.ambiguous', { large: whole + rest, small: `${whole}.${rest}0` })
+        : t('spend.rates.badRate');
+}
+
 function edit(path, { reportingCurrency, rates = {}, etag }, changed) {
     const target = currencyField(t('spend.rates.reporting'), reportingCurrency,
         { hint: t('spend.rates.reportingHint') });
@@ -74,9 +84,8 @@ function edit(path, { reportingCurrency, rates = {}, etag }, changed) {
     async function submit({ said }) {
         const body = { reportingCurrency: target.code() || null, rates: {} };
         for (const { source, rate, stored } of rows) {
-            // Rates often have three decimal places, so a point is read as for a cryptocurrency.
-            const value = rate.value === stored ? stored : readAmount(rate.value, 'USDT');
-            if (!value) return refuse(said, rate, t('spend.rates.badRate'));
+            const value = rate.value === stored ? stored : readAmount(rate.value);
+            if (!value) return refuse(said, rate, unreadableRate(rate.value));
             if (Object.hasOwn(body.rates, source.code())) {
                 return refuse(said, source.input, t('spend.rates.repeated'));
             }
