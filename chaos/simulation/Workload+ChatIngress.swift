@@ -81,6 +81,11 @@ extension Workload {
         {
             context.addressing = post.hasMention ? .toTeam : .aside
         }
+        if context.chatKind == .business, sender == nil, post.act == .edit, let view,
+            view.state.level >= .sixth
+        {
+            context.originalAt = cluster.members[view.node]?.process?.status.logTime
+        }
         // Some members quote the person who may be erased.
         if context.chatKind == .group, post.messageID.isMultiple(of: 5) {
             (context.quote, context.repliedAuthor) = ("my words", Self.forgettable.rawValue)

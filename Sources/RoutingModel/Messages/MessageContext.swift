@@ -48,6 +48,8 @@ public struct MessageContext: Hashable, Sendable {
     public var repliedSubject: Int64 = 0
     /// The first sender's name, if this message replies to a forward that hides their account.
     public var repliedHiddenName: Text = ""
+    /// When a Business account's customer wrote the message that they have edited.
+    public var originalAt: LogTime?
 
     /// An empty context.
     public init() {}
@@ -63,7 +65,7 @@ public struct MessageContext: Hashable, Sendable {
     /// Whether it has a field that level 5 cannot encode.
     var needsSixthLevel: Bool {
         !repliedText.isEmpty || fileKey != 0 || addressing != .unchecked || forwardedSubject != 0
-            || repliedSubject != 0 || !repliedHiddenName.isEmpty
+            || repliedSubject != 0 || !repliedHiddenName.isEmpty || originalAt != nil
     }
 
     /// Its text for search and moderation. `repliedText` is left out, as the customer did not
@@ -107,7 +109,7 @@ extension MessageContext: Coded {
         .init(1, \.repliedText, default: ""), .init(2, \.fileKey, default: 0),
         .init(3, \.addressing, default: .unchecked),
         .init(6, \.forwardedSubject, default: 0), .init(7, \.repliedSubject, default: 0),
-        .init(8, \.repliedHiddenName, default: ""),
+        .init(8, \.repliedHiddenName, default: ""), .init(9, \.originalAt),
     ])
 
     package func encode(into writer: inout ByteWriter) {

@@ -156,7 +156,7 @@ extension InboundMessage {
             var context = MessageContext()
             (context.writtenAt, context.chatKind) = (whole.writtenAt, whole.chatKind)
             context.author = whole.author.map { Author(id: Int64($0.floodKey), name: "") }
-            context.addressing = whole.addressing
+            (context.addressing, context.originalAt) = (whole.addressing, whole.originalAt)
             message.extras.context = context
         }
         return message

@@ -262,7 +262,7 @@ def check_level_6(node, admin, kept):
     made, facts = kept["made6"]["projects"], kept["since6"]
     assert facts["inbox"]["customers"]["served"]["suggestion"]["text"] == "Tomorrow"
     group = facts["group"]["customers"]["group"]
-    assert group["owner"] == "Gus"
+    assert group["owner"] == facts["group"]["customers"]["editor"]["owner"] == "Gus"
     assert "Chairs" in [each.get("repliedText") for each in group["history"]]
     assert len(facts["revenue"]["spend/campaigns"]["items"]) == len(facts["events"]) == 1
     assert LONG_AGO in facts["activity"]

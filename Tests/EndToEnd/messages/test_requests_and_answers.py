@@ -245,13 +245,15 @@ def test_an_edit_that_turns_a_name_into_a_mention_is_a_request_once(desk):
             complete(desk, group.session())
 
 
-def test_an_edit_from_before_the_approval_does_not_extend_the_24_hours(desk):
+def test_the_24_hours_begin_with_the_newest_original_of_an_edit(desk):
     account, person = business_account(desk), new_person(desk)
     now = int(time.time())
-    post(desk, person, person, "edited_business_message", text="Hello?", date=now - 20 * 3600,
-         edit_date=now, business_connection_id=account.connection_id)
-    closes = datetime.fromisoformat(account.session(person)["sending"]["windowClosesAt"])
-    assert closes.timestamp() == now + 4 * 3600
+    for age, hours_left in [(25, -1), (20, 4), (23, 4)]:
+        post(desk, person, person, "edited_business_message", text="Hello?", edit_date=now,
+             date=now - age * 3600, business_connection_id=account.connection_id)
+        sending = account.session(person)["sending"]
+        closes = datetime.fromisoformat(sending["windowClosesAt"]).timestamp()
+        assert (closes, sending["canReply"]) == (now + hours_left * 3600, hours_left > 0)
 
 
 def test_an_answer_that_telegram_repeats_does_not_answer_a_later_request(desk):

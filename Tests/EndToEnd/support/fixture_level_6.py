@@ -9,7 +9,7 @@ import contextlib
 import json
 from urllib.parse import urlencode
 
-from connected_chats import client_group, new_person
+from connected_chats import business_account, client_group, new_person
 from desk import new_user
 from driver import menus, outcomes
 from driver.api import Api
@@ -57,7 +57,8 @@ def use_inbox(cluster, standin):
 
 
 def use_group(cluster, standin):
-    """A renamed group that needs mentions, a colleague's new username, and a reply with a photo."""
+    """A renamed group that needs mentions, a colleague's new username, a reply with a photo, and
+    a Business chat that an edit has opened."""
     project = Project(cluster, standin, "Gus")
     group = client_group(project, mentionsOnly=True)
     client, colleague = new_person(project, "Ada"), new_person(project, "Bo", "bo_sales")
@@ -69,6 +70,12 @@ def use_group(cluster, standin):
     group.write(client, kind="photo", caption="These", reply_to=aside)
     group.rename("Acme Ltd")
     project.users["group"] = group.session()["customer"]["id"]
+
+    account = business_account(project, approve=False)
+    original = account.customer_writes(client, "Hello")
+    account.approve()
+    account.edit(client, original, "Hello?")
+    project.users["editor"] = account.session(client)["customer"]["id"]
     return project.made("chats", "colleagues")
 
 

@@ -61,6 +61,18 @@ extension RoutingState {
         store(address, of: customer)
     }
 
+    /// An edit shows when the customer wrote its original, which an approval or a restore can have
+    /// left unknown. The edit itself does not extend a Business account's 24 hours.
+    mutating func noteOriginal(of edit: InboundMessage, in project: ProjectID) {
+        let customer = Chat(project: project, user: edit.user)
+        guard let time = edit.extras.context?.originalAt.map({ min($0, now.time) }),
+            var address = address(of: customer), address.person != nil,
+            address.lastIncomingAt.map({ $0 < time }) ?? true
+        else { return }
+        address.lastIncomingAt = time
+        store(address, of: customer)
+    }
+
     mutating func noteCustomer(_ fact: CustomerFact, of customer: Chat, updateID: Int64 = 0) {
         guard var address = address(of: customer) else { return }
         let before = address

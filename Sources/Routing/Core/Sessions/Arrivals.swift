@@ -36,6 +36,7 @@ extension RoutingState {
             }
             return .done(id: receive(&arrival, in: slot).rawValue)
         case .edit(let message):
+            if message.user.isOfConnectedChat { noteOriginal(of: message, in: update.project) }
             defer { hideEditFromAbsentBot(message, in: update.chat) }
             if let verdict = update.verdict, verdict.action == .block {
                 changeUnsharedMessages(in: update.chat) { $0.insert(from: 0) }

@@ -25,10 +25,6 @@ extension RoutingState {
         guard isEditedRequest(update),
             message.extras.addressing == .toTeam || wouldMissEdit(in: chat, asks: asks)
         else { return nil }
-        // The original is from before the chat's approval, so the edit carries its time.
-        if address(of: chat).map({ $0.person != nil && $0.windowEnd == nil }) == true {
-            noteIncoming(message, of: update)
-        }
         // Further edits join the open session, where the flood limit applies.
         var arrival = Arrival(
             message: message, verdict: update.verdict, update: update.updateID,

@@ -44,9 +44,9 @@ struct ChatConversion {
                 fileID: written.fileID)
             inbound.extras = MessageExtras(written, keptText: written.text)
             var context = MessageContext(written, now: now, level: state.level) ?? MessageContext()
-            if isEdit, staff == nil, hasNoMessage(from: user) {
-                // The edit stands for its original, with which Telegram's 24 hours began.
-                context.writtenAt = MessageContext.lateTime(written.date, now: now)
+            if isEdit, staff == nil, chat.kind == .business, state.level >= .sixth {
+                let seconds = min(max(written.date, 0), now.milliseconds / 1000)
+                context.originalAt = LogTime(milliseconds: seconds * 1000)
             }
             if chat.kind == .group || staff != nil {
                 context.author = message.sender.map {
@@ -93,12 +93,6 @@ struct ChatConversion {
         message.storeNumbers(inChat: place.id)
         if let staff { return .staff(message, staff, isEdit: isEdit) }
         return isEdit ? .edit(message) : .message(message)
-    }
-
-    /// Whether a Business account's customer has written nothing since the approval (level 6).
-    private func hasNoMessage(from user: TelegramID) -> Bool {
-        chat.kind == .business && state.level >= .sixth
-            && state.address(of: Routing.Chat(project: chat.project, user: user))?.windowEnd == nil
     }
 
     private func name(of place: ChatParty, _ topicName: Text) -> Text {
