@@ -33,7 +33,7 @@ package final class ArchiveReplay {
     package let base: BaseBackup
     /// The state to restore.
     package private(set) var restored: OfflineReplay
-    /// The fingerprint of that state's cluster key; nil if only its last rotation can tell.
+    /// The fingerprint of that state's cluster key; nil if only its rotation or secrets can tell.
     package private(set) var restoredKey: [UInt8]?
     /// What followed that state.
     package private(set) var later = LaterHistory(after: ReplicatedState())
@@ -188,7 +188,12 @@ package final class ArchiveReplay {
         try follow(&restored, from: base, through: wanted) { replay, _, segment in
             // `key adopt` leaves no log entry, so only the segments show it.
             let isRotated = rotation != replay.state.routing.keyRotation
-            restoredKey = segment.key ?? (isRotated ? nil : restoredKey)
+            if let key = segment.key {
+                // After a crash, the switch can be anywhere in the first segment of the new key.
+                restoredKey = key == restoredKey || replay.index == segment.file.last ? key : nil
+            } else if isRotated {
+                restoredKey = nil
+            }
             rotation = replay.state.routing.keyRotation
             noteChanges(in: replay, isRestored: true)
             evictions.note(replay.applied.rows)

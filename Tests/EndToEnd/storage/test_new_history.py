@@ -12,6 +12,8 @@ from desk import Desk, new_user
 from driver import outcomes
 from driver.api import Api, request
 from driver.bot_api import PROGRAM_PATH, BotApi
+from driver.configuration import write_secret
+from driver.seeding import SECRET
 from driver.waiting import free_ports, wait_until
 from hook_receiver import Receiver
 from make_fixture import cluster_over
@@ -33,15 +35,31 @@ def back_up(cluster, file, way="restore"):
     return file
 
 
-def go_back(cluster, file, way="restore"):
+def go_back(cluster, file, way="restore", *flags):
     node = cluster[1]
     cluster.kill()
     shutil.rmtree(node.data)
     if way == "recover":
         shutil.copytree(file, node.data)
     words = ["restore", file] if way == "restore" else ["recover"]
-    roundhouse(*words, "--config", node.path, "--force-new-cluster")
+    roundhouse(*words, "--config", node.path, "--force-new-cluster", *flags)
     start_nodes(cluster, node)
+
+
+def test_an_upgraded_groups_message_waits_for_the_bots_token(new_cluster, standin, tmp_path):
+    cluster = new_cluster(nodes=1, telegram=standin.url)
+    desk = Desk(cluster, standin, ["Ana"])
+    group, ada = client_group(desk, supergroup=False), new_person(desk)
+    backup = back_up(cluster, tmp_path / "backup")
+    group.upgrade()
+    write_secret(pathlib.Path(cluster[1].configuration["clusterKeyFile"]), "5a" * 32)
+    go_back(cluster, backup, "restore", "--adopt-key")
+    desk.admin.put(f"/api/v1/projects/{desk.id}", {"webhookSecret": SECRET})
+    with pytest.raises(AssertionError, match="503"):
+        group.write(ada, "Refused")
+    desk.admin.put(f"/api/v1/projects/{desk.id}", {"token": desk.token})
+    group.write(ada, "After")
+    assert group.session()
 
 
 @pytest.mark.parametrize("way", ["restore", "recover"])

@@ -205,6 +205,24 @@ def test_an_adopted_key_serves_restores_and_retries(archive):
     assert create().json().get("id") == first
 
 
+def test_entries_that_a_crash_left_unarchived_keep_their_key(new_cluster, tmp_path):
+    archive = Archive(new_cluster, tmp_path / "archive", backup={"archiveIntervalSeconds": 20})
+    key_file = pathlib.Path(archive.node.configuration["clusterKeyFile"])
+    old_key = key_file.read_text().strip()
+    archive.flush()
+    archive.customer()
+    before = archive.admin.get("/api/v1/cluster")["logTime"]
+    archive.cluster.advance(0.1)
+    archive.node.kill()
+    write_secret(key_file, "5a" * 32)
+    roundhouse("key", "adopt", "--force", "--config", archive.node.path)
+    start_nodes(archive.cluster)
+    archive.flush()
+    assert "--adopt-key" in archive.run(before, code=os.EX_CONFIG)
+    write_secret(key_file, old_key)
+    archive.restore(before)
+
+
 def test_a_later_backup_tells_what_happened_in_a_gap(archive):
     erased, stopped, answered = (archive.customer() for _ in range(3))
     queue_reply(archive, answered)

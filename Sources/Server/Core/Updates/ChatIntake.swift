@@ -95,8 +95,7 @@ final class ChatIntake {
             lookUp(connection, token: token, for: entry, in: lane)
         case .findFormerID(let groups):
             guard let token = node.secrets.botToken(of: node.state.project(lane.project)) else {
-                entry.update.hasLookedUp = true
-                return takeStep(for: entry, in: lane)
+                return .retry("the group's former ID cannot be looked up without the bot's token")
             }
             findFormerID(among: groups, token: token, for: entry, in: lane)
         case .submit(let command):
