@@ -72,6 +72,16 @@ import Wire
         try shop.world.checkRestart()
     }
 
+    @Test func `A reply to the question answers it after a notice`() {
+        var shop = Self.form()
+        shop.write()
+        shop.deliver()
+        let question = shop.messageID
+        shop.world.done(.notice("Shipped", to: shop.chat, by: shop.ana))
+        shop.write("Ada") { $0.extras.replyTo = question }
+        #expect(shop.step == "number" && shop.answers == ["Ada"])
+    }
+
     @Test(arguments: [false, true])
     func `A text after a rating is no answer`(changesScore: Bool) throws {
         var shop = Self.form()

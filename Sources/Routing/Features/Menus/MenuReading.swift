@@ -38,7 +38,8 @@ extension RoutingState {
                     reading.details?.textSteps = []
                     reading.details?.isAmbiguous = false
                     reading.mayBeOffTopic = level >= .sixth
-                } else if session?.isStepOvertaken == true {
+                } else if session?.isStepOvertaken == true, !repliesToQuestion(message, in: session)
+                {
                     // Any text would be valid, including one about the later message.
                     reading.answers.removeAll { $0 == .text }
                     reading.mayBeOffTopic = level >= .sixth
@@ -65,6 +66,12 @@ extension RoutingState {
         guard isOwn else { return MenuReading() }
         let hasWords = message.text.withoutSurroundingSpace.utf8.contains { $0 <= 0x20 }
         return MenuReading(command: command, answers: hasWords ? [.text] : [])
+    }
+
+    /// Whether a message replies to the open question (level 6).
+    private func repliesToQuestion(_ message: InboundMessage, in session: Session?) -> Bool {
+        level >= .sixth && message.extras.replyTo != 0
+            && message.extras.replyTo == session?.menuPlace?.receipt?.messageID
     }
 
     /// Whether a message replies to one that is older than the open question (level 6). A newer one
