@@ -407,11 +407,8 @@ extension RoutingState {
     /// become `sent`.
     mutating func didSettle(_ message: OutboxMessage) {
         if let broadcast = message.broadcast { broadcastSettled(message, of: broadcast) }
-        if let id = idToShare(of: message) {
-            if isEvicted(message.session) {
-                setEvictedResult(.sharedID, of: message.session, to: id)
-            }
-            changeUnsharedMessages(in: message.address) { $0.remove(id) }
+        if let id = noteDisclosure(ofSettled: message), isEvicted(message.session) {
+            setEvictedResult(.sharedID, of: message.session, to: id)
         }
         if message.origin == nil {
             // The lost history has announced a message that a restore records as sent.

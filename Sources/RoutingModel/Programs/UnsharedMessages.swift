@@ -8,8 +8,8 @@ package struct UnsharedMessages: Equatable, Sendable {
     /// The most ranges. Beyond that, the oldest two are joined.
     package static let maxRanges = 100
 
-    /// The highest ID that the program has got or sent.
-    private var newestShared: Int64 = 0
+    /// The highest ID that the program has got or sent, or that an agent's reply has.
+    private var newestKnown: Int64 = 0
     /// Each range's first ID and the ID after its last, ascending. An open range lacks the latter.
     private var bounds: [Int64] = []
 
@@ -22,23 +22,29 @@ package struct UnsharedMessages: Equatable, Sendable {
 
     /// Adds a message and opens a range for those that follow. `id` is 0 if it is not known.
     package mutating func insert(from id: Int64) {
-        if !isOpen { toggle(max(id, newestShared + 1, bounds.last ?? 0)) }
+        if !isOpen { toggle(max(id, newestKnown + 1, bounds.last ?? 0)) }
         if id > 0, id < .max, !contains(id) { flip(id) }
     }
 
+    /// Adds an agent's reply, whose confirmation can overtake the customer's earlier messages.
+    package mutating func insert(reply id: Int64) {
+        insert(from: id)
+        if id < .max { newestKnown = max(newestKnown, id) }
+    }
+
     /// The program has got or sent a message. Only a customer's new message may end the open range,
-    /// because only those arrive in order.
+    /// because only those arrive in order, and only if no later message is known.
     package mutating func remove(_ id: Int64, endsRange: Bool = false) {
         guard id > 0, id < .max else { return }
-        newestShared = max(newestShared, id)
-        if endsRange, isOpen, let start = bounds.last, start <= id { toggle(id) }
+        newestKnown = max(newestKnown, id)
+        if endsRange, id == newestKnown, isOpen, let start = bounds.last, start <= id { toggle(id) }
         if contains(id) { flip(id) }
     }
 
     /// Adds the ranges that another history has for the same chat.
     package mutating func formUnion(_ other: UnsharedMessages) {
         let own = self
-        (newestShared, bounds) = (max(newestShared, other.newestShared), [])
+        (newestKnown, bounds) = (max(newestKnown, other.newestKnown), [])
         for bound in (own.bounds + other.bounds).sorted() {
             let isHidden = own.contains(bound) || other.contains(bound)
             if isHidden != isOpen { bounds.append(bound) }
@@ -62,7 +68,7 @@ package struct UnsharedMessages: Equatable, Sendable {
     fileprivate init(packed: [UInt8]) {
         var reader = ByteReader(packed)
         // Only `packed` writes these bytes, so reading fails only at their end.
-        newestShared = (try? reader.zigzag()) ?? 0
+        newestKnown = (try? reader.zigzag()) ?? 0
         while let distance = try? reader.zigzag() { bounds.append((bounds.last ?? 0) &+ distance) }
     }
 
@@ -70,7 +76,7 @@ package struct UnsharedMessages: Equatable, Sendable {
         var kept = bounds
         while kept.count > 2 * Self.maxRanges { kept.removeSubrange(1...2) }
         var writer = ByteWriter(capacity: 2 * kept.count + 8)
-        writer.zigzag(newestShared)
+        writer.zigzag(newestKnown)
         for (previous, bound) in zip([0] + kept, kept) { writer.zigzag(bound &- previous) }
         return writer.bytes
     }

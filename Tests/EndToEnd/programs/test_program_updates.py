@@ -709,11 +709,6 @@ def test_changing_the_buttons_of_an_agents_reply_does_not_reveal_it(nodes, stand
             result = shop.program.call(
                 "editMessageReplyMarkup", chat_id=user, message_id=number, reply_markup=markup)
             assert (result.get("text"), result["reply_markup"]) == (text, markup)
-            shop.send("callback_query", {
-                "id": label, "from": {"id": user}, "data": label,
-                "message": result | {"text": text or "secret"}})
-            [press] = shop.program.poll()
-            assert press["callback_query"]["message"] == result
 
 
 def test_a_notice_after_a_handover_is_quoted(nodes, standin):

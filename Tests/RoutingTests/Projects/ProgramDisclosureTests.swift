@@ -56,20 +56,40 @@ extension ProgramBacklogTests.Shop {
         try shop.check()
     }
 
-    @Test func `A press shows a hidden message only with the bot's buttons`() {
+    @Test func `A press keeps a menu from before the bot moved`() {
         var shop = Shop()
-        shop.says(1)
+        shop.says(5)
         _ = shop.handOver()
-        func press(_ id: Int, isBot: Bool = true, _ members: String) -> String {
-            let envelope = #""message_id":\#(id),"chat":{"id":1},"from":{"is_bot":\#(isBot)}"#
-            return #""callback_query":{"message":{\#(envelope)\#(members)},"data":"a"}"#
+        for id in [1, 6] {
+            let press =
+                #""callback_query":{"message":{"message_id":\#(id),"chat":{"id":1},"text":"Menu"}}"#
+            shop.send(press, .press, kind: "callback_query")
+            #expect(shop.queued.last == press)
         }
-        let (buttons, text) = (#","reply_markup":{}"#, #","text":"secret""#)
-        for (id, isBot) in [(1, true), (2, true), (2, false)] {
-            shop.send(press(id, isBot: isBot, buttons + text), .press, kind: "callback_query")
-        }
-        let expected = [press(1, buttons + text), press(2, buttons), press(2, isBot: false, "")]
-        #expect(shop.queued.suffix(3) == expected[...])
+    }
+
+    @Test(
+        arguments: [false, true], [DeliveryResult.sent(messageID: 3), .uncertain(reason: "lost")])
+    func `A reply that arrives after Complete is hidden`(isSlow: Bool, result: DeliveryResult)
+        throws
+    {
+        var shop = Shop()
+        shop.world.done(.beginEpoch(1))
+        shop.says(1)
+        let session = shop.handOver()
+        shop.world.done(.claim(session, by: shop.admin, version: shop.world.version(session)))
+        let id = OutboxID(shop.world.done(.reply(session, by: shop.admin, text: "Hello")))
+        shop.world.done(.startSending([id], epoch: 1))
+        shop.world.done(.complete(session, by: shop.admin, version: shop.world.version(session)))
+        // Only a known ID tells that the reply is newer than a message that arrives after it.
+        let writesFirst = isSlow || !result.isSent
+        if writesFirst { shop.says(2) }
+        shop.world.done(.finishSending(id, epoch: 1, result))
+        if !writesFirst { shop.says(2) }
+        shop.says(4)
+        let shown = (Int64(1)...5).filter { shop.shows(message: $0) }
+        #expect(shown == [1, 2, 4, 5])
+        try shop.check()
     }
 
     @Test func `During a handover, a notice is shown and a reply is not`() throws {

@@ -1,12 +1,13 @@
 import Wire
 
-// Telegram copies a message into replies, pins, button presses and the results of calls. From
-// level 6, a program sees no such copy of a private chat's `UnsharedMessages`.
+// Telegram copies a message into replies, pins and the results of calls. From level 6, a program
+// sees no such copy of a private chat's `UnsharedMessages`. A press keeps its message, because only
+// the program attaches buttons, also in messages that Roundhouse has not recorded.
 extension RoutingState {
     /// The members that remain of a hidden copy. They include all that the Bot API requires.
     static let quoteEnvelope: Set<Text> = ["message_id", "date", "chat", "from", "origin"]
     /// How the name of a member with a copy or an excerpt ends.
-    private static let copySuffixes = ["message", "external_reply", "quote"].map { Array($0.utf8) }
+    private static let copySuffixes = ["_message", "external_reply", "quote"].map { Array($0.utf8) }
 
     /// Whether a message of a private chat is kept from the program, or any message if `id` is nil.
     /// True if the customer's latest session is evicted and not borrowed.
@@ -20,8 +21,9 @@ extension RoutingState {
     mutating func noteDisclosure(of update: InboundUpdate, isShared: Bool) {
         switch update.content {
         case .message(let message) where isShared:
+            let endsRange = !awaitsReply(Chat(project: update.project, user: message.user))
             changeUnsharedMessages(in: update.chat) {
-                $0.remove(message.messageID, endsRange: true)
+                $0.remove(message.messageID, endsRange: endsRange)
             }
         case .message(let message):
             changeUnsharedMessages(in: update.chat) { $0.insert(from: message.messageID) }
@@ -33,13 +35,27 @@ extension RoutingState {
         }
     }
 
-    /// Telegram's ID of a delivered message that the program may see, because it is no agent's
-    /// reply: a broadcast, a notice or an automatic message.
-    func idToShare(of message: OutboxMessage) -> Int64? {
-        guard level >= .sixth, message.agent == .automatic, hasProgram(message.project),
-            !message.chat.isOfConnectedChat, case .sent(let id) = message.state
+    /// Whether an agent's message is still on its way to the customer.
+    private func awaitsReply(_ chat: Chat) -> Bool {
+        outgoing.messages(of: chat).contains { $0.agent != .automatic && !$0.state.isStuck }
+    }
+
+    /// Hides an agent's reply, whenever it arrives. Returns Telegram's ID of any other delivered
+    /// message, which the program may see: a broadcast, a notice or an automatic message.
+    mutating func noteDisclosure(ofSettled message: OutboxMessage) -> Int64? {
+        guard level >= .sixth, hasProgram(message.project), !message.chat.isOfConnectedChat
         else { return nil }
-        return id
+        let id: Int64
+        switch message.state {
+        case .sent(let messageID): id = messageID
+        case .uncertain: id = 0
+        case .queued, .sending, .failed, .withdrawn: return nil
+        }
+        let isShared = message.agent == .automatic
+        changeUnsharedMessages(in: message.address) {
+            if isShared { $0.remove(id) } else { $0.insert(reply: id) }
+        }
+        return isShared && id != 0 ? id : nil
     }
 
     /// Hides what a history that a restore has lost kept from the program. A chat without a
@@ -69,17 +85,12 @@ extension RoutingState {
         guard level >= .sixth, let user = update.lane > 0 ? TelegramID(update.lane) : update.user,
             let id = sessions.evicted.latest(of: Chat(project: project, user: user))
         else { return nil }
-        return Self.mayCopyMessage(in: update) ? id : nil
+        return Self.mayCopyMessage(update.fields) ? id : nil
     }
 
     /// Whether JSON from Telegram can hold a copy of a message. This spares most of it the parsing.
-    public static func mayCopyMessage(_ json: ArraySlice<UInt8>) -> Bool {
+    public static func mayCopyMessage(_ json: [UInt8]) -> Bool {
         json.indices.contains { json[$0] == UInt8(ascii: "\"") && endsLikeCopy(json[..<$0]) }
-    }
-
-    /// Skips the update's kind, such as `message`, which names no copy.
-    private static func mayCopyMessage(in update: ProgramUpdate) -> Bool {
-        mayCopyMessage(update.fields.drop { $0 != UInt8(ascii: "{") })
     }
 
     private static func endsLikeCopy(_ name: ArraySlice<UInt8>) -> Bool {
@@ -111,7 +122,7 @@ extension RoutingState {
 
     /// Empties the copies in an update that the program must not see.
     func hideUnsharedMessages(in update: inout ProgramUpdate, of project: ProjectID) {
-        guard Self.mayCopyMessage(in: update), let whole = UpdateRedaction.parse(update.fields)
+        guard Self.mayCopyMessage(update.fields), let whole = UpdateRedaction.parse(update.fields)
         else { return }
         let shown = disclosed(whole, toProgramOf: project)
         if shown != whole { update.fields = Array(shown.serialized().dropFirst().dropLast()) }

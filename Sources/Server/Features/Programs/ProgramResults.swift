@@ -24,7 +24,7 @@ extension BotAPIHandler {
         }
         // A body that is not JSON is a proxy's error page.
         guard node.level >= .sixth,
-            method.keepsContent || RoutingState.mayCopyMessage(response.body[...]),
+            method.keepsContent || RoutingState.mayCopyMessage(response.body),
             let whole = try? JSONValue.parse(response.body, depthLimit: Self.maxResultDepth),
             visible(whole) != whole
         else { return respond(response) }
