@@ -11610,8 +11610,8 @@ components:
           maxLength: 64
           pattern: '^[A-Za-z0-9_.-]*$'
           description: >-
-            The query parameter in which a tracker or ad network passes its click ID, such as `subid`. The name is
-            case-sensitive. While this is set or the project has a conversion destination, new clicks keep their
+            The query parameter in which a tracker or ad network passes its click ID, such as `subid`. Letter case does
+            not matter. While this is set or the project has a conversion destination, new clicks keep their
             `clickIds` and `gpc`. Needs feature level 4.
         sessionRetentionSeconds:
           type: integer
