@@ -1,7 +1,7 @@
 import Base
 
-/// Finds the rows of ad spend whose amount is the sum of adjacent rows. Whether they are totals is
-/// for the user to say.
+/// Finds the rows of ad spend whose amount may be the sum of other rows. Whether they are totals
+/// is for the user to say.
 enum SumRows {
     private struct Row {
         let line: Int
@@ -24,13 +24,12 @@ enum SumRows {
         _ days: inout RecentDays
     ) -> Set<Int> {
         var (rest, marks) = (table, Set(WrittenAmount.Mark.allCases))
-        var written: [(record: CSVReader.Record, amount: WrittenAmount, impressions: Double?)] = []
+        var written: [(record: CSVReader.Record, amount: WrittenAmount?, impressions: Double?)] = []
         for _ in 0..<SpendImport.maxRows {
             // A fault in the file recurs when the import reads it.
             guard let record = try? rest.next() else { break }
-            guard let amount = WrittenAmount(record[columns.amount], mark: options.decimalMark)
-            else { continue }
-            marks.formIntersection(amount.marks)
+            let amount = WrittenAmount(record[columns.amount], mark: options.decimalMark)
+            if let amount { marks.formIntersection(amount.marks) }
             let group = [record[columns.day], options.link == nil ? record[columns.link] : ""]
             let others = record.cells.indices.prefix(maxCells).filter { $0 != columns.amount }
             let impressions = UInt64(record[columns.impressions].filter(\.isNumber))
@@ -41,8 +40,12 @@ enum SumRows {
                 ))
         }
         let rows = written.compactMap { record, amount, impressions -> Row? in
-            let decimal = amount.decimal(inColumnOf: marks) ?? amount.decimal(inColumnOf: [.point])
-            guard let value = Double(decimal ?? ""), value > 0 else { return nil }
+            let decimal = amount.flatMap {
+                $0.decimal(inColumnOf: marks) ?? $0.decimal(inColumnOf: [.point])
+            }
+            let value = Double(decimal ?? "") ?? 0
+            // A total includes the impressions of rows without spend.
+            guard value > 0 || impressions ?? 0 > 0 else { return nil }
             return Row(
                 line: record.line, cells: record.cells, amount: value, impressions: impressions,
                 hasDay: days.isDate(record[0]))
@@ -50,7 +53,20 @@ enum SumRows {
         let unit = rows.allSatisfy { $0.amount == $0.amount.rounded() } ? 1 : 0.01
         let groups = Dictionary(grouping: rows.filter(\.hasDay)) { Array($0.cells.prefix(2)) }
         var (found, labels, repeats) = (Set<Int>(), Set<String>(), [(line: Int, label: String)]())
+        found.formUnion(groups.values.compactMap { total(of: $0, unit) })
+        let byDay = Dictionary(grouping: rows.filter(\.hasDay)) { $0.cells[0] }
         for step in [-1, 1] {
+            // A campaign's subtotal can have a name of its own, such as "Spring Result".
+            for day in byDay.values {
+                for (place, row) in day.enumerated() where day.indices.contains(place + step) {
+                    let (own, other) = (row.cells[1], day[place + step].cells[1])
+                    if own != other, TotalLabels.mayLabelTotal(own, of: other),
+                        match(day, place, step, unit) != nil
+                    {
+                        found.insert(row.line)
+                    }
+                }
+            }
             for place in rows.indices where !rows[place].hasDay {
                 if match(rows, place, step, unit) != nil { found.insert(rows[place].line) }
             }
@@ -74,17 +90,31 @@ enum SumRows {
         return found.union(repeats.filter { labels.contains($0.label) }.map { $0.line })
     }
 
+    /// The line of the largest row of a campaign and day, if it is the sum of all others or is alone
+    /// in being called a total. Sorting or deleting rows does not hide such a row.
+    private static func total(of group: [Row], _ unit: Double) -> Int? {
+        let sorted = group.sorted { $0.amount > $1.amount }
+        guard sorted.count > 1, sorted[0].amount > 0 else { return nil }
+        let isCalledTotal = zip(sorted[0].cells, sorted[1].cells).contains {
+            TotalLabels.mentionsTotal($0) && !TotalLabels.mentionsTotal($1)
+        }
+        let rest = sorted.dropFirst().reduce(0) { $0 + $1.amount }
+        let isSum = rest <= sorted[0].amount * 1.01 && match(sorted, 0, 1, unit) == true
+        return isCalledTotal || isSum ? sorted[0].line : nil
+    }
+
     /// Compares a row with those before or after it. True if it is the sum of several, false if
     /// they only repeat its amount, as one part or nested subtotals do, and otherwise nil.
     private static func match(_ rows: [Row], _ place: Int, _ step: Int, _ unit: Double) -> Bool? {
         let row = rows[place]
-        var (amount, impressions, next) = (0.0, Double?(0), place + step)
+        var (amount, impressions, next, count) = (0.0, Double?(0), place + step, 0)
         while rows.indices.contains(next), rows[next].amount <= row.amount * 1.01,
             amount < row.amount * maxLevels
         {
             amount += rows[next].amount
             impressions = impressions.flatMap { sum in rows[next].impressions.map { sum + $0 } }
-            let (count, times) = (abs(next - place), (amount / row.amount).rounded())
+            if rows[next].amount > 0 { count += 1 }
+            let times = (amount / row.amount).rounded()
             // The total and each part may have been rounded.
             let slack = count == 1 ? 0 : min(Double(count + 1) * unit / 2, row.amount / 100)
             let expected = row.impressions.map { $0 * times }

@@ -42,7 +42,7 @@ enum TotalLabels {
         mentionsTotal(cell) || allWords.contains(cell.lowercased())
     }
 
-    private static func mentionsTotal(_ cell: String) -> Bool {
+    static func mentionsTotal(_ cell: String) -> Bool {
         let words = cell.lowercased().split { !$0.isLetter }
         return [words.first, words.last].contains { totalWords.contains(String($0 ?? "")) }
     }
