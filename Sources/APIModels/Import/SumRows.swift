@@ -90,8 +90,8 @@ enum SumRows {
         return found.union(repeats.filter { labels.contains($0.label) }.map { $0.line })
     }
 
-    /// The line of the largest row of a campaign and day, if it is the sum of all others or is alone
-    /// in being called a total. Sorting or deleting rows does not hide such a row.
+    /// The line of the largest row of a campaign and day, if it is the sum of all others or is
+    /// called a total. Sorting or deleting rows does not hide such a row.
     private static func total(of group: [Row], _ unit: Double) -> Int? {
         let sorted = group.sorted { $0.amount > $1.amount }
         guard sorted.count > 1, sorted[0].amount > 0 else { return nil }

@@ -83,8 +83,8 @@ def test_a_bad_decision_is_refused(shop, query, field):
     (f"{BY_AD_SET}|@,ad,18-24,3|@,ad,All,5|@,ad,Unknown,2", [3], 5),
     (f"{BY_AD_SET}|@,ad,A,2|@,ad,B,3|@,ad,Total,5.80", [4], 5),
     (f"{BY_AD_SET}|@,ad,Total,9|@,ad,A,2|~,ad,A,7", [2], 9),
-    *((f"Day,Campaign,Ad set,Impressions,Cost (USD)|@,ad,A,90,2|@,ad,B,3,{cost}|@,ad,C,30,3|"
-       "@,ad,,123,5", [5], 5) for cost in ("0.00", "")),
+    *(((f"Day,Campaign,Ad set,Impressions,Cost (USD)|@,ad,A,90,2|@,ad,B,3,{cost}|@,ad,C,30,3|"
+        "@,ad,,123,5"), [5], 5) for cost in ("0.00", "")),
 ])
 def test_the_subtotals_of_a_pivot_table_are_listed(shop, text, lines, amount):
     result = send(shop, text, possibleTotals="skip")
