@@ -127,8 +127,9 @@ def test_a_manager_maps_columns_and_campaigns(office):
 def pivot_table():
     day = datetime.now(UTC).date() - timedelta(2)
     audiences = {"Women": 20, "Men": 30, "All": 50, "Subtotal": 100}
-    return saved(workbook([["Date", "Campaign", "Audience", "Cost (USD)"],
-                           *([day, "ad-1", name, cost] for name, cost in audiences.items())]))
+    return saved(workbook([
+        ["Date", "Campaign", "Audience", "Row", "Cost (USD)"],
+        *([day, "ad-1", name, f"r{cost}", cost] for name, cost in audiences.items())]))
 
 
 def test_an_import_waits_until_each_possible_total_is_decided(office):
@@ -145,7 +146,7 @@ def test_an_import_waits_until_each_possible_total_is_decided(office):
     expect(page.get_by_text("200.00 USD from")).to_be_visible()
 
     # A decision about all rows does not cover those that another setting adds to the list.
-    page.get_by_label("Import Audience as").select_option("link")
+    page.get_by_label("Import Row as").select_option("link")
     expect(page.get_by_label("Decision for line 4")).to_have_count(0)
     page.get_by_label("Import Campaign as").select_option("link")
     expect(page.get_by_text("2 rows may be totals")).to_be_visible()
