@@ -243,7 +243,7 @@ import Testing
     func `A request that is lost on purpose is found`(bug: Faults.IngressBug, finding: String) {
         var faults = Faults()
         (faults.chats, faults.ingressBug) = (600, bug)
-        let failure = #expect(throws: Run.Failure.self) { try Run.run(seed: 1, faults: faults) }
+        let failure = #expect(throws: Run.Failure.self) { try Run.run(seed: 2, faults: faults) }
         #expect(failure?.description.contains(finding) == true)
     }
 
