@@ -54,6 +54,8 @@ NODE_IN_USE = """() => !window.isLeaving && document.querySelector('.message.the
     && document.querySelector('.head .main:enabled') && (window.shift?.node ?? location.origin)"""
 HAS_TICKET = """() => performance.getEntriesByType('resource')
     .some(({ name }) => name.endsWith('/me/move'))"""
+# The viewer opens after its import, which is no request that `wait_idle` counts.
+IMPORTS_DONE = "async () => (await import('/assets/lib/modules.js')).queued(() => true)"
 PAUSE = """() => {
     const now = performance.now.bind(performance);
     performance.now = () => now() + 3000;
@@ -169,7 +171,8 @@ class Shift:
         self.tab.press("Control+Enter")
         self.take_back()
         if interrupt == self.view_photo and kind != "dialog":
-            # The photo had the focus, so a space may have opened it again.
+            # The photo had the focus, so a space or Enter may have opened it again.
+            self.tab.evaluate(IMPORTS_DONE)
             self.wait_idle()
             if self.has("dialog"):
                 self.tab.press("Escape")
