@@ -211,6 +211,18 @@ def test_a_search_does_not_go_into_the_reply(office):
     expect(page.locator(".composer")).to_have_count(0)
 
 
+def test_escape_ends_a_search_that_is_still_loading(office):
+    desk, let_go = with_slow(office, "**/inbox/search.js")
+    page, search = desk.page, desk.page.get_by_role("searchbox")
+    page.keyboard.press("Alt+s")
+    page.keyboard.type("Second")
+    page.keyboard.press("Escape")
+    let_go()
+    expect(page.locator(".search-results")).to_be_attached()
+    expect(search).to_have_value("")
+    expect(page.locator("a.session:visible")).to_have_count(2)
+
+
 def test_a_reply_after_a_slow_undo_or_reopen_reaches_that_customer_whole(office):
     desk = TwoSessions(office)
     page = desk.page

@@ -46,7 +46,7 @@ export function openList() {
     const input = h('input', {
         type: 'search', maxlength: SEARCH_LENGTH, autocomplete: 'off',
         placeholder: t('search.placeholder'), 'aria-label': t('search.label'),
-        oninput: () => withSearch(() => search.update()),
+        oninput: () => withSearch(() => search.update()), onkeydown: clearOnEscape,
     });
     const filters = iconButton('tools', t('search.filters'),
         () => withSearch(() => search.toggleFilters()), { 'aria-expanded': 'false' });
@@ -90,6 +90,13 @@ export function openList() {
         // The text may have been typed while the search was still loading.
         input.value = '';
         search?.clear();
+    }
+
+    /** Handled here, so that it also works while the search is loading. */
+    function clearOnEscape(event) {
+        if (event.key !== 'Escape' || !input.value) return;
+        event.preventDefault();
+        clearSearch();
     }
 
     async function withSelection(use) {
