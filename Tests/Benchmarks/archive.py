@@ -4,7 +4,6 @@ Exits with 1 if a target is missed. docs/internals/benchmarks.md describes the m
 """
 
 import argparse
-import os
 import shutil
 import subprocess
 import sys
@@ -37,13 +36,7 @@ def wait_backups(folder: Path) -> None:
 
 def archive_seconds(nodes: list[Node]) -> float:
     """The CPU time of the archive's threads."""
-    threads = [
-        task for node in nodes for task in Path(f"/proc/{node.pid()}/task").iterdir()
-        if (task / "comm").read_text().strip() == "archive"]
-    if not threads:
-        raise RuntimeError("the nodes have no thread named archive")
-    fields = [(task / "stat").read_text().rpartition(")")[2].split() for task in threads]
-    return sum(int(each[11]) + int(each[12]) for each in fields) / os.sysconf("SC_CLK_TCK")
+    return sum(machine.thread_cpu_seconds(node.pid(), {"archive"}) for node in nodes)
 
 
 def cost(rate: int, archive: bool) -> tuple[float, float]:

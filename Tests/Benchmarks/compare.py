@@ -67,9 +67,12 @@ def redirects() -> Sample:
 def saturate(
     request: str, cluster: Cluster, source: load.Load, connections: int, seconds: int,
 ) -> Sample:
-    """The highest request rate, and the CPU time that all nodes spend on one request."""
+    """The highest request rate, and the CPU time that all nodes spend on one request. The
+    indexers are left out, because a build that postpones their work would seem cheaper."""
     def cpu_seconds() -> float:
-        return sum(machine.cpu_seconds(node.pid()) for node in cluster.nodes)
+        return sum(
+            machine.cpu_seconds(pid) - machine.thread_cpu_seconds(pid, machine.INDEXERS)
+            for pid in (node.pid() for node in cluster.nodes))
 
     machine.settle()
     source.run(connections, WARM_UP_SECONDS, warm_up=0)

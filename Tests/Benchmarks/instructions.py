@@ -27,13 +27,13 @@ from instruction_counters import LOOP, ROLES, Callgrind
 from instruction_loads import SETTLE_MS, Loads
 from lockstep.cluster import Lockstep
 from lockstep.world import World
+from machine import INDEXERS
 
 LOADS = {"conversations": Loads.conversations, "clicks": Loads.clicks, "webhooks": Loads.webhooks}
 # A higher total than this, relative to the baseline, is a loss.
 TOLERATED = 1.01
 # Entries that may be missing from a settled node's files, because consoles renew their leases.
 MAX_UNSETTLED = 10
-INDEXERS = {"search", "reports", "journal"}
 TOTAL = "Total"
 COPIES = "Copies of the state"
 # Per operation, beyond those of an idle cluster. One new copy on any path exceeds this.

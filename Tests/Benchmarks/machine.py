@@ -9,6 +9,8 @@ import subprocess
 import time
 
 SYNCS = 200
+# The names of a node's threads for search, reports and the journal.
+INDEXERS = {"search", "reports", "journal"}
 
 
 def facts(directory):
@@ -64,7 +66,21 @@ def ticks():
 
 def cpu_seconds(pid: int) -> float:
     """The user and system time that a process has used so far."""
-    fields = pathlib.Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+    return _cpu_seconds(pathlib.Path(f"/proc/{pid}"))
+
+
+def thread_cpu_seconds(pid: int, names: set[str]) -> float:
+    """The same for those of its threads that have one of these names."""
+    threads = [
+        task for task in pathlib.Path(f"/proc/{pid}/task").iterdir()
+        if (task / "comm").read_text().strip() in names]
+    if not threads:
+        raise RuntimeError(f"process {pid} has no thread named {' or '.join(sorted(names))}")
+    return sum(map(_cpu_seconds, threads))
+
+
+def _cpu_seconds(folder: pathlib.Path) -> float:
+    fields = (folder / "stat").read_text().rpartition(")")[2].split()
     return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
