@@ -38,7 +38,8 @@ Develop
                         the same under a faked clock that reaches midnight UTC after 5 minutes
   make test-long        run all tests, with more cases in the random ones
   make translation-test test with LibreTranslate and llama.cpp; needs micromamba
-  make release-check    run every check of a release; resumes after an interruption
+  make release-check    run every check of a release; resumes after an interruption;
+                        STEPS='<steps>' runs only these
 
 Test under faults
   make sim              simulate clusters under faults: SEEDS=500 runs of SECONDS=30 each
@@ -149,7 +150,7 @@ test-long:
 	@ROUNDHOUSE_LONG=1 $(MAKE) --no-print-directory test-all
 
 release-check:
-	@python3 Tests/release_check.py
+	@python3 Tests/release_check.py $(STEPS)
 
 sim:
 	@cluster/prepare build

@@ -1,7 +1,8 @@
 """Runs the checks of a release on the current commit: `make release-check`.
 
 Each step that passes is recorded in .build/release-check/COMMIT, next to its output. Another run on
-the same commit skips those steps, so it resumes after an interruption or a failure.
+the same commit skips those steps, so it resumes after an interruption or a failure. Arguments
+select steps, which then run in the given order.
 """
 
 import os
@@ -67,11 +68,13 @@ def run_step(step: str, folder: Path) -> bool:
     return status == 0
 
 
-def main() -> int:
+def main(wanted: list[str]) -> int:
+    if unknown := [step for step in wanted if step not in STEPS]:
+        sys.exit(f"Unknown step {unknown[0]}. The steps are: {' '.join(STEPS)}")
     commit = clean_commit()
     folder = ROOT / ".build" / "release-check" / commit
     folder.mkdir(parents=True, exist_ok=True)
-    for step in STEPS:
+    for step in wanted or STEPS:
         passed = folder / f"{step}.passed"
         if passed.exists():
             print(f"{step:<14} passed earlier")
@@ -81,12 +84,15 @@ def main() -> int:
         if clean_commit() != commit:
             sys.exit(f"The commit changed during `make {step}`, so its result does not count.")
         passed.touch()
-    print(f"{commit[:8]} passed all {len(STEPS)} checks")
+    if left := [step for step in STEPS if not (folder / f"{step}.passed").exists()]:
+        print(f"{commit[:8]} still needs: {' '.join(left)}")
+    else:
+        print(f"{commit[:8]} passed all {len(STEPS)} checks")
     return 0
 
 
 if __name__ == "__main__":
     try:
-        sys.exit(main())
+        sys.exit(main(sys.argv[1:]))
     except KeyboardInterrupt:
         sys.exit("interrupted; run `make release-check` again to resume")

@@ -39,12 +39,12 @@ class Checkout:
     def during(self, step, script):
         (self.root / ".build" / f"{step}.sh").write_text(script)
 
-    def check(self):
+    def check(self, *steps):
         """The result, and the steps that ran."""
         ran = self.root / ".build" / "ran"
         ran.write_text("")
         done = subprocess.run(
-            [sys.executable, "Tests/release_check.py"], cwd=self.root, check=False,
+            [sys.executable, "Tests/release_check.py", *steps], cwd=self.root, check=False,
             capture_output=True, text=True, start_new_session=True)
         self.lines = ran.read_text().splitlines()
         return done, [line.split()[0] for line in self.lines]
@@ -80,6 +80,22 @@ def test_it_resumes_at_the_step_that_did_not_pass(checkout, trouble):
     assert done.returncode == 0 and ran == STEPS[at:]
     assert checkout.lines[0] == seeds
     assert checkout.check()[1] == []
+
+
+def test_selected_steps_count_towards_the_whole_check(checkout):
+    done, ran = checkout.check("mutations", "lint")
+    assert (done.returncode, ran) == (0, ["mutations", "lint"])
+    assert f"still needs: {' '.join(STEPS[1:-1])}\n" in done.stdout
+    assert "passed all" not in done.stdout
+    done, ran = checkout.check()
+    assert ran == STEPS[1:-1]
+    assert "passed all" in done.stdout
+
+
+def test_an_unknown_step_is_refused(checkout):
+    done, ran = checkout.check("lint", "clean")
+    assert (done.returncode, ran) == (1, [])
+    assert "Unknown step clean" in done.stderr
 
 
 def test_another_commit_starts_again(checkout):
