@@ -43,6 +43,7 @@ final class Routes {
         if dryRun { dryRuns["\(method.name) \(pattern)"] = handler }
         if let upload { uploads[pattern] = (scope, upload) }
         let (isUpload, namesSession) = (upload != nil, path.hasPrefix("/sessions/*"))
+        let changesCustomer = method != .get && path.hasPrefix("/projects/*/customers/*")
         router.add(method, pattern) { [context] exchange, parts in
             context.whenNewEnough(exchange, about: parts.first) { result in
                 do throws(Problem) {
@@ -56,6 +57,10 @@ final class Routes {
                     }
                     try call.hold(context.quotas.requests)
                     exchange.charge(to: .account(caller.agent))
+                    // Unlike other IDs, a Telegram ID does not show that this node is behind.
+                    if changesCustomer, call.namesUnknownCustomer {
+                        return context.catchUp(exchange) { () throws(Problem) in try handler(call) }
+                    }
                     guard namesSession else { return try handler(call) }
                     call.borrow(call.namedSessions) { () throws(Problem) in try handler(call) }
                 } catch {

@@ -6,8 +6,10 @@ import signal
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from driver.api import Api
-from driver.seeding import administrator, seed
+from desk import new_update_id, new_user
+from driver import telegram
+from driver.api import Api, request
+from driver.seeding import SECRET, administrator, seed
 from driver.waiting import wait_until
 from driver.websocket import LiveFeed, WebSocket
 from node_control import freeze, heal
@@ -90,6 +92,22 @@ def test_what_was_just_made_is_found_and_changed(cluster):
     assert slow.get(f"/api/v1/projects/{seed(cluster.admin, []).project}")["name"] == "Support"
     assert slow.put(f"/api/v1/agents/{new_agent(cluster)['id']}", {"name": "Wei"})["name"] == "Wei"
     assert slow.attempt("GET", f"/api/v1/projects/{1 << 40}").status == 404
+
+
+@pytest.mark.parametrize("method, path, body, status", [
+    ("POST", "/notices", {"text": "Your order has shipped."}, 201), ("DELETE", "", None, 202)])
+def test_a_customer_who_has_just_written_is_known(cluster, method, path, body, status):
+    user = new_user()
+    seeded = seed(cluster.admin, [], {
+        "botUsername": f"shop{user}_bot", "token": f"{user}:AA{secrets.token_hex(16)}"})
+    cluster.wait_level()
+    slow = at_slow(cluster, cluster.admin)
+    customers = f"/api/v1/projects/{seeded.project}/customers"
+    assert request(
+        cluster.quick.url, "POST", seeded.webhook_path, {telegram.SECRET_HEADER: SECRET},
+        telegram.message_update(new_update_id(), user, "Hello")).status == 200
+    assert slow.attempt(method, f"{customers}/{user}{path}", body).status == status
+    assert slow.attempt(method, f"{customers}/{new_user()}{path}", body).status == 404
 
 
 def presence(cluster, agent):

@@ -146,4 +146,12 @@ extension APICall {
             return TelegramID(number)
         }
     }
+
+    /// Whether the path is well-formed, and this node has no session of its customer.
+    var namesUnknownCustomer: Bool {
+        guard let project = try? id(0, as: ProjectID.self), let user = try? customer else {
+            return false
+        }
+        return context.read { $0.latestSession(project: project, user: user) == nil }
+    }
 }
