@@ -131,8 +131,11 @@ class LoadBalancer:
     @contextlib.contextmanager
     def running(self) -> Iterator[None]:
         with self.log.open("ab") as log:
+            # Linux shares the processors among sessions first. In the busy session of the tests,
+            # TLS handshakes can exceed the shipped timeouts.
             self.process = subprocess.Popen(
-                bound_to_parent(self.command()), stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+                bound_to_parent(self.command()), stdin=subprocess.DEVNULL, stdout=log, stderr=log,
+                start_new_session=True)
         try:
             wait_until("the load balancer serves", self._serves)
             yield
@@ -235,7 +238,7 @@ class CaddyMachine:
         with self.log.open("ab") as log:
             self.process = subprocess.Popen(
                 bound_to_parent([CADDY, "run"]), cwd=self.folder, env=self.environment,
-                stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+                stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True)
         try:
             yield
         finally:
