@@ -1,10 +1,11 @@
 """A page whose node stops stays loaded, so nothing that the agent types or attaches is lost."""
 
 import base64
+import json
 import signal
 
 from node_control import elect
-from outages import console, expect_moved, reply_box, until
+from outages import console, expect_moved, reply_box, until, wired
 from playwright.sync_api import expect
 from steps import note_box, open_note, open_session, send
 
@@ -12,6 +13,11 @@ from steps import note_box, open_note, open_session, send
 PNG = base64.b64decode(
     "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNgAAAAAgABSK+kcQAAAABJRU5ErkJggg==")
 PAPER = {"name": "bill.txt", "mimeType": "text/plain", "buffer": b"A file"}
+WATCH_BANNER = """(banner) => {
+    window.banners = [];
+    new MutationObserver(() => banner.hidden || window.banners.push(banner.textContent))
+        .observe(banner, { attributes: true, childList: true });
+}"""
 
 
 def received(office):
@@ -93,6 +99,26 @@ def test_nothing_is_lost_in_a_rolling_restart(new_office):
     page.get_by_role("button", name="Sign out").click()
     page.wait_for_url("http://127.0.0.1:*/")
     expect(page.locator("#login")).to_be_visible()
+
+
+def test_a_page_that_is_too_slow_to_leave_a_draining_node_shows_no_outage(office):
+    office.add_agent("Ana")
+    wire = wired(office, "Ana")
+    page = wire.page
+    expect(page.locator(".belief")).to_have_text("Online")
+    page.locator(".banner").evaluate(WATCH_BANNER)
+    # Before it leaves, the page waits for a new ticket.
+    page.route("**/me/move", lambda route: None)
+    with page.expect_request("**/me/move"):
+        wire.ends[0].send(json.dumps({"type": "draining"}))
+    wire.drop()
+    until(page, "the page connects again", lambda: len(wire.urls) == 2)
+    office.customer_writes("Marta Kowalska", "Hello")
+    open_session(page, "Marta Kowalska")
+    assert page.evaluate("window.banners") == []
+
+    # The new connection has had no warning, so its loss is an outage.
+    wire.cut()
 
 
 def test_an_upload_ends_at_the_draining_node_while_the_page_uses_another(new_office):

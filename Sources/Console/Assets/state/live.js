@@ -54,6 +54,7 @@ export class Live {
         this.newest = 0;
         this.pause = FIRST_PAUSE;
         this.socket = null;
+        this.isDraining = false;
         this.timer = null;
         this.isStopped = true;
         this.ticks = 0;
@@ -167,7 +168,10 @@ export class Live {
         });
         socket.addEventListener('close', () => {
             this.handleArrived();
-            if (this.socket === socket) this.fail();
+            if (this.socket !== socket) return;
+            // A busy page may not have left before its draining node closes the connection.
+            if (this.isDraining) this.reopen();
+            else this.fail();
         });
     }
 
@@ -200,6 +204,7 @@ export class Live {
     /** Behind a load balancer, a new connection reaches another node. No outage is shown. */
     async leaveNode() {
         const { socket } = this;
+        this.isDraining = true;
         if (await leavesNode()) return;
         setTimeout(() => {
             if (this.socket === socket) this.reopen();
@@ -230,6 +235,7 @@ export class Live {
     drop() {
         // The next connection asks for these again.
         this.arrived = [];
+        this.isDraining = false;
         quietTicks = 0;
         clearTimeout(this.deadline);
         const socket = this.socket;
