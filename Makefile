@@ -13,6 +13,7 @@ AGAINST ?= $(lastword $(shell cluster/build-previous --list))
 PYTHON := .venv/bin/python
 PROBES := swift build -q -c release --static-swift-stdlib --product
 SWIFT_PATHS := Package.swift Sources Tests chaos
+BUILD_CHOICE = $(if $(filter-out 0,$(OPTIMISED)),--optimised)
 FAKED_CLOCK = $(if $(MIDNIGHT),--midnight '$(MIDNIGHT)')
 
 .PHONY: help run build check test lagging sim mutations failover chaos bench scale catchup crowd
@@ -32,7 +33,8 @@ Develop
                         OPTIMISED=1 uses the build of make test-all
   make format           format the Swift sources
   make lint             run swift format and TidyTests, plus ruff, mypy, Biome and tsc for new files
-  make test             run the quick tier: most Swift tests and each feature's main path
+  make test             run the quick tier: most Swift tests and each feature's main path;
+                        OPTIMISED=1 uses the build of make test-all
   make test-all         run all tests except the long ones, on an optimised build
   make test-all MIDNIGHT=5
                         the same under a faked clock that reaches midnight UTC after 5 minutes
@@ -136,11 +138,11 @@ venv-quick: .venv/.quick
 
 check:
 	@cluster/prepare build
-	@python3 Tests/check.py $(if $(filter-out 0,$(OPTIMISED)),--optimised) -- "$$T"
+	@python3 Tests/check.py $(BUILD_CHOICE) -- "$$T"
 
 test:
 	@cluster/prepare build
-	@python3 Tests/run.py $(or $(FAKED_CLOCK),--quick)
+	@python3 Tests/run.py $(or $(FAKED_CLOCK),$(strip --quick $(BUILD_CHOICE)))
 
 test-all:
 	@cluster/prepare build

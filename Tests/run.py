@@ -280,21 +280,25 @@ def quick_pytest_stage(name: str, tests: list[catalogue.Entry], *options: str) -
     return pytest_stage(name, ["-m", "quick", *options], files)
 
 
-def run_quick_tier(swift: list[catalogue.Entry], python: list[catalogue.Entry]) -> list[Stage]:
-    """Runs the quick ones of these tests on the debug build, and returns the stages."""
-    BINARIES.update({"ROUNDHOUSE_BIN": str(builds.DEBUG), builds.BUILT: ",".join(QUICK_PROGRAMS)})
-    targets = QUICK_PROGRAMS | {test.suite for test in swift}
+def run_quick_tier(
+        swift: list[catalogue.Entry], python: list[catalogue.Entry], build: pathlib.Path,
+) -> list[Stage]:
+    """Runs the quick ones of these tests, and returns the stages."""
+    BINARIES.update({"ROUNDHOUSE_BIN": str(build), builds.BUILT: ",".join(QUICK_PROGRAMS)})
+    os.environ["ROUNDHOUSE_QUICK"] = "1"
+    # Leaving targets out of the optimised build would make it link the Swift tests again.
+    targets = QUICK_PROGRAMS | {test.suite for test in swift} if build == builds.DEBUG else ()
     done = run_side_by_side([
-        [Stage("quick build", builds.build_command(builds.DEBUG, targets))],
+        [Stage("quick build", builds.build_command(build, targets))],
         [Stage("quick packages", ["make", "venv-quick"])]])
     if any(stage.failed for stage in done):
         return done
     slow = catalogue.swift_filters(test for test in swift if not test.is_quick)
     skips = [word for each in slow for word in ("--skip", each)]
-    units = swift_stage("quick swift", *skips, "--skip", UNTIMED_SWIFT, build=builds.DEBUG)
+    units = swift_stage("quick swift", *skips, "--skip", UNTIMED_SWIFT, build=build)
     untimed = swift_stage(
-        "quick state machines", *skips, "--filter", UNTIMED_SWIFT, prefix=IDLE, build=builds.DEBUG)
-    simulation = simulation_stage("quick simulation", builds.DEBUG, QUICK_SEEDS, QUICK_SECONDS)
+        "quick state machines", *skips, "--filter", UNTIMED_SWIFT, prefix=IDLE, build=build)
+    simulation = simulation_stage("quick simulation", build, QUICK_SEEDS, QUICK_SECONDS)
     end_to_end = quick_pytest_stage(
         "quick end to end", [test for test in python if test.suite != "Console"],
         "-n", "4", "--dist", "loadfile")
@@ -320,6 +324,8 @@ def main():
     tier.add_argument(
         "--midnight", type=float, metavar="MINUTES",
         help="fake the clock, so that midnight UTC passes this long after the build")
+    parser.add_argument(
+        "--optimised", action="store_true", help="run the quick tier on the build of the full one")
     options = parser.parse_args()
     LOGS.mkdir(parents=True, exist_ok=True)
     begun = time.monotonic()
@@ -327,7 +333,8 @@ def main():
     if options.quick:
         swift = [test for test in catalogue.swift_tests(ROOT) if test.suite != "TidyTests"]
         python = list(catalogue.python_tests(ROOT))
-        done, notes = run_quick_tier(swift, python), [left_out(swift + python)]
+        build = builds.OPTIMISED if options.optimised else builds.DEBUG
+        done, notes = run_quick_tier(swift, python, build), [left_out(swift + python)]
     else:
         done, notes = run_everything(options.midnight), []
     # Swift starts all its tests at once, so their wall times say nothing.

@@ -90,6 +90,7 @@ def test_lint_refuses_a_form_that_the_catalogue_would_overlook(root, name, text)
 
 @pytest.mark.parametrize("words, arguments", [
     ("test", "--quick"), ("test-all", ""), ("test-long", ""),
+    ("test OPTIMISED=1", "--quick --optimised"), ("test-all OPTIMISED=1", ""),
     ("test MIDNIGHT=5", "--midnight '5'"), ("test-all MIDNIGHT=5", "--midnight '5'")])
 def test_only_a_plain_make_test_leaves_tests_out(words, arguments):
     commands = subprocess.check_output(
