@@ -51,7 +51,11 @@ SHOWN_FAILURE_LINES = 60
 RECAP_TESTS, RECAP_LINES = 5, 6
 # `make test-long` adds the tests marked `long`, and more random cases.
 IS_LONG = os.environ.get("ROUNDHOUSE_LONG") == "1"
-SHARED, ALONE = (each if IS_LONG else f"{each} and not long" for each in ("not alone", "alone"))
+# .ci/run sets this variable, because it also runs the quick tier.
+LEAVES_OUT_QUICK = os.environ.get("ROUNDHOUSE_NO_QUICK") == "1"
+SHARED, ALONE = (
+    each + ("" if IS_LONG else " and not long") + (" and not quick" if LEAVES_OUT_QUICK else "")
+    for each in ("not alone", "alone"))
 # Short seeded runs. Long runs belong to `make sim` and `make chaos`.
 SIMULATED_SEEDS, SIMULATED_SECONDS = 100 if IS_LONG else 30, 30
 QUICK_SEEDS, QUICK_SECONDS = 6, 2
