@@ -116,6 +116,22 @@ def test_a_call_that_fails_on_a_reused_connection_is_not_repeated(new_cluster, k
         assert call("GET", f"{CALLS}/sendMessage?drop") == (502, [0])
 
 
+@pytest.mark.parametrize("query", ["", "?drop"])
+def test_nginx_sends_a_call_once_after_two_refused_connections(new_cluster, query):
+    with scripted_nodes(KINDS["nginx"](new_cluster(nodes=3, start=False))) as (servers, call):
+        # The first node has answered the readiness check, so the other two are next in turn.
+        for server in servers[1:]:
+            stop(server)
+        assert call("POST", f"{CALLS}/sendMessage{query}", b"text=Hi") == (
+            502 if query else 200, [7])
+
+
+def test_nginx_does_not_repeat_a_call_that_its_second_attempt_sent(new_cluster):
+    with scripted_nodes(KINDS["nginx"](new_cluster(nodes=3, start=False))) as (servers, call):
+        stop(servers[1])
+        assert call("GET", f"{CALLS}/sendMessage?drop") == (502, [0])
+
+
 @pytest.mark.parametrize("kind", KINDS)
 def test_no_secret_is_logged(new_cluster, kind):
     balancer = KINDS[kind](new_cluster(nodes=3, start=False))
