@@ -7,6 +7,7 @@ from node_control import heal
 
 STORAGE_FAILED = 74
 STALL_SECONDS = 10
+SYNCED_FILES = ("log.db", "state.db", "spool.db", "lock")
 
 
 @pytest.fixture(scope="module")
@@ -54,9 +55,10 @@ def test_a_failed_sync_ends_the_node_and_the_others_go_on(desk, leads):
     wait_until("the node ends", dies, 60)
     assert ended(node) == STORAGE_FAILED, node.log_tail()
     said = node.log.read_text()
-    # Which file's is the first to fail depends on what is being written.
+    # The first sync to fail is a database's, or the periodic write check's, which uses `lock`.
+    reasons = [f'shutting down","reason":"{node.data / name}' for name in SYNCED_FILES]
     assert "storage failed; shutting down" in said, node.log_tail()
-    assert "log.db" in said or "state.db" in said, node.log_tail()
+    assert any(reason in said for reason in reasons), node.log_tail()
 
     wait_until("the others have a leader", lambda: all(each.is_ready() for each in others))
     desk.write(user, "After", others[1].number)
