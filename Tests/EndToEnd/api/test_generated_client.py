@@ -34,9 +34,11 @@ def package(tmp_path_factory):
     (folder / "openapi.json").write_text(json.dumps(description()))
     (folder / "client.yaml").write_text(documented("yaml") + "post_hooks: []\n")
     arguments = documented("sh").replace("openapi.yaml", "openapi.json").split()[1:]
+    # Linux shares the processors among sessions first. In the busy session of the tests, the
+    # generator would take ten times as long.
     run = subprocess.run(
         [sys.executable, "-m", "openapi_python_client", *arguments, "--fail-on-warning"],
-        cwd=folder, capture_output=True, text=True, check=False)
+        cwd=folder, capture_output=True, text=True, check=False, start_new_session=True)
     assert run.returncode == 0, run.stdout + run.stderr
     with pytest.MonkeyPatch.context() as patch:
         patch.syspath_prepend(folder)
