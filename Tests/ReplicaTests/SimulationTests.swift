@@ -110,6 +110,11 @@ import Testing
         try run((.swarm, 988_129_304, 30, false))
     }
 
+    /// In one turn, a leader began a removal, committed under it, and lost it to a new leader.
+    @Test func `The check of commits counts every membership of a turn`() throws {
+        try run((.swarm, 666_523_440, 30, false))
+    }
+
     private func run(_ kept: Kept) throws {
         _ = try Run.run(
             .drawn(

@@ -20,8 +20,15 @@ struct Oracle {
         var term = Term.zero
         /// Whether it led in that term.
         var isLeader = false
-        /// Who was in force.
-        var members = Configuration(voters: [])
+        /// The membership that was in force then, and each that an input has put in force since.
+        /// One turn can begin a change, commit under it, and lose it again to a new leader's log.
+        var memberships: [Configuration] = []
+
+        /// Notes the membership after an input. The replica is `inout` to avoid a copy.
+        mutating func addMembership(of replica: inout Replica) {
+            let current = replica.raft.configuration
+            if memberships.last != current { memberships.append(current) }
+        }
     }
     private struct Ballot: Hashable {
         var voter: NodeID
@@ -120,7 +127,7 @@ struct Oracle {
             else {
                 throw Violation("node \(id) commits \(index), which it does not have")
             }
-            try commits(entry, replica.raft, before.members, nodes)
+            try commits(entry, replica.raft, before.memberships, nodes)
         }
         index = before.applied
         while index < applied {
@@ -202,7 +209,7 @@ struct Oracle {
 
     /// What is committed is durable at a majority, and stays what it is.
     private mutating func commits(
-        _ entry: Entry, _ raft: Raft, _ before: Configuration,
+        _ entry: Entry, _ raft: Raft, _ memberships: [Configuration],
         _ nodes: [NodeID: SimulatedCluster.Member]
     ) throws(Violation) {
         let node = raft.id
@@ -216,14 +223,11 @@ struct Oracle {
             return
         }
         guard place == committed.count else { throw Violation("node \(node) commits over a gap") }
-        // A leader may have begun a change of members just after it committed, or learnt just after
-        // it that another leads, whose log has not the change that was in force.
-        let inForce = [raft.configuration, raft.committedConfiguration, before]
         func holds(_ disk: SimulatedDisk) -> Bool {
             // An earlier release counts every directory.
             (disk.hasCounted || raft.directories == nil) && disk.holds(entry.index, entry.term)
         }
-        let isHeld = inForce.contains { members in
+        let isHeld = memberships.contains { members in
             // An acknowledgement may arrive after the disk that gave it was lost.
             let holders = members.voters.filter { voter in
                 nodes[voter].map { holds($0.disk) || $0.formerDisks.contains { holds($0.disk) } }
@@ -232,9 +236,9 @@ struct Oracle {
             return 2 * holders.count > members.voters.count
         }
         guard isHeld else {
+            let voters = memberships.map { "\($0.voters)" }.joined(separator: " or ")
             throw Violation(
-                "node \(node) commits \(entry.index), which no majority of "
-                    + "\(raft.configuration.voters) holds durably")
+                "node \(node) commits \(entry.index), which no majority of \(voters) holds durably")
         }
         committed.append((entry.term, digest, raft.term))
         archive.append(entry)

@@ -346,6 +346,7 @@ public final class SimulatedCluster {
         member.process!.replica.timeAdvanced(
             to: member.clock.instant(at: now), wall: member.clock.wall(at: now))
         input(&member.process!.replica)
+        member.seen.addMembership(of: &member.process!.replica)
         guard faults.turn > 0 else { return try finishTurn(member) }
         guard !member.turnIsDue else { return }
         member.turnIsDue = true
@@ -377,7 +378,7 @@ public final class SimulatedCluster {
         }
         member.seen = Oracle.Seen(
             commit: replica.raft.commit, applied: replica.mark.index, term: replica.raft.term,
-            isLeader: replica.raft.role == .leader, members: replica.raft.configuration)
+            isLeader: replica.raft.role == .leader, memberships: [replica.raft.configuration])
         noted.through = max(noted.through, member.seen.commit)
     }
 
