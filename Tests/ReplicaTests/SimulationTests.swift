@@ -115,6 +115,11 @@ import Testing
         try run((.swarm, 666_523_440, 30, false))
     }
 
+    /// A rebuilt session began again at its first version, so two agents won the same claim.
+    @Test func `A rebuilt session repeats no version`() throws {
+        try run((.swarm, 281_128_790, 30, false))
+    }
+
     private func run(_ kept: Kept) throws {
         _ = try Run.run(
             .drawn(

@@ -50,13 +50,14 @@ extension Workload {
     /// the checkers of sales and conversions need.
     private func rebuild(_ id: SessionID, at member: SimulatedCluster.Member) throws {
         guard let row = member.disk.evicted([id]).first?.row,
-            let state = member.process?.replica.state.routing
+            let state = member.process?.replica.state.routing,
+            let index = member.process?.replica.mark.index
         else { return }
         let lost = try Session(id: id, value: row)
         var remains = SessionRemains(user: lost.user)
         (remains.previous, remains.historyCount) = (lost.previous, lost.historyCount)
         guard !lost.hasOutcomes, lost.firstTouch == nil,
-            let rows = state.substitute(for: id, from: remains)
+            let rows = state.substitute(for: id, from: remains, at: index.rawValue)
         else { return }
         cluster.note { "node \(member.id) rebuilds session \(id)" }
         _ = try cluster.submit(.eviction(.rebuild(rows)), at: member.id) { _ in }

@@ -50,7 +50,10 @@ final class SessionRebuilder: Job {
     }
 
     private func rebuild(_ id: SessionID, from remains: SessionRemains) {
-        guard let rows = node.state.substitute(for: id, from: remains) else { return start() }
+        let index = node.appliedIndex.rawValue
+        guard let rows = node.state.substitute(for: id, from: remains, at: index) else {
+            return start()
+        }
         // The sums still count the lost rows, and would fail every later scrub and backup.
         node.stores.state.forgetSums(of: [.evictedSession, .evictedTags])
         node.submit(.eviction(.rebuild(rows))) { [weak self] answer in

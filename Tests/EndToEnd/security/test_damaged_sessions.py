@@ -217,6 +217,7 @@ class Alone:
         self.desk = desk = tagged_desk(cluster, standin)
         self.customer, self.other = Customer(desk), Customer(desk)
         self.earlier, self.session = [converse(self.customer, "Line 1")["id"] for _ in range(2)]
+        self.version = self.customer.session()["version"]
         self.others = converse(self.other, "Line 1")["id"]
         wait_evicted(cluster, 3)
         compact(desk, self.node)
@@ -302,6 +303,16 @@ def test_a_single_node_rebuilds_a_lost_session_when_told_to(alone):
     erase(alone.customer)
     desk.cluster.advance_until("both sessions are erased", lambda: not any(
         texts(desk.admin, session) for session in (alone.earlier, alone.session)), within=30)
+
+
+def test_a_rebuilt_session_repeats_no_version(alone):
+    admin, path = alone.desk.admin, f"/api/v1/sessions/{alone.session}"
+    alone.restart(ROUNDHOUSE_REBUILD_DAMAGED_SESSIONS="true")
+    wait_until("it is rebuilt", lambda: alone.status_of(alone.session) == 200, 30)
+    assert admin.get(path)["version"] > alone.version
+    for version in range(1, alone.version + 1):
+        answer = admin.attempt("POST", f"{path}/reopen", {"version": version})
+        assert answer.json()["code"] == "version_conflict"
 
 
 def test_a_rebuilt_session_hides_what_the_program_deleted(new_cluster, standin):

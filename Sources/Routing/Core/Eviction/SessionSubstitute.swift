@@ -31,8 +31,11 @@ extension RoutingState {
         sessions.evicted.stub(of: id)?.project
     }
 
-    /// A row for `EvictionCommand.rebuild`; nil unless the session is evicted.
-    public func substitute(for id: SessionID, from remains: SessionRemains) -> EvictedSession? {
+    /// A row for `EvictionCommand.rebuild`; nil unless the session is evicted. `index` is that of
+    /// the last applied entry.
+    public func substitute(
+        for id: SessionID, from remains: SessionRemains, at index: UInt64
+    ) -> EvictedSession? {
         guard let stub = sessions.evicted.stub(of: id) else { return nil }
         let opened = remains.firstAt ?? now.time
         var session = Session(
@@ -41,6 +44,9 @@ extension RoutingState {
         (session.state, session.completedAt) = (.completed, remains.lastAt ?? opened)
         (session.lastOwner, session.isBotOnly) = (stub.lastOwner, stub.isBotOnly)
         (session.previous, session.historyCount) = (remains.previous, remains.historyCount)
+        // No version of the lost row may pass a later compare-and-set. An entry raises a version
+        // by one, or by more if it also adds history items.
+        session.version = index + UInt64(remains.historyCount) + 1
         session.chatKind = connectedChat(of: session.chat)?.kind ?? .bot
         session.deletedMessages = remains.deletedMessages
         // Any item may be a translation, which must not be paid for again.
