@@ -56,6 +56,14 @@ extension Workload {
         let lost = try Session(id: id, value: row)
         var remains = SessionRemains(user: lost.user)
         (remains.previous, remains.historyCount) = (lost.previous, lost.historyCount)
+        for ordinal in 0..<lost.historyCount {
+            let key = SimulatedDisk.RowKey(
+                table: RowTable.history.rawValue, major: id.rawValue, minor: ordinal)
+            remains.add(try HistoryItem(value: member.disk.rows[key] ?? []))
+        }
+        if remains.wasOpen != (lost.version > 1) {
+            violation = Violation("the history of \(id) contradicts its version \(lost.version)")
+        }
         guard !lost.hasOutcomes, lost.firstTouch == nil,
             let rows = state.substitute(for: id, from: remains, at: index.rawValue)
         else { return }

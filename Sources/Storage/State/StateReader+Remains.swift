@@ -25,6 +25,7 @@ extension StateReader {
         for session in fromLost.prefix(DeletedMessages.Limits.sessions) {
             try forEachItem(in: session) {
                 remains.deletedMessages.replay($0, isOwn: session == id)
+                if session == id { remains.add($0) }
             }
         }
         let first = try rows(.history, major: id.rawValue, limit: 1).first

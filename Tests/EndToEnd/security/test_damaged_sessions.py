@@ -4,7 +4,7 @@ import contextlib
 import sqlite3
 
 import pytest
-from connected_chats import client_group
+from connected_chats import business_account, client_group, new_person
 from desk import new_update_id, new_user
 from driver import telegram
 from driver.api import request
@@ -313,6 +313,25 @@ def test_a_rebuilt_session_repeats_no_version(alone):
     for version in range(1, alone.version + 1):
         answer = admin.attempt("POST", f"{path}/reopen", {"version": version})
         assert answer.json()["code"] == "version_conflict"
+
+
+def test_a_first_request_does_not_reopen_a_rebuilt_session_of_staff(new_cluster, standin):
+    cluster = new_cluster(nodes=1, telegram=standin.url, changes=SHORT_LOG)
+    [node], desk = cluster.nodes, tagged_desk(cluster, standin)
+    account, person = business_account(desk), new_person(desk)
+    account.owner_writes(person, "Line 1")
+    session = account.session(person)["id"]
+    wait_evicted(cluster, 1)
+    compact(desk, node)
+    stored(cluster, node, SESSIONS, session)
+    desk.close()
+    node.stop()
+    delete(node, SESSIONS, session)
+    node.start({"ROUNDHOUSE_REBUILD_DAMAGED_SESSIONS": "true"})
+    node.wait_ready()
+    wait_until("it is readable", lambda: texts(desk.admin, session), 30)
+    account.customer_writes(person, "Line 2")
+    assert account.session(person)["previous"] == session
 
 
 def test_a_rebuilt_session_hides_what_the_program_deleted(new_cluster, standin):

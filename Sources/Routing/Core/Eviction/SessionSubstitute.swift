@@ -13,8 +13,20 @@ public struct SessionRemains: Sendable {
     /// The deletions that its history and those of the following sessions record.
     package var deletedMessages = DeletedMessages()
 
+    /// False for a session that was completed from the start, such as an imported customer's.
+    public private(set) var wasOpen = false
+
     /// The remains of a customer's only session, without a history.
     public init(user: TelegramID) { self.user = user }
+
+    /// Takes an item of the session's own history into account.
+    public mutating func add(_ item: HistoryItem) {
+        switch item.what {
+        case .inbound(let message) where message.opening != .none: wasOpen = true
+        case .autoCompleted, .completed, .botEnded: wasOpen = true
+        default: if item.decision != nil { wasOpen = true }
+        }
+    }
 }
 
 // A substitute keeps a customer's sessions connected, so that messages, erasure and retention work
@@ -44,9 +56,12 @@ extension RoutingState {
         (session.state, session.completedAt) = (.completed, remains.lastAt ?? opened)
         (session.lastOwner, session.isBotOnly) = (stub.lastOwner, stub.isBotOnly)
         (session.previous, session.historyCount) = (remains.previous, remains.historyCount)
-        // No version of the lost row may pass a later compare-and-set. An entry raises a version
-        // by one, or by more if it also adds history items.
-        session.version = index + UInt64(remains.historyCount) + 1
+        // Version 1 marks a session that was never open. For any other, no version of the lost row
+        // may pass a later compare-and-set. An entry raises a version by one, or by more if it also
+        // adds history items.
+        if remains.wasOpen || stub.lastOwner != nil {
+            session.version = index + UInt64(remains.historyCount) + 1
+        }
         session.chatKind = connectedChat(of: session.chat)?.kind ?? .bot
         session.deletedMessages = remains.deletedMessages
         // Any item may be a translation, which must not be paid for again.
