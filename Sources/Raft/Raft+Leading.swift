@@ -56,6 +56,10 @@ extension Raft {
 
     mutating func leaderTimeAdvanced(after pause: Duration) {
         if let transfer, now >= transfer.deadline { self.transfer = nil }
+        if pause >= limits.writeStall {
+            // The process was paused, so a write may be done and its result waiting to be read.
+            for at in writes.indices { writes[at].since = now }
+        }
         guard now >= heartbeatDeadline else { return }
         if isStalled {
             // A leader that can't write slows everybody down: let another try.

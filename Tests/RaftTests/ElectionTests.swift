@@ -343,6 +343,18 @@ import Testing
         #expect(net.leaders == [NodeID(1)] && net.texts(1) == ["a"])
     }
 
+    @Test func `A leader does not take its own pause for a disk that hangs`() {
+        var net = Network([1])
+        net.settle()
+        net.slowDisks = [NodeID(1)]
+        net.propose(1, "a")
+        net.now = net.now.advanced(by: .seconds(300))
+        net.run(.milliseconds(1_900))
+        #expect(net.leaders == [NodeID(1)])
+        net.run(.milliseconds(300))
+        #expect(net.leaders.isEmpty, "the write has now taken too long since the pause")
+    }
+
     @Test func `A member whose disk hangs does not take a leadership that is handed to it`() {
         var net = Network()
         net.elect(1)

@@ -3,6 +3,7 @@
 import http.client
 import json
 import signal
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from desk import Desk, new_update_id, new_user
@@ -48,6 +49,26 @@ def test_slow_disks_elect_a_leader(new_cluster, seconds, slow_survivors):
     acknowledge(desk, survivors)
     acknowledge(desk, survivors)
     assert term(survivors) <= before + 5
+
+
+def test_a_pause_during_a_write_does_not_end_the_leadership(new_cluster):
+    cluster = new_cluster(nodes=1)
+    [node], desk = cluster.nodes, Desk(cluster, None, ["Ana"])
+    before = term([node])
+
+    def is_writing():
+        status = node.status()
+        return int(status["durable"]) < int(status["last"])
+
+    node.shim.hang_syncs(True)
+    with ThreadPoolExecutor() as pool:
+        webhook = pool.submit(acknowledge, desk, [node])
+        wait_until("a write has begun", is_writing)
+        node.shim.skip(300)
+        role = node.status()["role"]
+        node.shim.hang_syncs(False)
+        webhook.result()
+    assert (role, term([node])) == ("leader", before)
 
 
 @pytest.fixture
