@@ -5,6 +5,13 @@ import Storage
 /// The sessions and clicks that one attempt of a conversion needs. Sessions in memory are taken
 /// from there, because state.db can lag. The query thread reads the others and the clicks.
 struct ConversionReading: Sendable {
+    /// The result of one read.
+    struct Rows: Sendable {
+        let stored: ConversionFacts.Stored
+        /// Whether state.db had no row for one of the clicks.
+        let lacksClick: Bool
+    }
+
     private let touch: Touch?
     /// The customer's latest sessions, newest first.
     private var known: [Session] = []
@@ -44,7 +51,7 @@ struct ConversionReading: Sendable {
         }
     }
 
-    func read(_ reader: StateReader) throws(StorageError) -> ConversionFacts.Stored {
+    func read(_ reader: StateReader) throws(StorageError) -> Rows {
         var sessions = known + held
         sessions += try reader.sessions(
             from: firstUnread, limit: CustomerJourney.maxSessions - known.count)
@@ -54,6 +61,9 @@ struct ConversionReading: Sendable {
         let bases = sessions.flatMap(\.outcomes).flatMap { $0.formerBases + [$0.basis] }
         let touches: [Touch] = sessions.flatMap(\.touches) + bases.compactMap(\.touch)
         let keys = Set((touches + (touch.map { [$0] } ?? [])).map(\.key))
-        return ConversionFacts.Stored(sessions: sessions, clicks: try reader.clicks(Array(keys)))
+        let clicks = try reader.clicks(Array(keys))
+        return Rows(
+            stored: ConversionFacts.Stored(sessions: sessions, clicks: clicks),
+            lacksClick: clicks.count < keys.count)
     }
 }

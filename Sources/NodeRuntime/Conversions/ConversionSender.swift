@@ -65,15 +65,16 @@ struct ConversionSender: Destination {
         prepare(key, sequence, reads: Limits.clickReads, completion)
     }
 
-    /// `others` are the other customers with the click ID, once they were looked for.
+    /// `others` are the other customers with the click ID, once they were looked for. `isFlushed`
+    /// says that state.db has just caught up with the log.
     private func prepare(
         _ key: DeliveryKey, _ sequence: Int64, reads: Int, others: [ConversionReading]? = nil,
-        _ completion: @escaping Prepared
+        isFlushed: Bool = false, _ completion: @escaping Prepared
     ) {
         let reading = ConversionReading(conversion(key, sequence)?.subject, in: node.state)
         let reader = node.stores.reader
         let started = node.workers.queries.attempt(on: node.loop) {
-            () throws(StorageError) -> [ConversionFacts.Stored] in
+            () throws(StorageError) -> [ConversionReading.Rows] in
             var rows = [try reading.read(reader)]
             for other in others ?? [] { rows.append(try other.read(reader)) }
             return rows
@@ -83,8 +84,16 @@ struct ConversionSender: Destination {
                 guard case .success(let rows) = stored else {
                     throw RequestFailure("the leader could not read the click from state.db")
                 }
-                let theirs = others == nil ? nil : Array(rows.dropFirst())
-                switch try step(key, sequence, rows[0], others: theirs) {
+                // A missing click can end a conversion, so it must not merely be unwritten.
+                if !isFlushed, rows.contains(where: \.lacksClick) {
+                    return flush(onFailure: completion) {
+                        prepare(
+                            key, sequence, reads: reads, others: others, isFlushed: true, completion
+                        )
+                    }
+                }
+                let theirs = others == nil ? nil : rows.dropFirst().map(\.stored)
+                switch try step(key, sequence, rows[0].stored, others: theirs) {
                 case .send(let request): return completion(.success(request))
                 case .findOthers(let id):
                     return id.findOthers(on: node) { found in
@@ -100,10 +109,21 @@ struct ConversionSender: Destination {
             } catch {
                 return completion(.failure(error))
             }
-            node.stores.state.flush(through: node.appliedIndex) { _ in }
             node.after(Limits.clickPause) { prepare(key, sequence, reads: reads - 1, completion) }
         }
         if !started { completion(.failure(RequestFailure("the leader's query queue is full"))) }
+    }
+
+    /// Runs `next` once state.db has the rows of all applied entries.
+    private func flush(onFailure completion: @escaping Prepared, then next: @escaping () -> Void) {
+        let applied = node.appliedIndex
+        node.stores.awaitState(through: applied, on: node.loop) { _ in
+            guard !node.isStopping else { return }
+            guard node.stores.state.writtenIndex >= applied else {
+                return completion(.failure(RequestFailure("the leader could not write state.db")))
+            }
+            next()
+        }
     }
 
     private func step(
