@@ -204,6 +204,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     var waitingRequests: Int { waiting.count + restorer.count }
     /// The term in which this node leads and has begun its epoch; nil otherwise.
     private(set) var officeEpoch: UInt64?
+    private(set) var officeChangedAt: Int64 = 0
 
     /// Puts a command to the cluster; the completion is called once, on a later turn.
     func submit(_ command: Command, key: RequestKey?, completion: @escaping (Answer) -> Void) {
@@ -473,7 +474,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         let isInOffice = role.role == .leader && replica.state.routing.epoch == role.term.rawValue
         let epoch = isInOffice ? role.term.rawValue : nil
         guard epoch != officeEpoch else { return }
-        officeEpoch = epoch
+        (officeEpoch, officeChangedAt) = (epoch, loop.now)
         jobs.leadershipChanged()
     }
 }

@@ -92,9 +92,12 @@ extension ConversionFacts {
         /// The customer's sessions, and those of others that have the outcome's transaction ID.
         package let sessions: [Session]
         package let clicks: [Click]
+        /// Whether a missing click may still be in a node's spool, however old it is.
+        let awaitsSpools: Bool
 
-        package init(sessions: [Session], clicks: [Click]) {
+        package init(sessions: [Session], clicks: [Click], awaitsSpools: Bool = false) {
             (self.sessions, self.clicks) = (sessions, clicks.map(\.withoutPlaceholders))
+            self.awaitsSpools = awaitsSpools
         }
 
         /// Chooses among the clicks of a session's customer, whose `sessions` are up to date.
@@ -107,7 +110,8 @@ extension ConversionFacts {
                 state.outcomeTypes(of: session.project))
             return ConversionClicks(in: journey, kinds: kinds) { touch in
                 let row = clicks.first { $0.key == touch.key }
-                return state.reportableClick(of: touch, in: session.id, stored: row, at: now)
+                return state.reportableClick(
+                    of: touch, in: session.id, stored: row, at: now, awaitsSpools: awaitsSpools)
             }
         }
     }

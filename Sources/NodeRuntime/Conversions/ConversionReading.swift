@@ -51,7 +51,7 @@ struct ConversionReading: Sendable {
         }
     }
 
-    func read(_ reader: StateReader) throws(StorageError) -> Rows {
+    func read(_ reader: StateReader, awaitsSpools: Bool) throws(StorageError) -> Rows {
         var sessions = known + held
         sessions += try reader.sessions(
             from: firstUnread, limit: CustomerJourney.maxSessions - known.count)
@@ -63,7 +63,8 @@ struct ConversionReading: Sendable {
         let keys = Set((touches + (touch.map { [$0] } ?? [])).map(\.key))
         let clicks = try reader.clicks(Array(keys))
         return Rows(
-            stored: ConversionFacts.Stored(sessions: sessions, clicks: clicks),
+            stored: ConversionFacts.Stored(
+                sessions: sessions, clicks: clicks, awaitsSpools: awaitsSpools),
             lacksClick: clicks.count < keys.count)
     }
 }

@@ -16,6 +16,8 @@ struct ConversionSender: Destination {
         /// A start can precede its click's row, so a missing row is read this often in one attempt.
         static let clickReads = 4
         static let clickPause: Duration = .milliseconds(250)
+        /// Spools deliver nothing without a leader, so a new leader waits this long for old clicks.
+        static let spoolGrace: Duration = .seconds(600)
     }
 
     /// The result of reading a conversion's rows.
@@ -73,10 +75,13 @@ struct ConversionSender: Destination {
     ) {
         let reading = ConversionReading(conversion(key, sequence)?.subject, in: node.state)
         let reader = node.stores.reader
+        let awaitsSpools = .nanoseconds(node.loop.now - node.officeChangedAt) < Limits.spoolGrace
         let started = node.workers.queries.attempt(on: node.loop) {
             () throws(StorageError) -> [ConversionReading.Rows] in
-            var rows = [try reading.read(reader)]
-            for other in others ?? [] { rows.append(try other.read(reader)) }
+            var rows: [ConversionReading.Rows] = []
+            for each in [reading] + (others ?? []) {
+                rows.append(try each.read(reader, awaitsSpools: awaitsSpools))
+            }
             return rows
         } completion: { stored in
             guard !node.isStopping else { return }
@@ -104,7 +109,9 @@ struct ConversionSender: Destination {
                         prepare(key, sequence, reads: reads, others: found, completion)
                     }
                 case .awaitClick:
-                    guard reads > 1 else { throw RequestFailure("the click is not replicated yet") }
+                    guard reads > 1 || awaitsSpools && isLastAttempt(key, sequence) else {
+                        throw RequestFailure("the click is not replicated yet")
+                    }
                 }
             } catch {
                 return completion(.failure(error))
@@ -112,6 +119,14 @@ struct ConversionSender: Destination {
             node.after(Limits.clickPause) { prepare(key, sequence, reads: reads - 1, completion) }
         }
         if !started { completion(.failure(RequestFailure("the leader's query queue is full"))) }
+    }
+
+    /// Whether this leader would give up on the conversion after a failure, as after a long outage.
+    private func isLastAttempt(_ key: DeliveryKey, _ sequence: Int64) -> Bool {
+        guard node.officeEpoch != nil, let queuedAt = conversion(key, sequence)?.at else {
+            return false
+        }
+        return Hook.retryPolicy.hasExpired(queuedAt: queuedAt, now: node.logTime)
     }
 
     /// Runs `next` once state.db has the rows of all applied entries.

@@ -8,4 +8,6 @@ protocol StoreContext: JobContext {
     var repair: Repair! { get }
     /// The index just before the first entry in log.db.
     var logBase: LogIndex { get }
+    /// The loop's time when `officeEpoch` last changed.
+    var officeChangedAt: Int64 { get }
 }

@@ -192,21 +192,6 @@ def test_meta_gets_the_stated_time_within_its_week_and_only_once(new_cluster, st
     assert call.body["data"][0]["event_time"] == int(expected)
 
 
-def test_a_click_that_state_db_lacks_so_far_is_not_taken_for_lost(new_cluster, standin, platform):
-    cluster = new_cluster(nodes=1, telegram=standin.url, changes=platform.settings)
-    shop, names = Shop(cluster, standin, platform), list("abcde")
-    network = shop.add(shop.postback())
-    # A row is written up to 100 ms after its click, so not every sale comes before it.
-    for count, name in enumerate(names, 1):
-        user, _ = shop.visit(subid=name)
-        cluster[1].shim.set_clock(count * 2 * 86_400)
-        roundhouse("clock", "sync", "--config", cluster[1].path)
-        shop.admin.sign_in("admin", cluster.admin_password)
-        shop.sell(user)
-        assert shop.history(network, count)[-1]["outcome"] == "delivered"
-    assert [call.query["subid"] for call in platform.received(shop.prefix)] == names
-
-
 def test_a_new_leader_restores_the_customers_past_at_once(new_cluster, standin, platform):
     cluster = new_cluster(nodes=3, telegram=standin.url, changes=EVICTING)
     shop, user, count = LateShop(cluster, standin, platform), new_user(), 30

@@ -65,6 +65,13 @@ import Wire
         let lost = shop.start(shop.click(4, google), user: 6)
         shop.world.pass(milliseconds: Self.day)
         #expect(shop.report(lost) == .withheld(.noClick))
+        let state = shop.world.state
+        let awaited = [lost, stranger].map {
+            state.reportableClick(
+                of: state.session($0)?.customersLastTouch, in: $0, stored: nil, at: shop.world.time,
+                awaitsSpools: true)
+        }
+        #expect(awaited == [.pending, .withheld(.noClick)])
 
         shop.world.done(.erasure(.eraseCustomer(TelegramID(1), of: shop.project, by: shop.chief)))
         #expect(shop.report(sessions[0]) == .withheld(.erased), "before the row is redacted")

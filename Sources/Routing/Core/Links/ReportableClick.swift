@@ -41,9 +41,11 @@ public enum ReportableClick: Hashable, Sendable {
 
 extension RoutingState {
     /// Decides whether an event in a session may be reported with the click of a touch. `stored` is
-    /// the click's row in state.db, which may be slightly older than this state.
+    /// the click's row in state.db, which may be slightly older than this state. `awaitsSpools`
+    /// keeps a click that has not arrived pending, however long ago its start was.
     public func reportableClick(
-        of touch: Touch?, in session: SessionID, stored: Click?, at time: LogTime
+        of touch: Touch?, in session: SessionID, stored: Click?, at time: LogTime,
+        awaitsSpools: Bool = false
     ) -> ReportableClick {
         guard let touch else { return .withheld(.noClick) }
         let holder = self.session(startedBy: touch.key)
@@ -69,6 +71,7 @@ extension RoutingState {
             $0.touches.count == Touch.limit && touch.startedAt >= $0.openedAt
         }
         if hasArrived, holder == nil, isInFullSession != true { return .withheld(.expired) }
+        if awaitsSpools, !hasArrived { return .pending }
         let deadline = touch.startedAt.adding(milliseconds: ReportableClick.pendingMilliseconds)
         return time < deadline ? .pending : .withheld(.noClick)
     }
