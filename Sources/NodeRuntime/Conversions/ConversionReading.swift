@@ -8,8 +8,8 @@ struct ConversionReading: Sendable {
     /// The result of one read.
     struct Rows: Sendable {
         let stored: ConversionFacts.Stored
-        /// Whether state.db had no row for one of the clicks.
-        let lacksClick: Bool
+        /// The clicks for which state.db had no row.
+        let missing: Set<ClickKey>
     }
 
     private let touch: Touch?
@@ -65,6 +65,6 @@ struct ConversionReading: Sendable {
         return Rows(
             stored: ConversionFacts.Stored(
                 sessions: sessions, clicks: clicks, awaitsSpools: awaitsSpools),
-            lacksClick: clicks.count < keys.count)
+            missing: keys.subtracting(clicks.map(\.key)))
     }
 }

@@ -67,11 +67,11 @@ struct ConversionSender: Destination {
         prepare(key, sequence, reads: Limits.clickReads, completion)
     }
 
-    /// `others` are the other customers with the click ID, once they were looked for. `isFlushed`
-    /// says that state.db has just caught up with the log.
+    /// `others` are the other customers with the click ID, once they were looked for. `flushed` are
+    /// the clicks that were applied before a flush of state.db, so their rows cannot be late.
     private func prepare(
         _ key: DeliveryKey, _ sequence: Int64, reads: Int, others: [ConversionReading]? = nil,
-        isFlushed: Bool = false, _ completion: @escaping Prepared
+        flushed: Set<ClickKey> = [], _ completion: @escaping Prepared
     ) {
         let reading = ConversionReading(conversion(key, sequence)?.subject, in: node.state)
         let reader = node.stores.reader
@@ -90,11 +90,14 @@ struct ConversionSender: Destination {
                     throw RequestFailure("the leader could not read the click from state.db")
                 }
                 // A missing click can end a conversion, so it must not merely be unwritten.
-                if !isFlushed, rows.contains(where: \.lacksClick) {
+                let arrived = Set(rows.flatMap(\.missing)).filter {
+                    $0.isOfStartValue || node.state.hasSeen($0)
+                }
+                guard arrived.isSubset(of: flushed) else {
                     return flush(onFailure: completion) {
                         prepare(
-                            key, sequence, reads: reads, others: others, isFlushed: true, completion
-                        )
+                            key, sequence, reads: reads, others: others,
+                            flushed: flushed.union(arrived), completion)
                     }
                 }
                 let theirs = others == nil ? nil : rows.dropFirst().map(\.stored)

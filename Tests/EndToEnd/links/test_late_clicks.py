@@ -2,6 +2,8 @@
 
 import contextlib
 import shutil
+import time
+from datetime import datetime
 
 import pytest
 from ad_platform import AdPlatform
@@ -19,13 +21,6 @@ DAY = 86_400
 def platform():
     with contextlib.closing(AdPlatform()) as made:
         yield made
-
-
-def follow_clock(shop):
-    """Makes log time follow the leader's clock, and replaces the sign-in that expires with it."""
-    cluster = shop.desk.cluster
-    roundhouse("clock", "sync", "--config", cluster.wait_leader().path)
-    shop.admin.sign_in("admin", cluster.admin_password)
 
 
 def click(shop, node, name, headers=None):
@@ -47,7 +42,10 @@ def come_back_after_two_days(shop, *numbers):
     for node in cluster.nodes:
         node.shim.set_clock(2 * DAY)
     restart(cluster, *numbers)
-    follow_clock(shop)
+    leader = cluster.wait_leader()
+    wait_until("log time has skipped the outage", lambda: datetime.fromisoformat(
+        leader.status()["logTime"]).timestamp() > time.time() + DAY)
+    shop.admin.sign_in("admin", cluster.admin_password)
 
 
 def ends(shop, destination):
@@ -66,7 +64,8 @@ def test_a_click_that_is_not_written_yet_is_not_lost(new_cluster, standin, platf
     for count, name in enumerate(names, 1):
         user, _ = shop.visit(subid=name)
         cluster[1].shim.set_clock(count * 2 * DAY)
-        follow_clock(shop)
+        roundhouse("clock", "sync", "--config", cluster[1].path)
+        shop.admin.sign_in("admin", cluster.admin_password)
         shop.sell(user)
         assert shop.history(network, count)[-1]["outcome"] == "delivered"
     assert [call.query["subid"] for call in platform.received(shop.prefix)] == names
@@ -94,6 +93,20 @@ def test_a_new_leader_waits_for_a_spool_after_a_long_outage(new_cluster, standin
     restart(cluster, 3)
     assert ends(shop, network) == ["delivered", "delivered", "gpc"]
     assert {call.query["subid"] for call in platform.received(shop.prefix)} == {"only", "later"}
+
+
+def test_a_leader_reads_again_if_its_spool_arrives_during_a_read(new_cluster, standin, platform):
+    cluster = new_cluster(nodes=1, telegram=standin.url, changes=platform.settings)
+    shop, names = Shop(cluster, standin, platform), set("abcdefgh")
+    network = shop.add(shop.postback())
+    platform.answer = lambda target: (503, {})
+    # The clicks of the last 100 ms are still in the spool when the node dies.
+    for name in names:
+        buy(shop, new_user(), click(shop, cluster[1], name))
+    cluster.kill()
+    platform.answer = lambda target: (200, {})
+    come_back_after_two_days(shop, 1)
+    assert ends(shop, network) == ["delivered"] * len(names)
 
 
 def test_a_lost_click_is_awaited_for_ten_minutes(new_cluster, standin, platform, tmp_path):
