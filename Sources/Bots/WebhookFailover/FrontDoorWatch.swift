@@ -163,14 +163,26 @@ package final class FrontDoorWatch: Job {
         }
         let goneNow = goneNodes(node.state.nodeURLs.map { NodeID($0.node) })
         if !goneNow.isSubset(of: gone) { (due, troubles) = (bots, [:]) }
-        // A node that drained may have left a move unfinished.
-        if hasPeerLeft { due = Set(due + bots.filter(isBegun)).sorted() }
-        hasPeerLeft = false
+        if hasPeerLeft { resumeBegunMoves(epoch) }
         if goneNow.isEmpty { due = due.filter(isBegun) }
         gone = goneNow
         // A person may register a webhook at a node that is already gone.
         if !gone.isEmpty { examineNewPoints(at: gone) }
         work(now, epoch)
+    }
+
+    /// A node that drained may have left a move unfinished. It can apply the entry that begins the
+    /// move before a leader with a slow disk does, so the leader catches up first.
+    private func resumeBegunMoves(_ epoch: UInt64) {
+        hasPeerLeft = false
+        node.confirmRead { [weak self] answer in
+            guard let self, mandate == epoch else { return }
+            if case .readable = answer {
+                due = Set(due + bots.filter(isBegun)).sorted()
+            } else {
+                hasPeerLeft = true
+            }
+        }
     }
 
     private func examineNewPoints(at nodes: Set<NodeID>) {

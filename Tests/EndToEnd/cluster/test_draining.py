@@ -147,7 +147,9 @@ def test_work_moves_to_a_node_that_is_not_draining(new_cluster, standin):
     assert "timed out" not in leader.log.read_text()
 
 
-def test_the_leader_finishes_a_webhook_move_that_telegram_refused(new_cluster, standin):
+@pytest.mark.parametrize("sync_seconds", [0, 0.8])
+def test_the_leader_finishes_a_webhook_move_that_telegram_refused(
+        new_cluster, standin, sync_seconds):
     cluster = new_cluster(nodes=3, telegram=standin.url)
     desk = Desk(cluster, standin, ["Ana"])
     leader = cluster.wait_leader()
@@ -157,6 +159,9 @@ def test_the_leader_finishes_a_webhook_move_that_telegram_refused(new_cluster, s
     admin.post(path, {"url": node.url})
     faults = f"/standin/bots/{desk.bot}/faults"
     standin.post(faults, {"method": "setWebhook", "effect": "fail", "code": 400, "count": 1000})
+    if sync_seconds:
+        # The followers commit the move, and the node is gone before the leader has applied it.
+        leader.shim.slow_syncs(sync_seconds)
     drain(node)
     wait_until("the refusal", lambda: "failed to check or re-register" in node.log_tail())
     # Telegram removes the old webhook although it refuses the new one.
