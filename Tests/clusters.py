@@ -5,8 +5,11 @@ import functools
 import hashlib
 import os
 import pathlib
+import re
 import shutil
 import tempfile
+import time
+import urllib.request
 from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, Any
 
@@ -181,19 +184,29 @@ def _finish_writing(node: Node, seconds: float = 1) -> None:
 
     The request also ends the event loop's wait, so that the due timers fire.
     """
-    syncs = node.shim.syncs
+    syncs, begun = node.shim.syncs, time.monotonic()
 
     def is_durable() -> bool:
         try:
             status = get_json(node.operations, "/status", timeout=20)
+            # The count of syncs covers the test writes by which a node checks its disk.
+            if int(status["durable"]) < int(status["last"]) or node.shim.ended_syncs < syncs:
+                return False
+            # A write without entries, such as that of the directory's counter, moves no index.
+            return _oldest_write_seconds(node) <= time.monotonic() - begun
         except OSError:
             return True
-        # A write without entries, such as that of the directory's counter, moves no index.
-        return int(status["durable"]) >= int(status["last"]) and node.shim.ended_syncs >= syncs
 
     # A test may have made the disk hang.
     with contextlib.suppress(TimeoutError):
         wait_until("the log is synced", is_durable, seconds, every=0.002)
+
+
+def _oldest_write_seconds(node: Node) -> float:
+    """How long the oldest unfinished write of the log has waited, by the node's clock."""
+    with urllib.request.urlopen(f"http://{node.operations}/metrics", timeout=20) as answer:
+        [value] = re.findall(rb"\nroundhouse_log_oldest_write_ms (\d+)", answer.read())
+    return int(value) / 1000
 
 
 def _is_frozen(node: Node) -> bool:
