@@ -92,15 +92,17 @@ final class HealthWatch: Job, @unchecked Sendable {  // other threads only carry
     private func findFault(beside peers: [SharedStatus]) -> NodeFault? {
         if progress.isStuck { return .disk }
         if let expiry = certificateExpiry, expiry <= seconds,
-            peers.contains(where: { hasValidCertificate($0) && $0.botReach != .unreachable })
+            peers.contains(where: doesBetterThanExpired)
         {
             return .certificate
         }
         return node.bots.reach.isCutOff ? .telegram : nil
     }
 
-    private func hasValidCertificate(_ peer: SharedStatus) -> Bool {
+    /// Whether a peer has valid certificates, and reaches the Bot API no worse than this node.
+    private func doesBetterThanExpired(_ peer: SharedStatus) -> Bool {
         peer.certificateExpiry ?? .max > seconds + Limits.certificateBatch
+            && (peer.botReach != .unreachable || node.clusterWatch.ownStatus.botReach != .reachable)
     }
 
     /// Whether a peer would work as the leader, and stay it. A leader that is low on disk space
@@ -111,7 +113,7 @@ final class HealthWatch: Job, @unchecked Sendable {  // other threads only carry
         let stays = peer.room <= rooms.reduce(node.disk.room, min)
         return switch fault {
         case .disk: true
-        case .certificate: stays && peer.botReach != .unreachable && hasValidCertificate(peer)
+        case .certificate: stays && doesBetterThanExpired(peer)
         case .telegram: stays && peer.botReach == .reachable
         }
     }

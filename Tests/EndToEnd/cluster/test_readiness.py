@@ -8,6 +8,7 @@ import subprocess
 import pytest
 from desk import new_user
 from driver.waiting import wait_until
+from load_balancers import configure
 from node_control import follower
 from setup_folders import roundhouse
 
@@ -103,9 +104,14 @@ def test_a_node_whose_files_are_deleted_stops(new_cluster, nodes, file):
     assert "was deleted" in node.log_tail()
 
 
-def test_a_node_with_an_expired_certificate_is_unready_until_it_is_renewed(new_cluster, new_desk):
-    cluster = new_cluster(nodes=3, tls=True)
+@pytest.mark.parametrize("telegram", ["up", "down"])
+def test_a_node_with_an_expired_certificate_is_unready_until_it_is_renewed(
+        new_cluster, new_desk, telegram):
+    cluster = new_cluster(nodes=3, tls=True, own_telegram=telegram == "up")
     desk, node, other = new_desk("Ana", on=cluster), cluster.wait_leader(), follower(cluster)
+    if telegram == "down":
+        cluster.advance_until("every node notices the outage", lambda: all(
+            "cannot reach the Bot API" in each.log.read_text() for each in cluster.nodes))
     expire(cluster, [node])
     cluster.advance_until("another leader", lambda: cluster.leader() not in (node, None))
     wait_until("its peer knows", lambda: member(other, node).get("reason") == "certificate expired")
@@ -114,6 +120,23 @@ def test_a_node_with_an_expired_certificate_is_unready_until_it_is_renewed(new_c
     assert overview(desk, other)[node.number]["isReady"] is False
     reissue(cluster, node, 365)
     cluster.advance_until("the node is ready", node.is_ready)
+
+
+def test_the_only_node_that_reaches_telegram_leads_despite_an_expired_certificate(
+        new_cluster, new_desk, standin):
+    cluster = new_cluster(nodes=3, tls=True, start=False)
+    node = cluster[1]
+    configure(node, telegram={"apiURL": standin.url})
+    cluster.start()
+    # The bot is polled, so each leader calls Telegram at once.
+    new_desk("Ana", on=cluster, project={"webhookSecret": None})
+    expire(cluster, [node])
+    cluster.advance_until("the node leads", lambda: cluster.leader() is node and all(
+        each.status().get("reason") == "cannot reach Telegram" for each in cluster.nodes[1:]),
+        within=120)
+    term = node.status()["term"]
+    cluster.advance(40)
+    assert node.is_ready() and node.status()["term"] == term
 
 
 def test_certificates_that_expire_together_leave_every_node_ready(new_cluster):
