@@ -18,6 +18,9 @@ package final class ReachWatch: Job {
         /// A probe counts as failed from this many nanoseconds until it gets a response. One probe
         /// never makes a node cut off, so neither does a route that is only slow.
         static let overdue: Int64 = 3_000_000_000
+        /// For how many nanoseconds a successful probe shows that the route works. This outlasts
+        /// the slowest probe.
+        static let memory: Int64 = 30_000_000_000
         /// From the start of one probe to the start of the next, in nanoseconds.
         static let probeInterval: Int64 = 2_000_000_000
     }
@@ -29,6 +32,7 @@ package final class ReachWatch: Job {
     /// The client of the probe in progress.
     private var prober: ServiceClient?
     private var probedAt = Int64.min
+    private var lastSuccess: (ended: Int64, took: Int64)?
     private var hasLoggedFailure = false
 
     init(node: any BotContext) { self.node = node }
@@ -36,11 +40,21 @@ package final class ReachWatch: Job {
     /// Whether this node cannot reach the Bot API although a ready peer can.
     package var isCutOff: Bool { judge.isCutOff }
 
+    /// Whether a recent probe has succeeded. A slow probe or a short break does not change this.
+    package var hasReachedRecently: Bool { recentDuration != nil }
+
+    /// How long the last successful probe took, if it was recent.
+    private var recentDuration: Int64? {
+        lastSuccess.flatMap { node.loop.now - $0.ended < Limits.memory ? $0.took : nil }
+    }
+
     /// Looks periodically until the node stops.
     package func start() { node.every(Limits.look) { [self] in look() } }
 
     private func look() {
-        if prober != nil, node.loop.now - probedAt >= Limits.overdue {
+        // A route that is known to be slow gets more time, or each of its probes would be overdue.
+        let patience = max(Limits.overdue, 2 * (recentDuration ?? 0))
+        if prober != nil, node.loop.now - probedAt >= patience {
             judge.probeFailed(began: probedAt)
             set(.unreachable)
         }
@@ -90,7 +104,12 @@ package final class ReachWatch: Job {
             node.log.info("\(subject) reaches the Bot API again", [:])
         }
         hasLoggedFailure = failure != nil
-        if failure == nil { judge = ReachJudge() } else { judge.probeFailed(began: began) }
+        if failure == nil {
+            judge = ReachJudge()
+            lastSuccess = (node.loop.now, node.loop.now - began)
+        } else {
+            judge.probeFailed(began: began)
+        }
         set(failure == nil ? .reachable : .unreachable)
     }
 }

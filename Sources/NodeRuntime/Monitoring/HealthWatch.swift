@@ -102,7 +102,7 @@ final class HealthWatch: Job, @unchecked Sendable {  // other threads only carry
     /// Whether a peer has valid certificates, and reaches the Bot API no worse than this node.
     private func doesBetterThanExpired(_ peer: SharedStatus) -> Bool {
         peer.certificateExpiry ?? .max > seconds + Limits.certificateBatch
-            && (peer.botReach != .unreachable || node.clusterWatch.ownStatus.botReach != .reachable)
+            && (peer.botReach != .unreachable || !node.bots.reach.hasReachedRecently)
     }
 
     /// Whether a peer would work as the leader, and stay it. A leader that is low on disk space

@@ -3,8 +3,10 @@
 import contextlib
 import json
 import socket
+import time
 
 import pytest
+from certificate_expiry import expire
 from driver.api import request
 from driver.waiting import free_ports, wait_until
 from intake import Intake
@@ -20,9 +22,21 @@ class Route(SlowLink):
 
     fault = None
     faults = 0
+    hold = None
+
+    def delay(self, cluster, seconds):
+        """Holds each new connection for this long, by the cluster's clock."""
+        def hold():
+            due = time.monotonic() + cluster.skipped + seconds
+            wait_until("the delay ends", lambda: time.monotonic() + cluster.skipped >= due,
+                       seconds + 30, every=0.002)
+
+        self.hold = hold
 
     def _copy(self, source, sink, piece_bytes):
         if self.fault is None:
+            if self.hold:
+                self.hold()
             return super()._copy(source, sink, piece_bytes)
         with contextlib.suppress(OSError):
             if source.getpeername() != self.target:
@@ -51,7 +65,7 @@ def configure(node, **telegram):
 @pytest.fixture
 def routed(new_cluster, standin):
     """A polled bot, and each node's route."""
-    cluster = new_cluster(nodes=3, start=False)
+    cluster = new_cluster(nodes=3, tls=True, start=False)
     with contextlib.ExitStack() as stack:
         routes = {}
         for node in cluster.nodes:
@@ -75,6 +89,42 @@ def test_polling_moves_to_the_only_node_whose_packets_arrive(routed):
     bot.expect_all()
     wait_until("the transfer is counted", lambda: transfers(leader) == 1)
     leader.wait_logged("transferred leadership to a node that reaches")
+
+
+def test_leadership_moves_to_a_node_whose_route_is_slow(routed):
+    bot, routes = routed
+    leader = bot.cluster.wait_leader()
+    refused, slow = (node for node in bot.cluster.nodes if node is not leader)
+    routes[slow].delay(bot.cluster, 4)
+    routes[leader].fail()
+    routes[refused].fail()
+    bot.write(3)
+    bot.cluster.advance_until("leadership moves", lambda: bot.cluster.leader() is slow)
+    bot.expect_all()
+
+
+@pytest.mark.parametrize("trouble", ["slow", "break"])
+def test_the_only_node_that_reaches_telegram_leads_despite_an_expired_certificate(routed, trouble):
+    bot, routes = routed
+    cluster, leader = bot.cluster, bot.cluster.wait_leader()
+    others = [node for node in cluster.nodes if node is not leader]
+    for node in others:
+        routes[node].fail()
+    expire(cluster, [leader])
+    cluster.advance_until("leadership leaves and returns", lambda: leader.is_ready() and all(
+        node.status().get("reason") == "cannot reach Telegram" for node in others), within=120)
+    cluster.advance_until("the node leads", lambda: cluster.leader() is leader)
+    term = leader.status()["term"]
+    # A node steps down at most once in 30 seconds.
+    cluster.advance(30)
+    if trouble == "slow":
+        routes[leader].delay(cluster, 4)
+    else:
+        routes[leader].fail()
+        cluster.advance(10)
+        routes[leader].fault = None
+    cluster.advance(40)
+    assert leader.is_ready() and leader.status()["term"] == term
 
 
 def test_a_firewall_page_with_status_200_moves_leadership(routed):

@@ -3,12 +3,11 @@
 import os
 import shutil
 import signal
-import subprocess
 
 import pytest
+from certificate_expiry import expire, reissue, wait_expiry_known
 from desk import new_user
 from driver.waiting import wait_until
-from load_balancers import configure
 from node_control import follower
 from setup_folders import roundhouse
 
@@ -24,30 +23,6 @@ def member(asked, node):
 def overview(desk, asked):
     nodes = desk.admin.at(asked.url).get("/api/v1/cluster/overview")["nodes"]
     return {each["node"]: each for each in nodes}
-
-
-def reissue(cluster, node, days):
-    """Changes the lifetime of a running node's certificate."""
-    folder, name = cluster.directory / "certs", f"node{node.number}"
-    for arguments in (f"-x509toreq -in {name}.pem -key {name}.key -out new.csr",
-                      f"-req -in new.csr -CA ca.pem -CAkey ca.key -days {days} -out new.pem"):
-        subprocess.run(["openssl", "x509", "-copy_extensions", "copy", *arguments.split()],
-                       cwd=folder, check=True, capture_output=True)
-    (folder / "new.pem").replace(folder / f"{name}.pem")
-
-
-def wait_expiry_known(cluster, nodes):
-    cluster.advance_until("the expiry is known", lambda: all(
-        "certificateExpiresAt" in member(asked, node) for asked in cluster.nodes for node in nodes))
-
-
-def expire(cluster, nodes):
-    """Gives these nodes certificates for one day, and moves all wall clocks past that day."""
-    for node in nodes:
-        reissue(cluster, node, 1)
-    wait_expiry_known(cluster, nodes)
-    for node in cluster.nodes:
-        node.shim.set_clock(25 * 3600)
 
 
 @pytest.mark.parametrize("role", ["leader", "follower"])
@@ -120,23 +95,6 @@ def test_a_node_with_an_expired_certificate_is_unready_until_it_is_renewed(
     assert overview(desk, other)[node.number]["isReady"] is False
     reissue(cluster, node, 365)
     cluster.advance_until("the node is ready", node.is_ready)
-
-
-def test_the_only_node_that_reaches_telegram_leads_despite_an_expired_certificate(
-        new_cluster, new_desk, standin):
-    cluster = new_cluster(nodes=3, tls=True, start=False)
-    node = cluster[1]
-    configure(node, telegram={"apiURL": standin.url})
-    cluster.start()
-    # The bot is polled, so each leader calls Telegram at once.
-    new_desk("Ana", on=cluster, project={"webhookSecret": None})
-    expire(cluster, [node])
-    cluster.advance_until("the node leads", lambda: cluster.leader() is node and all(
-        each.status().get("reason") == "cannot reach Telegram" for each in cluster.nodes[1:]),
-        within=120)
-    term = node.status()["term"]
-    cluster.advance(40)
-    assert node.is_ready() and node.status()["term"] == term
 
 
 def test_certificates_that_expire_together_leave_every_node_ready(new_cluster):
