@@ -8,6 +8,12 @@ package enum BotReach: UInt8 {
     case unknown = 0
     case reachable = 1
     case unreachable = 2
+    /// The last probe succeeded and the next is overdue, so the route is slow or has just failed.
+    /// Release 0.4.0 reads this as `unknown`.
+    case late = 3
+
+    /// Whether this is a reason for every node to probe.
+    package var isDoubtful: Bool { self == .unreachable || self == .late }
 }
 
 /// A fault of one node, for which it is unready and gives up its leadership.

@@ -7,17 +7,20 @@ struct ReachJudge {
     /// delay of a shared status, so the start or end of a general outage changes nothing.
     static let evidence: Int64 = 5_000_000_000
 
-    /// Since when each peer has reached the Bot API without a break.
-    private var reachingSince: [NodeID: Int64] = [:]
+    /// From when to when each peer has reached the Bot API without a failure.
+    private var successes: [NodeID: (first: Int64, last: Int64)] = [:]
     private var lastFailure = Int64.min
 
     /// Whether a peer reaches the Bot API and this node does not.
-    var isCutOff: Bool { reachingSince.values.contains { $0 + Self.evidence <= lastFailure } }
+    var isCutOff: Bool {
+        successes.values.contains { $0.first + Self.evidence <= min($0.last, lastFailure) }
+    }
 
-    /// These peers reach the Bot API now, while this node does not.
-    mutating func observe(reaching nodes: [NodeID], now: Int64) {
-        reachingSince = Dictionary(
-            uniqueKeysWithValues: nodes.map { ($0, reachingSince[$0] ?? now) })
+    /// These peers reach the Bot API now, while this node does not. A peer whose probe is `late`
+    /// keeps its evidence but gains none, because its route may be slow or may have failed.
+    mutating func observe(reaching: [NodeID], late: [NodeID] = [], now: Int64) {
+        successes = successes.filter { reaching.contains($0.key) || late.contains($0.key) }
+        for peer in reaching { successes[peer] = (successes[peer]?.first ?? now, now) }
     }
 
     /// This node's probe that began at `began` has failed.

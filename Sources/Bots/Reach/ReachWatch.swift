@@ -15,8 +15,8 @@ package final class ReachWatch: Job {
         static let look: Duration = .milliseconds(250)
         /// For each step of a probe: connecting, and the response.
         static let probe: Duration = .seconds(10)
-        /// A probe counts as failed from this many nanoseconds until it gets a response. One probe
-        /// never makes a node cut off, so neither does a route that is only slow.
+        /// A probe counts against its node from this many nanoseconds until it gets a response. One
+        /// probe never makes a node cut off, so neither does a route that is only slow.
         static let overdue: Int64 = 3_000_000_000
         /// For how many nanoseconds a successful probe shows that the route works. This outlasts
         /// the slowest probe.
@@ -32,7 +32,7 @@ package final class ReachWatch: Job {
     /// The client of the probe in progress.
     private var prober: ServiceClient?
     private var probedAt = Int64.min
-    private var lastSuccess: (ended: Int64, took: Int64)?
+    private var succeededAt = Int64.min
     private var hasLoggedFailure = false
 
     init(node: any BotContext) { self.node = node }
@@ -40,36 +40,32 @@ package final class ReachWatch: Job {
     /// Whether this node cannot reach the Bot API although a ready peer can.
     package var isCutOff: Bool { judge.isCutOff }
 
-    /// Whether a recent probe has succeeded. A slow probe or a short break does not change this.
-    package var hasReachedRecently: Bool { recentDuration != nil }
-
-    /// How long the last successful probe took, if it was recent.
-    private var recentDuration: Int64? {
-        lastSuccess.flatMap { node.loop.now - $0.ended < Limits.memory ? $0.took : nil }
+    /// Whether this node is probing, and has succeeded recently. A slow probe or a short break does
+    /// not change this.
+    package var hasReachedRecently: Bool {
+        latest != .unknown && node.loop.now < succeededAt + Limits.memory
     }
 
     /// Looks periodically until the node stops.
     package func start() { node.every(Limits.look) { [self] in look() } }
 
     private func look() {
-        // A route that is known to be slow gets more time, or each of its probes would be overdue.
-        let patience = max(Limits.overdue, 2 * (recentDuration ?? 0))
-        if prober != nil, node.loop.now - probedAt >= patience {
+        if prober != nil, node.loop.now - probedAt >= Limits.overdue {
             judge.probeFailed(began: probedAt)
-            set(.unreachable)
+            set(latest == .reachable || latest == .late ? .late : .unreachable)
         }
         let peers = node.peers.reachable.compactMap { id in
             node.sharedStatus(of: id).map { (id: id, status: $0) }
         }
         // A peer that is unready for a moment, as during an election, keeps its evidence.
-        let reaching = peers.filter {
-            $0.status.botReach == .reachable && ($0.status.isReady || isCutOff)
-                && $0.status.canTakeOver
+        let successors = peers.filter {
+            latest.isDoubtful && ($0.status.isReady || isCutOff) && $0.status.canTakeOver
         }
         judge.observe(
-            reaching: latest == .unreachable ? reaching.map(\.id) : [], now: node.loop.now)
-        if latest == .unreachable || node.delivery.client.activity.isSuspect
-            || peers.contains(where: { $0.status.botReach == .unreachable })
+            reaching: successors.filter { $0.status.botReach == .reachable }.map(\.id),
+            late: successors.filter { $0.status.botReach == .late }.map(\.id), now: node.loop.now)
+        if latest.isDoubtful || node.delivery.client.activity.isSuspect
+            || peers.contains(where: \.status.botReach.isDoubtful)
         {
             probe()
         } else {
@@ -106,7 +102,7 @@ package final class ReachWatch: Job {
         hasLoggedFailure = failure != nil
         if failure == nil {
             judge = ReachJudge()
-            lastSuccess = (node.loop.now, node.loop.now - began)
+            succeededAt = node.loop.now
         } else {
             judge.probeFailed(began: began)
         }

@@ -84,7 +84,7 @@ final class Outages {
     /// A new leader continues the outage that its own probes of the Bot API have shown.
     func beganOffice() {
         (bots, trials, silentSince) = ([:], [:], [:])
-        guard node.bots.reach.latest == .unreachable else { return }
+        guard node.bots.reach.latest.isDoubtful else { return }
         for project in node.state.projects { bots[project.id] = Outage(now: node.loop.now) }
     }
 

@@ -101,8 +101,16 @@ final class HealthWatch: Job, @unchecked Sendable {  // other threads only carry
 
     /// Whether a peer has valid certificates, and reaches the Bot API no worse than this node.
     private func doesBetterThanExpired(_ peer: SharedStatus) -> Bool {
-        peer.certificateExpiry ?? .max > seconds + Limits.certificateBatch
-            && (peer.botReach != .unreachable || !node.bots.reach.hasReachedRecently)
+        guard peer.certificateExpiry ?? .max > seconds + Limits.certificateBatch else {
+            return false
+        }
+        guard node.bots.reach.hasReachedRecently else { return true }
+        return switch peer.botReach {
+        case .reachable, .late: true
+        case .unreachable: false
+        // The peer has no result yet, as after its restart, so the verdict stays as it is.
+        case .unknown: fault == .certificate
+        }
     }
 
     /// Whether a peer would work as the leader, and stay it. A leader that is low on disk space

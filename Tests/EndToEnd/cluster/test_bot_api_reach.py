@@ -1,16 +1,18 @@
 """Leadership moves away from a node that cannot reach the Bot API, and only then."""
 
 import contextlib
+import itertools
 import json
 import socket
+import ssl
 import time
 
 import pytest
-from certificate_expiry import expire
+from certificate_expiry import expire, self_signed
 from driver.api import request
 from driver.waiting import free_ports, wait_until
 from intake import Intake
-from node_control import lead
+from node_control import lead, wait_connected
 from proxies import SlowLink
 
 TRANSFERS = "roundhouse_bot_api_leader_transfers_total"
@@ -24,9 +26,12 @@ class Route(SlowLink):
     faults = 0
     hold = None
 
-    def delay(self, cluster, seconds):
-        """Holds each new connection for this long, by the cluster's clock."""
+    def delay(self, cluster, *durations):
+        """Holds new connections for each of these seconds in turn, by the cluster's clock."""
+        turns = itertools.cycle(durations)
+
         def hold():
+            seconds = next(turns)
             due = time.monotonic() + cluster.skipped + seconds
             wait_until("the delay ends", lambda: time.monotonic() + cluster.skipped >= due,
                        seconds + 30, every=0.002)
@@ -35,7 +40,7 @@ class Route(SlowLink):
 
     def _copy(self, source, sink, piece_bytes):
         if self.fault is None:
-            if self.hold:
+            if self.hold and source in self.sockets[1::2]:
                 self.hold()
             return super()._copy(source, sink, piece_bytes)
         with contextlib.suppress(OSError):
@@ -62,20 +67,32 @@ def configure(node, **telegram):
     node.path.write_text(json.dumps(node.configuration))
 
 
-@pytest.fixture
-def routed(new_cluster, standin):
-    """A polled bot, and each node's route."""
-    cluster = new_cluster(nodes=3, tls=True, start=False)
+@contextlib.contextmanager
+def start_routed(cluster, standin, tls=None):
+    """Starts the cluster, and gives a polled bot and each node's route."""
     with contextlib.ExitStack() as stack:
         routes = {}
         for node in cluster.nodes:
             routes[node] = stack.enter_context(Route(int(standin.url.rsplit(":", 1)[1])))
             configure(node, apiURL=routes[node].url)
         cluster.start()
-        bot = Intake(cluster, standin, webhookSecret=None)
+        bot = Intake(cluster, standin, tls=tls, webhookSecret=None)
         bot.write()
         bot.expect_all()
         yield bot, routes
+
+
+@pytest.fixture
+def routed(new_cluster, standin):
+    with start_routed(new_cluster(nodes=3, tls=True, start=False), standin) as started:
+        yield started
+
+
+def wait_only_route_leads(cluster, node):
+    cluster.advance_until("leadership leaves and returns", lambda: node.is_ready() and all(
+        other.status().get("reason") == "cannot reach Telegram"
+        for other in cluster.nodes if other is not node), within=120)
+    cluster.advance_until("the node leads", lambda: cluster.leader() is node)
 
 
 def test_polling_moves_to_the_only_node_whose_packets_arrive(routed):
@@ -91,11 +108,12 @@ def test_polling_moves_to_the_only_node_whose_packets_arrive(routed):
     leader.wait_logged("transferred leadership to a node that reaches")
 
 
-def test_leadership_moves_to_a_node_whose_route_is_slow(routed):
+@pytest.mark.parametrize("delays", [(4,), (0, 4)], ids=["always", "every other time"])
+def test_leadership_moves_to_a_node_whose_route_is_slow(routed, delays):
     bot, routes = routed
     leader = bot.cluster.wait_leader()
     refused, slow = (node for node in bot.cluster.nodes if node is not leader)
-    routes[slow].delay(bot.cluster, 4)
+    routes[slow].delay(bot.cluster, *delays)
     routes[leader].fail()
     routes[refused].fail()
     bot.write(3)
@@ -111,9 +129,7 @@ def test_the_only_node_that_reaches_telegram_leads_despite_an_expired_certificat
     for node in others:
         routes[node].fail()
     expire(cluster, [leader])
-    cluster.advance_until("leadership leaves and returns", lambda: leader.is_ready() and all(
-        node.status().get("reason") == "cannot reach Telegram" for node in others), within=120)
-    cluster.advance_until("the node leads", lambda: cluster.leader() is leader)
+    wait_only_route_leads(cluster, leader)
     term = leader.status()["term"]
     # A node steps down at most once in 30 seconds.
     cluster.advance(30)
@@ -125,6 +141,30 @@ def test_the_only_node_that_reaches_telegram_leads_despite_an_expired_certificat
         routes[leader].fault = None
     cluster.advance(40)
     assert leader.is_ready() and leader.status()["term"] == term
+
+
+def test_an_expired_leader_waits_for_the_first_probe_of_a_restarted_peer(
+        new_cluster, standin, tmp_path):
+    short, lasting = self_signed(tmp_path, "short", 1), self_signed(tmp_path, "lasting", 90)
+    cluster = new_cluster(nodes=3, start=False, certificate=lasting)
+    leader = cluster[1]
+    leader.configuration["public"].update(certificateFile=str(short[0]), keyFile=str(short[1]))
+    tls = ssl.create_default_context(cadata=short[0].read_text() + lasting[0].read_text())
+    with start_routed(cluster, standin, tls) as (_, routes):
+        for node in cluster.nodes[1:]:
+            routes[node].fail()
+        for node in cluster.nodes:
+            node.shim.set_clock(25 * 3600)
+        wait_only_route_leads(cluster, leader)
+        term = leader.status()["term"]
+        cluster.advance(30)
+        routes[cluster[2]].fault, routes[cluster[2]].budget = None, 0
+        cluster[2].kill()
+        cluster[2].start()
+        wait_connected(cluster)
+        cluster.advance(30)
+        assert "certificateExpiresAt" in leader.status()["membership"][0]
+        assert leader.is_ready() and leader.status()["term"] == term
 
 
 def test_a_firewall_page_with_status_200_moves_leadership(routed):

@@ -7,6 +7,7 @@ import ssl
 import subprocess
 
 import pytest
+from certificate_expiry import self_signed
 from driver.api import request
 from driver.configuration import peer_section, write_secret
 from driver.processes import binary
@@ -16,16 +17,6 @@ from hurrying import hurried, hurry_until
 from intake import NEEDED, Intake
 from node_control import follower
 from proxies import SlowLink
-
-
-def self_signed(folder, name):
-    pair = folder / f"{name}.pem", folder / f"{name}.key"
-    subprocess.run(
-        ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1",
-         "-nodes", "-days", "2", "-subj", f"/O={name}/CN=127.0.0.1", "-addext",
-         "subjectAltName=IP:127.0.0.1", "-out", pair[0], "-keyout", pair[1]],
-        check=True, capture_output=True)
-    return pair
 
 
 def start(new_cluster, pairs, authorities=None, **changes):

@@ -1,6 +1,17 @@
-"""Lets the certificates of a running cluster's nodes expire."""
+"""Makes short-lived certificates, and lets those of a running cluster expire."""
 
 import subprocess
+
+
+def self_signed(folder, name, days=2):
+    """The files of a certificate for the public listener, and of its key."""
+    pair = folder / f"{name}.pem", folder / f"{name}.key"
+    subprocess.run(
+        ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1",
+         "-nodes", "-days", str(days), "-subj", f"/O={name}/CN=127.0.0.1", "-addext",
+         "subjectAltName=IP:127.0.0.1", "-out", pair[0], "-keyout", pair[1]],
+        check=True, capture_output=True)
+    return pair
 
 
 def reissue(cluster, node, days):
