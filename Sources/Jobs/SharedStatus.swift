@@ -8,7 +8,7 @@ package enum BotReach: UInt8 {
     case unknown = 0
     case reachable = 1
     case unreachable = 2
-    /// The last probe succeeded and the next is overdue, so the route is slow or has just failed.
+    /// A probe is overdue, but the one before did not fail. The route is slow or has just failed.
     /// Release 0.4.0 reads this as `unknown`.
     case late = 3
 

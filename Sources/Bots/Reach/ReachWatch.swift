@@ -15,8 +15,7 @@ package final class ReachWatch: Job {
         static let look: Duration = .milliseconds(250)
         /// For each step of a probe: connecting, and the response.
         static let probe: Duration = .seconds(10)
-        /// A probe counts against its node from this many nanoseconds until it gets a response. One
-        /// probe never makes a node cut off, so neither does a route that is only slow.
+        /// After how many nanoseconds without a response a probe is overdue.
         static let overdue: Int64 = 3_000_000_000
         /// For how many nanoseconds a successful probe shows that the route works. This outlasts
         /// the slowest probe.
@@ -51,8 +50,8 @@ package final class ReachWatch: Job {
 
     private func look() {
         if prober != nil, node.loop.now - probedAt >= Limits.overdue {
-            judge.probeFailed(began: probedAt)
-            set(latest == .reachable || latest == .late ? .late : .unreachable)
+            judge.probeIsOverdue(began: probedAt)
+            if latest != .unreachable { set(.late) }
         }
         let peers = node.peers.reachable.compactMap { id in
             node.sharedStatus(of: id).map { (id: id, status: $0) }
@@ -104,7 +103,7 @@ package final class ReachWatch: Job {
             judge = ReachJudge()
             succeededAt = node.loop.now
         } else {
-            judge.probeFailed(began: began)
+            judge.probeFailed(began: began, now: node.loop.now)
         }
         set(failure == nil ? .reachable : .unreachable)
     }

@@ -106,10 +106,10 @@ final class HealthWatch: Job, @unchecked Sendable {  // other threads only carry
         }
         guard node.bots.reach.hasReachedRecently else { return true }
         return switch peer.botReach {
-        case .reachable, .late: true
+        case .reachable: true
         case .unreachable: false
-        // The peer has no result yet, as after its restart, so the verdict stays as it is.
-        case .unknown: fault == .certificate
+        // The peer's result is still to come, so the verdict stays as it is.
+        case .unknown, .late: fault == .certificate
         }
     }
 
