@@ -10,33 +10,32 @@ struct ReachJudge {
     /// so the end of a general outage changes nothing.
     static let afterSuccess: Int64 = 5_000_000_000
 
-    /// From when to when each peer has reached the Bot API without a failure.
-    private var successes: [NodeID: (first: Int64, last: Int64)] = [:]
+    /// Since when each peer has reached the Bot API without a failure.
+    private var reachingSince: [NodeID: Int64] = [:]
     private var firstFailure: Int64?
     /// When the last probe began that has failed or is overdue.
     private var lastUnanswered = Int64.min
-
     /// Whether a peer reaches the Bot API and this node does not.
-    var isCutOff: Bool {
-        guard let firstFailure else { return false }
-        return successes.values.contains {
-            firstFailure + Self.afterFailure <= $0.last
-                && $0.first + Self.afterSuccess <= lastUnanswered
-        }
-    }
+    private(set) var isCutOff = false
 
     /// These peers reach the Bot API now, while this node does not. A peer whose probe is `late`
-    /// keeps its evidence but gains none, because its route may be slow or may have failed.
+    /// upholds a verdict but starts none, because its route may be slow or may have failed.
     mutating func observe(reaching: [NodeID], late: [NodeID] = [], now: Int64) {
-        successes = successes.filter { reaching.contains($0.key) || late.contains($0.key) }
-        for peer in reaching { successes[peer] = (successes[peer]?.first ?? now, now) }
+        reachingSince = reachingSince.filter { reaching.contains($0.key) || late.contains($0.key) }
+        for peer in reaching { reachingSince[peer] = reachingSince[peer] ?? now }
+        guard let firstFailure, firstFailure + Self.afterFailure <= now else { return }
+        isCutOff = reachingSince.contains { peer, since in
+            since + Self.afterSuccess <= lastUnanswered && (isCutOff || reaching.contains(peer))
+        }
     }
 
     /// This node's probe that began at `began` has no response yet.
     mutating func probeIsOverdue(began: Int64) { lastUnanswered = began }
 
-    /// This node's probe that began at `began` has failed.
-    mutating func probeFailed(began: Int64, now: Int64) {
+    /// This node's probe that began at `began` has failed. Unless it timed out, the route may have
+    /// worked until now, so the peers' earlier successes prove nothing.
+    mutating func probeFailed(began: Int64, timedOut: Bool = false, now: Int64) {
+        if firstFailure == nil, !timedOut { reachingSince = [:] }
         firstFailure = firstFailure ?? now
         lastUnanswered = began
     }

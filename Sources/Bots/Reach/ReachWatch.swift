@@ -103,7 +103,9 @@ package final class ReachWatch: Job {
             judge = ReachJudge()
             succeededAt = node.loop.now
         } else {
-            judge.probeFailed(began: began, now: node.loop.now)
+            let now = node.loop.now
+            let timedOut = .nanoseconds(now - began) >= Limits.probe
+            judge.probeFailed(began: began, timedOut: timedOut, now: now)
         }
         set(failure == nil ? .reachable : .unreachable)
     }

@@ -17,12 +17,13 @@ import Testing
     @Test func `A probe that began before a peer recovered proves nothing`() {
         var judge = failing()
         judge.observe(reaching: [NodeID(2)], now: 10 * second)
-        judge.observe(reaching: [NodeID(2)], now: 16 * second)
         judge.probeFailed(began: 9 * second, now: 16 * second)
+        judge.observe(reaching: [NodeID(2)], now: 16 * second)
         #expect(!judge.isCutOff)
         judge.probeIsOverdue(began: 16 * second)
+        judge.observe(reaching: [NodeID(2)], now: 19 * second)
         #expect(judge.isCutOff)
-        judge.observe(reaching: [], now: 19 * second)
+        judge.observe(reaching: [], now: 20 * second)
         #expect(!judge.isCutOff)
     }
 
@@ -30,18 +31,20 @@ import Testing
         var judge = failing()
         judge.observe(reaching: [NodeID(2)], now: 0)
         judge.observe(reaching: [NodeID(3)], now: 2 * second)
-        judge.observe(reaching: [NodeID(2), NodeID(3)], now: 6 * second)
         judge.probeFailed(began: 6 * second, now: 6 * second)
+        judge.observe(reaching: [NodeID(2), NodeID(3)], now: 6 * second)
         #expect(!judge.isCutOff)
         judge.probeFailed(began: 7 * second, now: 7 * second)
+        judge.observe(reaching: [NodeID(2), NodeID(3)], now: 7 * second)
         #expect(judge.isCutOff)
     }
 
-    @Test func `A late peer keeps its evidence but gains none`() {
+    @Test func `A late peer upholds a verdict but starts none`() {
         var judge = failing()
         judge.observe(reaching: [NodeID(2)], now: 0)
-        judge.observe(reaching: [], late: [NodeID(2), NodeID(3)], now: 7 * second)
+        judge.observe(reaching: [NodeID(2)], now: 6 * second)
         judge.probeFailed(began: 7 * second, now: 7 * second)
+        judge.observe(reaching: [], late: [NodeID(2), NodeID(3)], now: 7 * second)
         #expect(!judge.isCutOff)
         judge.observe(reaching: [NodeID(3)], late: [NodeID(2)], now: 8 * second)
         #expect(!judge.isCutOff)
@@ -51,17 +54,17 @@ import Testing
         #expect(judge.isCutOff)
     }
 
-    @Test func `An outage that begins during a slow probe is no fault of the node`() {
+    @Test(arguments: [false, true])
+    func `Successes during a late probe count only if it times out`(timedOut: Bool) {
         var judge = ReachJudge()
         judge.probeIsOverdue(began: 0)
         judge.observe(reaching: [NodeID(2)], now: 3 * second)
-        judge.probeFailed(began: 0, now: 9 * second)
-        judge.probeFailed(began: 9 * second, now: 9 * second)
-        // The peer's last success still shows until its next probe is overdue.
-        judge.observe(reaching: [NodeID(2)], now: 14 * second)
-        judge.observe(reaching: [], late: [NodeID(2)], now: 20 * second)
+        judge.probeFailed(began: 0, timedOut: timedOut, now: 10 * second)
+        judge.probeIsOverdue(began: 10 * second)
+        // After a general outage, the peer's last success could still show now.
+        judge.observe(reaching: [NodeID(2)], now: 15 * second)
         #expect(!judge.isCutOff)
-        judge.observe(reaching: [NodeID(2)], now: 21 * second)
-        #expect(judge.isCutOff)
+        judge.observe(reaching: [NodeID(2)], now: 16 * second)
+        #expect(judge.isCutOff == timedOut)
     }
 }
