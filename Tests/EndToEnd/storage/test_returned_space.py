@@ -35,6 +35,8 @@ def test_retention_frees_disk_space_on_every_node_and_in_backups(new_cluster):
             desk.admin.post(
                 f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
     cluster.settle()
+    # All sessions must expire together, because a node keeps a later remainder of under 1 MiB.
+    cluster.advance(2)
     desk.admin.put(f"/api/v1/projects/{desk.id}", {"sessionRetentionSeconds": 1})
 
     def is_returned(node):
