@@ -28,6 +28,9 @@ ARGUMENTS = [
     "--renderer-process-limit=1", "--disable-site-isolation-trials",
     f"--enable-features={','.join(ENABLED_FEATURES)}",
     f"--disable-features={','.join(DISABLED_FEATURES)}"]
+# With the GPU in its process, Chromium sets this variable while other threads read the environment.
+# Adding a variable moves the environment, which can crash them. Replacing one does not.
+ENVIRONMENT = {"VK_ICD_FILENAMES": "/usr/lib/chromium/vk_swiftshader_icd.json"}
 
 # Only a test that fails waits so long; four of them share two cores.
 expect.set_options(timeout=15_000)
@@ -64,6 +67,7 @@ def chromium():
             playwright = running.enter_context(sync_playwright())
         browser = playwright.chromium.launch(
             executable_path=os.environ.get("CHROMIUM", SYSTEM_CHROMIUM), args=ARGUMENTS,
+            env={**ENVIRONMENT, **os.environ},
             ignore_default_args=["--disable-dev-shm-usage"] if has_shared_memory() else [])
         yield browser
         browser.close()
