@@ -101,7 +101,7 @@ class Company:
 
         def is_idle():
             before = len(self.provider.requests)
-            wait_until("the responses are read", lambda: not self.provider.connections)
+            wait_until("the responses are read", self.provider.is_idle)
             # This write enters the log after them. A stored token leads to further requests.
             self.change()
             return self.provider.is_idle() and len(self.provider.requests) == before

@@ -141,14 +141,11 @@ class Provider:
         # The path of each request, and every code, verifier and token so far.
         self.requests: list[str] = []
         self.issued: list[str] = []
-        # The connections that their clients have not closed yet.
-        self.connections: set[Handler] = set()
         self._codes: dict[str, tuple[Person, Fields]] = {}
         self._refresh_tokens: dict[str, Person] = {}
         self._access_tokens: dict[str, Person] = {}
         self._lock = threading.Lock()
-        self._server = http.server.ThreadingHTTPServer(
-            ("127.0.0.1", 0), functools.partial(Handler, self))
+        self._server = Server(("127.0.0.1", 0), functools.partial(Handler, self))
         threading.Thread(target=self._server.serve_forever, daemon=True).start()
         self.issuer = f"http://127.0.0.1:{self._server.server_address[1]}"
 
@@ -167,9 +164,7 @@ class Provider:
 
     def is_idle(self) -> bool:
         """Whether no connection is open or waits to be accepted."""
-        listener = select.poll()
-        listener.register(self._server.socket, select.POLLIN)
-        return not listener.poll(0) and not self.connections
+        return self._server.is_idle()
 
     def rotate_key(self, algorithm: str = "ES256") -> None:
         """Signs with a new key, and withdraws the others."""
@@ -339,17 +334,38 @@ class Provider:
         self.close()
 
 
+class Server(http.server.ThreadingHTTPServer):
+    """Knows of each connection from before it is accepted until its client has closed it."""
+
+    def __init__(self, *arguments: Any) -> None:
+        super().__init__(*arguments)
+        self._connections: set[object] = set()
+        self._accepting = threading.Lock()
+
+    def get_request(self) -> tuple[socket.socket, Any]:
+        with self._accepting:
+            connection, address = super().get_request()
+            self._connections.add(connection)
+        return connection, address
+
+    def close_request(self, request: Any) -> None:
+        super().close_request(request)
+        self._connections.discard(request)
+
+    def is_idle(self) -> bool:
+        listener = select.poll()
+        listener.register(self.socket, select.POLLIN)
+        with self._accepting:
+            return not listener.poll(0) and not self._connections
+
+
 class Handler(http.server.BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
     disable_nagle_algorithm = True
 
     def __init__(self, provider: Provider, *arguments: Any) -> None:
         self.provider = provider
-        provider.connections.add(self)
-        try:
-            super().__init__(*arguments)
-        finally:
-            provider.connections.remove(self)
+        super().__init__(*arguments)
 
     def do_GET(self) -> None:
         sent = self.rfile.read(int(self.headers.get("Content-Length", 0))).decode()
