@@ -6,8 +6,8 @@ struct ReachJudge {
     /// A peer must still reach the Bot API this long after this node's first failure. That outlasts
     /// the peer's next probe becoming overdue, so the start of a general outage changes nothing.
     static let afterFailure: Int64 = 6_000_000_000
-    /// A probe of this node must go unanswered that began this long after a peer's first success,
-    /// so the end of a general outage changes nothing.
+    /// This node's unanswered probe must have begun this long after a peer's first success, so the
+    /// end of a general outage changes nothing.
     static let afterSuccess: Int64 = 5_000_000_000
 
     /// Since when each peer has reached the Bot API without a failure.
