@@ -97,12 +97,18 @@ public struct HTTPHeaders: Sendable {
 
     /// The values of all fields of this name.
     public func all(_ name: String) -> [[UInt8]] {
-        fields.indices.filter { isField($0, named: name) }.map { Array(storage[fields[$0].value]) }
+        var values: [[UInt8]] = []
+        var start = 0
+        while let index = firstIndex(named: name, from: start) {
+            values.append(Array(storage[fields[index].value]))
+            start = index + 1
+        }
+        return values
     }
 
     /// Whether there is a field of this name.
     public func contains(_ name: String) -> Bool {
-        withField(named: name) { _ in true } ?? false
+        firstIndex(named: name) != nil
     }
 
     /// Whether the fields of this name, taken as comma-separated lists, hold this token. Case does
@@ -119,19 +125,17 @@ public struct HTTPHeaders: Sendable {
     public func withField<Result>(
         named name: String, _ body: (UnsafeRawBufferPointer) -> Result
     ) -> Result? {
-        for index in fields.indices where isField(index, named: name) {
-            return storage.withUnsafeBytes { body($0.part(fields[index].value)) }
-        }
-        return nil
+        guard let index = firstIndex(named: name) else { return nil }
+        return storage.withUnsafeBytes { body($0.part(fields[index].value)) }
     }
 
-    private func isField(_ index: Int, named name: String) -> Bool {
-        let field = fields[index]
-        guard field.name.count == name.utf8.count else { return false }
+    private func firstIndex(named name: String, from start: Int = 0) -> Int? {
         var name = name
         return name.withUTF8 { name in
-            storage.withUnsafeBytes {
-                $0.part(field.name).equalsIgnoringCase(UnsafeRawBufferPointer(name))
+            storage.withUnsafeBytes { bytes in
+                (start..<fields.count).first {
+                    bytes.part(fields[$0].name).equalsIgnoringCase(UnsafeRawBufferPointer(name))
+                }
             }
         }
     }

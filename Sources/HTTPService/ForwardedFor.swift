@@ -1,5 +1,4 @@
 import Transport
-import Wire
 
 /// Who asks, by what proxies say in `X-Forwarded-For`.
 enum ForwardedFor {
@@ -8,18 +7,21 @@ enum ForwardedFor {
     /// line or in one of its own, so only what a trusted one added counts: the first address that
     /// is not trusted itself is the client, and nothing left of it is looked at. What is no address
     /// ends the walk: then the client is the last one that was told, the proxy itself if none was.
-    static func client(_ lines: [[UInt8]], peer: Text, trusted: [IPRange]) -> Text {
-        guard !lines.isEmpty, let proxy = SocketAddress(ip: peer.string, port: 0),
-            trusted.covers(proxy)
-        else { return peer }
+    static func client(
+        _ lines: [[UInt8]], peer: SocketAddress, trusted: [IPRange]
+    ) -> SocketAddress {
         var client = peer
         for line in lines.reversed() {
-            for hop in line.split(separator: UInt8(ascii: ",")).reversed() {
+            var end = line.count
+            while end > 0 {
+                guard trusted.covers(client) else { return client }
+                let comma = line[..<end].lastIndex(of: UInt8(ascii: ",")) ?? -1
+                let hop = line[(comma + 1)..<end]
+                end = comma
                 guard let last = hop.lastIndex(where: { !isBlank($0) }) else { continue }
                 let text = String(decoding: hop[...last].drop(while: isBlank), as: UTF8.self)
                 guard let address = address(text) else { return client }
-                client = Text(address.ip)
-                guard trusted.covers(address) else { return client }
+                client = address
             }
         }
         return client

@@ -161,9 +161,11 @@ package struct Exchange {
     /// The client's address as text: the peer's, or what a trusted proxy says.
     package var clientAddress: Text {
         guard session.isPeerTrusted else { return session.peerAddress }
-        return ForwardedFor.client(
-            request.headers.all("X-Forwarded-For"), peer: session.peerAddress,
-            trusted: session.front.trustedProxies)
+        let lines = request.headers.all("X-Forwarded-For")
+        guard !lines.isEmpty else { return session.peerAddress }
+        let client = ForwardedFor.client(
+            lines, peer: session.connection.remoteAddress, trusted: session.front.trustedProxies)
+        return Text(client.ip)
     }
     /// Whether so many large answers wait for slow readers that a further one must be refused.
     package var isFrontFull: Bool {

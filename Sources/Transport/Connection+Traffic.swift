@@ -62,7 +62,7 @@ extension Connection {
 
     private func readAvailable() {
         for _ in 0..<Self.readsPerTurn {
-            let count = Glibc.read(fd, loop.receiveBuffer.baseAddress, EventLoop.bufferSize)
+            let count = recv(fd, loop.receiveBuffer.baseAddress, EventLoop.bufferSize, 0)
             if count > 0 {
                 lastActivity = loop.now
                 let bytes = UnsafeRawBufferPointer(
@@ -106,7 +106,7 @@ extension Connection {
 
     private func discardAvailable() {
         for _ in 0..<Self.readsPerTurn {
-            let count = Glibc.read(fd, loop.receiveBuffer.baseAddress, EventLoop.bufferSize)
+            let count = recv(fd, loop.receiveBuffer.baseAddress, EventLoop.bufferSize, 0)
             if count > 0 || (count < 0 && errno == EINTR) { continue }
             if count < 0 && errno == EAGAIN { return }
             return finish(closeReason)

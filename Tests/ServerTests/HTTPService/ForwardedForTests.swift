@@ -1,15 +1,17 @@
 import Testing
 import Transport
-import Wire
 
 @testable import HTTPService
 
 @Suite struct ForwardedForTests {
     private static let trusted = ["10.0.0.1", "10.0.0.2", "2001:db8::9"].compactMap { IPRange($0) }
 
-    private func client(_ lines: [String], peer: Text = "10.0.0.1") -> String {
-        ForwardedFor.client(lines.map { Array($0.utf8) }, peer: peer, trusted: Self.trusted)
-            .string
+    private func client(
+        _ lines: [String], peer: String = "10.0.0.1", trusted: [IPRange] = Self.trusted
+    ) -> String? {
+        SocketAddress(ip: peer, port: 4711).map { peer in
+            ForwardedFor.client(lines.map { Array($0.utf8) }, peer: peer, trusted: trusted).ip
+        }
     }
 
     @Test(
@@ -23,6 +25,7 @@ import Wire
             (["6.6.6.6", "203.0.113.7", "10.0.0.2"], "203.0.113.7"),
             (["203.0.113.7 ,\t10.0.0.2 , "], "203.0.113.7"),
             (["", "203.0.113.7", ","], "203.0.113.7"),
+            (["203.0.113.7", ",10.0.0.2,,10.0.0.1"], "203.0.113.7"),
             (["10.0.0.2"], "10.0.0.2"), (["10.0.0.2, 10.0.0.1"], "10.0.0.2"),
         ] as [([String], String)])
     func `all lines are one list, read from the right past trusted proxies`(
@@ -58,8 +61,6 @@ import Wire
     @Test func `a peer that is not trusted says nothing`() {
         #expect(client(["6.6.6.6"], peer: "203.0.113.7") == "203.0.113.7")
         #expect(client(["6.6.6.6"], peer: "2001:db8::9") == "6.6.6.6")
-        #expect(
-            ForwardedFor.client([Array("6.6.6.6".utf8)], peer: "10.0.0.1", trusted: []).string
-                == "10.0.0.1")
+        #expect(client(["6.6.6.6"], trusted: []) == "10.0.0.1")
     }
 }

@@ -332,8 +332,9 @@ import Wire
     private func flag(_ method: HTTPMethod, _ headers: HTTPHeaders) -> Click.Flag {
         var flags = ClickFlags()
         let request = HTTPRequest(method: method, target: "/code", headers: headers)
-        let first = flags.flag(of: request)
-        #expect(flags.flag(of: request) == first)
+        let agent = headers.first("User-Agent") ?? []
+        let first = flags.flag(of: request, agent: agent)
+        #expect(flags.flag(of: request, agent: agent) == first)
         return first
     }
     private let browser = "Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 Chrome/120 Safari/537"

@@ -1,5 +1,4 @@
 import HTTP
-import NodeRuntime
 import Routing
 
 /// Tells people from previews, prefetches and crawlers by their requests.
@@ -9,8 +8,9 @@ struct ClickFlags {
 
     private var agents: [[UInt8]: Click.Flag] = [:]
 
-    /// Whether a click is a person's, as far as its request tells.
-    mutating func flag(of request: HTTPRequest) -> Click.Flag {
+    /// Whether a click is a person's, as far as its request tells. `agent` is the stored part of
+    /// its `User-Agent`, which bounds both the search and the cache.
+    mutating func flag(of request: HTTPRequest, agent: [UInt8]) -> Click.Flag {
         if request.method == .head { return .head }
         for name in ClickFlags.purposes where request.headers.contains(name) {
             let value = request.headers.first(name) ?? []
@@ -18,11 +18,7 @@ struct ClickFlags {
                 return .prefetch
             }
         }
-        // Only the stored part is searched, which bounds both the search and the cache.
-        let stored = request.headers.withField(named: "User-Agent") {
-            Array($0.prefix(ClickIntake.Limits.textBytes))
-        }
-        guard let agent = stored, !agent.isEmpty else { return .bot }
+        guard !agent.isEmpty else { return .bot }
         if let known = agents[agent] { return known }
         let isBot = AutomatedAgents.contains(agent)
         if agents.count >= ClickFlags.maxRemembered { agents = [:] }

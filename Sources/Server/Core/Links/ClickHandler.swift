@@ -206,11 +206,12 @@ final class ClickHandler {
         let repaired = ForwardedQuery.repaired(query ?? [], names: link.parameterNames)
         let isPrivate = request.header("Sec-GPC") == "1"
         let address = exchange.clientAddress
+        let userAgent = kept("User-Agent")
         var click = Click(
             key: intake.nextKey(), link: link.id, at: now, node: nodeID.rawValue,
-            flag: flags.flag(of: request),
+            flag: flags.flag(of: request, agent: userAgent.utf8),
             address: isPrivate ? "" : VisitorAddress.kept(address, link.terms.addresses),
-            userAgent: kept("User-Agent"), referrer: kept("Referer"),
+            userAgent: userAgent, referrer: kept("Referer"),
             language: kept("Accept-Language"),
             query: Text(
                 link.terms.completed(

@@ -36,20 +36,22 @@ struct StartToken: Hashable {
     func text(key: HMACKey) -> [UInt8] {
         var bytes: [UInt8] = []
         bytes.reserveCapacity(StartToken.bodyBytes + StartToken.languageBytes + StartToken.macBytes)
-        if let pool {
-            putThird(pool, into: &bytes)
-            return Base64URL.encode(bytes + StartToken.mac(of: bytes, project, key))
-        }
+        if let pool { putThird(pool, into: &bytes) } else { putFirstOrSecond(into: &bytes) }
+        let mac = StartToken.mac(of: bytes, project, key)
+        bytes.append(contentsOf: mac)
+        return Base64URL.encode(bytes)
+    }
+
+    private func putFirstOrSecond(into bytes: inout [UInt8]) {
         bytes.append((language.isEmpty ? 1 : 2) + (project == nil ? 0 : 3))
         StartToken.put(UInt64(bitPattern: link.rawValue), bytes: 6, into: &bytes)
-        StartToken.put(self.key.epoch, bytes: 8, into: &bytes)
-        StartToken.put(self.key.sequence, bytes: 5, into: &bytes)
+        StartToken.put(key.epoch, bytes: 8, into: &bytes)
+        StartToken.put(key.sequence, bytes: 5, into: &bytes)
         StartToken.put(UInt64(bitPattern: at.milliseconds), bytes: 6, into: &bytes)
         if !language.isEmpty {
             StartToken.put(
                 TokenLanguage.packed(language), bytes: StartToken.languageBytes, into: &bytes)
         }
-        return Base64URL.encode(bytes + StartToken.mac(of: bytes, project, key))
     }
 
     private static func mac(
@@ -57,7 +59,9 @@ struct StartToken: Hashable {
     ) -> [UInt8] {
         var bytes = body
         if let project { put(UInt64(bitPattern: project.rawValue), bytes: 8, into: &bytes) }
-        return Array(key.mac(bytes).prefix(macBytes))
+        var mac = key.mac(bytes)
+        mac.removeLast(mac.count - macBytes)
+        return mac
     }
 
     /// The token of a `/start` payload; nil if it is not one of ours. One that says its project is
