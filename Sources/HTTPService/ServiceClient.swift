@@ -270,6 +270,8 @@ private final class ServiceConnection {
         machine.streamsBody = onBody != nil
         connection.idleTimeout = nil
         connection.setDeadline(after: limits.answer)
+        // After a timeout or a crash, the request must not arrive behind later ones.
+        connection.setResetsOnClose(true)
         connection.write { machine.sendHead(of: request, into: &$0) }
         unsent = request.body[...]
         sendPart()
@@ -305,6 +307,7 @@ private final class ServiceConnection {
         do {
             guard let response = try machine.nextResponse() else { return passOnBody() }
             connection.setDeadline(after: nil)
+            connection.setResetsOnClose(false)
             connection.idleTimeout = limits.idle
             let completion = self.completion
             (self.completion, onBody) = (nil, nil)

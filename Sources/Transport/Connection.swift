@@ -143,6 +143,13 @@ public final class Connection {
         arm(at: deadline)
     }
 
+    /// Sets whether closing, also by the death of the process, resets the connection. Otherwise the
+    /// kernel goes on sending the unacknowledged bytes, which can then arrive minutes later.
+    public func setResetsOnClose(_ resets: Bool) {
+        loop.checkThread()
+        if phase != .closed { setResetOnClose(fd, resets) }
+    }
+
     /// Sends `bytes`. Writes of one turn leave together at its end. No effect once closed.
     public func write(_ bytes: [UInt8]) {
         loop.checkThread()

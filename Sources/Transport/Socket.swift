@@ -27,6 +27,12 @@ func sendQueueBytes(of fd: Int32) -> Int {
     return ioctl(fd, UInt(TIOCOUTQ), &count) == 0 ? Int(count) : 0
 }
 
+/// Sets whether `close` discards the kernel's send queue and resets the connection.
+func setResetOnClose(_ fd: Int32, _ resets: Bool) {
+    var option = linger(l_onoff: resets ? 1 : 0, l_linger: 0)
+    setsockopt(fd, SOL_SOCKET, SO_LINGER, &option, socklen_t(MemoryLayout<linger>.size))
+}
+
 /// This side's address.
 func boundAddress(of fd: Int32) -> SocketAddress? {
     var storage = sockaddr_storage()

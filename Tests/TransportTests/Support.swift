@@ -112,8 +112,7 @@ final class RawSocket {
 
     /// Closes with a reset instead of an orderly end.
     func reset() {
-        var option = linger(l_onoff: 1, l_linger: 0)
-        setsockopt(fd, SOL_SOCKET, SO_LINGER, &option, socklen_t(MemoryLayout<linger>.size))
+        setResetOnClose(fd, true)
         close()
     }
 

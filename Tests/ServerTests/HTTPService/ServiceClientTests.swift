@@ -40,4 +40,33 @@ import Wire
             return
         }
     }
+
+    @Test func `A request that timed out is not delivered afterwards`() throws {
+        let loop = try EventLoop()
+        defer { loop.shutDown() }
+        let listener = try Listener(loop: loop, host: "127.0.0.1", port: 0)
+        var server: Connection?
+        var serverEnd: CloseReason?
+        listener.onAccept = { connection in
+            server = connection
+            connection.pauseReading()
+            connection.onClosed = { reason in
+                serverEnd = reason
+                loop.stop()
+            }
+        }
+        var limits = ServiceClient.Limits(connections: 1)
+        limits.stall = .milliseconds(400)
+        let client = ServiceClient(
+            loop: loop, url: try #require(ServiceURL("http://\(listener.address)")),
+            name: "the server", tls: nil, resolver: try Resolver(loop: loop), limits: limits)
+        // More than the kernel buffers, so a part is still in the client's send queue at the end.
+        let body = [UInt8](repeating: 0, count: 32 << 20)
+        client.send(HTTPRequest(method: .post, target: "/", headers: ["Host": "a"], body: body)) {
+            _ in server?.resumeReading()
+        }
+        withExtendedLifetime(client) { loop.run() }
+        listener.close()
+        #expect(serverEnd == .reset)
+    }
 }
