@@ -95,6 +95,7 @@ def test_the_numbers_are_those_that_retention_deletes(project):
     admin.put(f"{path}/customer-schema", {"tags": [{"name": "VIP"}]})
     admin.put(f"{path}/outcome-types", {"types": [{"key": "sale", "kind": "sale"}]})
     request(project.node.url, "GET", f"/{project.desk.links['ad']}", BROWSER)
+    wait_until("the click has left the spool", lambda: project.node.status()["spooledClicks"] == 0)
     buyer, tagged_soon, tagged_late = new_user(), new_user(), new_user()
     kept = [project.completed(buyer)]
     project.move_clock(-3 * DAY)
