@@ -21,6 +21,7 @@ FAKED_CLOCK = $(if $(MIDNIGHT),--midnight '$(MIDNIGHT)')
 .PHONY: bench-compare bench-program bench-broadcast soak sizing test-long release-check
 .PHONY: bench-archive bench-group bench-import bench-instructions bench-sustained test-all venv-quick
 .PHONY: install uninstall package package-test tarball-test kubernetes-test translation-test
+.PHONY: clone-test
 
 define HELP
 Run
@@ -40,6 +41,8 @@ Develop
                         the same under a faked clock that reaches midnight UTC after 5 minutes
   make test-long        run all tests, with more cases in the random ones
   make translation-test test with LibreTranslate and llama.cpp; needs micromamba
+  make clone-test       run make run and make test in a fresh clone in a clean Debian system;
+                        needs root
   make release-check    run every check of a release; resumes after an interruption;
                         STEPS='<steps>' runs only these
 
@@ -110,6 +113,12 @@ package-test: package venv
 	@ROUNDHOUSE_BIN=$${ROUNDHOUSE_BIN:-.build/release} \
 	    $(PYTHON) -m pytest -v Tests/Packaging/clean_system_checks.py
 
+# The clone builds its own programs, so ROUNDHOUSE_BUILT spares a build in this checkout.
+clone-test: .venv/.done
+	@cluster/prepare clone-test
+	@ROUNDHOUSE_BUILT=roundhouse,telegram-standin \
+	    $(PYTHON) -m pytest -v -s Tests/Packaging/fresh_clone_checks.py
+
 tarball-test: package venv
 	@ROUNDHOUSE_BIN=$${ROUNDHOUSE_BIN:-.build/release} \
 	    $(PYTHON) -m pytest -v Tests/Packaging/oldest_libraries_checks.py
@@ -125,16 +134,17 @@ translation-test: venv
 venv: .venv/.done
 	@cluster/prepare test
 
-venv-quick: .venv/.quick
+venv-quick: .build/quick/venv/.done
 	@cluster/prepare quick-test
 
 .venv/.done: Tests/requirements.txt
 	@cluster/prepare python
-	@Tests/venv $< && touch $@
+	@Tests/venv $< $(@D) && touch $@
 
-.venv/.quick: Tests/requirements-quick.txt Tests/requirements.txt
+# It is made from nothing, so that it loses a package that is removed from the list.
+.build/quick/venv/.done: Tests/requirements-quick.txt Tests/requirements.txt
 	@cluster/prepare python
-	@Tests/venv $< && touch $@
+	@rm -rf $(@D) && Tests/venv $< $(@D) && touch $@
 
 check:
 	@cluster/prepare build

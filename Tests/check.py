@@ -15,6 +15,7 @@ from pathlib import Path
 
 import builds
 import catalogue
+import quick_tier
 from builds import ROOT
 from catalogue import Entry
 
@@ -50,9 +51,9 @@ def run_swift(tests: list[Entry], build: Path) -> bool:
         return report.exists() and "<testcase" in report.read_text()
 
 
-def run_python(tests: list[Entry]) -> bool:
+def run_python(tests: list[Entry], interpreter: Path) -> bool:
     """Runs tests of one folder; returns whether they passed. Its conftest.py builds programs."""
-    pytest = [str(ROOT / ".venv" / "bin" / "python"), "-m", "pytest", "-q"]
+    pytest = [str(interpreter), "-m", "pytest", "-q"]
     pytest += [test.full_name for test in tests]
     files = {ROOT / test.file for test in tests}
     if len(files) <= SERIAL_FILES:
@@ -75,7 +76,9 @@ def main(text: str, build: Path) -> str | None:
     python = matching(catalogue.python_tests(ROOT), pattern)
     if not swift and not python:
         return f"make check: no test file, suite or name matches T={text}. {USAGE}"
-    packages = "venv-quick" if all(test.is_quick for test in python) else "venv"
+    packages, interpreter = "venv", ROOT / ".venv" / "bin" / "python"
+    if all(test.is_quick for test in python):
+        packages, interpreter = "venv-quick", quick_tier.PYTHON
     if python and run("make", "--silent", packages):
         return "make check: the tests' packages could not be installed."
     # Always test a build of the current sources.
@@ -85,7 +88,7 @@ def main(text: str, build: Path) -> str | None:
     os.environ["PYTHONPYCACHEPREFIX"] = str(ROOT / ".build" / "pycache")
     failed = ["Swift"] if swift and not run_swift(swift, build) else []
     for suite in sorted({test.suite for test in python}):
-        if not run_python([test for test in python if test.suite == suite]):
+        if not run_python([test for test in python if test.suite == suite], interpreter):
             failed.append(suite)
     return f"make check: failed: {', '.join(failed)}" if failed else None
 

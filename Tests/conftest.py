@@ -8,12 +8,15 @@ import os
 
 import clusters
 import pytest
+import quick_tier
 from driver import waiting
 from driver.privileges import NeedsRoot
 
 for variable in ("http_proxy", "https_proxy", "all_proxy", "no_proxy"):
     os.environ.pop(variable, None)
     os.environ.pop(variable.upper(), None)
+
+quick_tier.refuse_undeclared_programs()
 
 # Each poll costs the test and the node over 2 ms: a tenth of a core at the default interval.
 waiting.longest_poll_seconds = 0.1

@@ -16,7 +16,7 @@ ROOT = Path(__file__).resolve().parent.parent
 # The quick steps come first, and the benchmark before the machine has run hot for hours.
 STEPS = [
     "lint", "test-long", "bench-compare", "upgrade-test", "sim", "chaos", "lagging", "package-test",
-    "tarball-test", "mutations"]
+    "tarball-test", "clone-test", "mutations"]
 SHOWN_FAILURE_LINES = 30
 # These would make a step test other programs, or less, than a release requires.
 IGNORED_VARIABLES = {

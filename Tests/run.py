@@ -19,6 +19,7 @@ import xml.etree.ElementTree as ElementTree
 import builds
 import catalogue
 import durations
+import quick_tier
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 LOGS = ROOT / ".build" / "test-logs"
@@ -149,7 +150,7 @@ class Stage:
     def _reasons(self):
         lines = self.output.splitlines()
         telling = re.compile(r"error:|warning:|✘|^E  |^FAILED|^ERROR|Fatal error|crashed")
-        return [line for line in lines if telling.search(line)] or lines
+        return list(dict.fromkeys(line for line in lines if telling.search(line))) or lines
 
 
 def summary(stages: list[Stage]) -> str:
@@ -174,12 +175,12 @@ def recap(stages: list[Stage]) -> list[str]:
     return lines
 
 
-def pytest_stage(name, options, folders):
+def pytest_stage(name, options, folders, python=PYTHON):
     """Some of the Python tests."""
     report = LOGS / (name.replace(" ", "-") + ".xml")
     return Stage(
         name,
-        [PYTHON, "-m", "pytest", "-q", *options, "--junitxml", str(report), *folders],
+        [python, "-m", "pytest", "-q", *options, "--junitxml", str(report), *folders],
         report)
 
 
@@ -281,7 +282,7 @@ def run_everything(midnight):
 def quick_pytest_stage(name: str, tests: list[catalogue.Entry], *options: str) -> Stage:
     """Collects only the files of these tests, because the others need more packages."""
     files = sorted({str(test.file) for test in tests if test.is_quick})
-    return pytest_stage(name, ["-m", "quick", *options], files)
+    return pytest_stage(name, ["-m", "quick", *options], files, quick_tier.PYTHON)
 
 
 def run_quick_tier(
@@ -289,7 +290,6 @@ def run_quick_tier(
 ) -> list[Stage]:
     """Runs the quick ones of these tests, and returns the stages."""
     BINARIES.update({"ROUNDHOUSE_BIN": str(build), builds.BUILT: ",".join(QUICK_PROGRAMS)})
-    os.environ["ROUNDHOUSE_QUICK"] = "1"
     # Leaving targets out of the optimised build would make it link the Swift tests again.
     targets = QUICK_PROGRAMS | {test.suite for test in swift} if build == builds.DEBUG else ()
     done = run_side_by_side([
@@ -297,6 +297,7 @@ def run_quick_tier(
         [Stage("quick packages", ["make", "venv-quick"])]])
     if any(stage.failed for stage in done):
         return done
+    quick_tier.enter()
     slow = catalogue.swift_filters(test for test in swift if not test.is_quick)
     skips = [word for each in slow for word in ("--skip", each)]
     units = swift_stage("quick swift", *skips, "--skip", UNTIMED_SWIFT, build=build)

@@ -1,7 +1,6 @@
-"""A minimal Debian system from debootstrap, booted by systemd-nspawn without a network.
+"""A minimal Debian system from debootstrap, booted by systemd-nspawn.
 
-The system is cached in .build. Each boot discards its changes. Inside, api.telegram.org is the fake
-Telegram server on the loopback interface, so the manual's commands run unchanged.
+The system is cached in .build. Each boot discards its changes.
 """
 
 import contextlib
@@ -36,8 +35,8 @@ def mirror() -> list[str]:
         f"Codename: {SUITE}").split()[:1]
 
 
-def prepare(package: Path, others: list[str]) -> None:
-    """Creates the system once, and downloads what the tests will install in it."""
+def create() -> None:
+    """Creates the system, unless it is cached."""
     if os.geteuid() != 0:
         raise NeedsRoot("to create and boot a Debian system")
     if not CACHE.exists():
@@ -50,6 +49,11 @@ def prepare(package: Path, others: list[str]) -> None:
         (partial / "etc/sudoers.d" / USER).write_text(f"{USER} ALL=(ALL) NOPASSWD: ALL\n")
         partial.rename(CACHE)
     shutil.copy("/etc/resolv.conf", CACHE / "etc")
+
+
+def prepare(package: Path, others: list[str]) -> None:
+    """Creates the system, and downloads what the tests will install in it without a network."""
+    create()
     shutil.copy(package, CACHE / "tmp/package.deb")
     output_of("chroot", CACHE, "sh", "-ec", f"""
         apt-get update
@@ -101,12 +105,16 @@ class System:
         self.pid = pid
         self.root = Path(f"/proc/{pid}/root")
         self.home = self.root / HOME.lstrip("/")
+        self.environment = dict(ENVIRONMENT)
+
+    def as_user(self, command: str) -> list[str]:
+        """The command line that runs a shell command in the system, as the ordinary user."""
+        return ["nsenter", "--target", str(self.pid), "--all", "runuser", "-u", USER, "--",
+                "bash", "-ec", f"set -o pipefail; cd; {command}"]
 
     def run(self, command: str, text: str = "") -> str:
         """Runs a command, which must succeed, as the ordinary user."""
-        return output_of(
-            "nsenter", "--target", self.pid, "--all", "runuser", "-u", USER, "--",
-            "bash", "-ec", f"set -o pipefail; cd; {command}", text=text, env=ENVIRONMENT)
+        return output_of(*self.as_user(command), text=text, env=self.environment)
 
     def show(self, unit: str, name: str) -> str:
         """A property of a unit."""
@@ -124,17 +132,13 @@ def init_process(nspawn: subprocess.Popen) -> int | None:
 
 
 @contextlib.contextmanager
-def boot(scratch: Path) -> Iterator[System]:
-    """Boots the system and starts its Telegram server. Prints the nodes' log at the end."""
-    key, certificate = scratch / "telegram.key", scratch / "telegram.crt"
-    output_of("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
-              "-nodes", "-keyout", key, "-out", certificate, "-subj", "/CN=Fake Telegram",
-              "-addext", "subjectAltName=DNS:api.telegram.org")
+def boot(scratch: Path, *options: str) -> Iterator[System]:
+    """Boots the system with these options of systemd-nspawn."""
     with contextlib.ExitStack() as cleanup:
         nspawn = cleanup.enter_context(subprocess.Popen(
             bound_to_parent([
-                *cleanup.enter_context(container_command()), "--boot", "--private-network",
-                "--console=read-only"]),
+                *cleanup.enter_context(container_command()), "--boot", "--console=read-only",
+                *options]),
             stdin=subprocess.DEVNULL,
             stdout=cleanup.enter_context(open(scratch / "console.log", "w"))))
         cleanup.callback(nspawn.terminate)
@@ -142,11 +146,26 @@ def boot(scratch: Path) -> Iterator[System]:
         cleanup.callback(os.kill, system.pid, signal.SIGKILL)
         (system.root / "etc/hosts").write_text(
             f"127.0.0.1 localhost {socket.gethostname()} api.telegram.org\n::1 localhost\n")
+        assert system.run("sudo systemctl is-system-running --wait") == "running\n"
+        yield system
+
+
+@contextlib.contextmanager
+def boot_with_telegram(scratch: Path) -> Iterator[System]:
+    """Boots the system without a network. Prints the nodes' log at the end.
+
+    Inside, api.telegram.org is the fake Telegram server, so the manual's commands run unchanged.
+    """
+    key, certificate = scratch / "telegram.key", scratch / "telegram.crt"
+    output_of("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
+              "-nodes", "-keyout", key, "-out", certificate, "-subj", "/CN=Fake Telegram",
+              "-addext", "subjectAltName=DNS:api.telegram.org")
+    with contextlib.ExitStack() as cleanup:
+        system = cleanup.enter_context(boot(scratch, "--private-network"))
         # The package ca-certificates trusts this file once it is installed.
         trusted = system.root / "usr/local/share/ca-certificates"
         trusted.mkdir(parents=True)
         shutil.copy(certificate, trusted)
-        assert system.run("sudo systemctl is-system-running --wait") == "running\n"
         cleanup.callback(lambda: print(system.run("sudo journalctl -n 80 -u 'roundhouse*'")))
         cleanup.enter_context(network_of(system.pid))
         system.telegram = cleanup.enter_context(StandIn(

@@ -41,7 +41,7 @@ def prepared():
 
 @pytest.fixture
 def system(prepared, tmp_path):
-    with clean_system.boot(tmp_path) as booted:
+    with clean_system.boot_with_telegram(tmp_path) as booted:
         assert booted.run("command -v python3 swift || true") == ""
         yield booted
 

@@ -101,7 +101,8 @@ def test_only_a_plain_make_test_leaves_tests_out(words, arguments):
 
 def test_the_quick_tier_asks_for_one_browser_and_no_server(tmp_path):
     """An ordinary user without sudo is told what to install."""
-    for name in ("swift", "python3", "pkg-config", "id"):
+    base_system = ["ld", "sh", "env", "cp", "sha256sum", "touch", "chrt", "setpriv", "setsid"]
+    for name in ("swift", "python3", "pkg-config", "id", *base_system):
         (tmp_path / name).symlink_to(shutil.which("true"))
     done = subprocess.run(
         [shutil.which("bash"), run.ROOT / "cluster/prepare", "quick-test"],

@@ -6,7 +6,6 @@ import json
 from datetime import date
 
 import accessibility
-import openpyxl
 import pytest
 from driver.waiting import wait_until
 from office import Office
@@ -124,6 +123,8 @@ def test_an_opt_out_column_that_marks_nobody_does_not_answer_the_question(office
 
 
 def test_a_workbook_without_a_known_opt_out_column_is_asked_about(office: Office) -> None:
+    import openpyxl  # The quick tier, which imports this file, does not install it.
+
     book, file = openpyxl.Workbook(), io.BytesIO()
     book.worksheets[0].append(["Exported by the old bot"])
     sheet = book.create_sheet("People")

@@ -4,7 +4,6 @@ import json
 from datetime import UTC, datetime, timedelta
 from urllib.parse import urlencode
 
-import pandas
 import pytest
 from command import admin_json
 from desk import Desk
@@ -213,6 +212,8 @@ def test_a_name_that_may_mean_no_value_is_kept_with_a_warning(shared):
 
 
 def test_last_activity_decides_the_filter_and_only_moves_forward(shop):
+    import pandas  # The quick tier, which imports this file, does not install it.
+
     def inactive():
         found = shop.admin.get(f"{shop.path}/customers", filter='{"inactiveForDays":90}', fresh=1)
         return found["total"]

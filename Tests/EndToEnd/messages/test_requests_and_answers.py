@@ -6,7 +6,6 @@ import time
 from datetime import datetime
 
 import pytest
-from aiogram.enums import ContentType
 from connected_chats import business_account, client_group, forum, new_person
 from desk import new_update_id
 from driver.waiting import wait_until
@@ -76,6 +75,8 @@ def test_only_a_text_file_or_voice_message_of_a_colleague_answers(desk):
 
 
 def test_no_service_message_that_aiogram_knows_is_a_request(desk):
+    from aiogram.enums import ContentType  # The quick tier does not install it.
+
     group, client = client_group(desk), new_person(desk)
     for field in {each.value for each in ContentType} - {"any", "unknown"}:
         value = "Hi" if field == "text" else 1 if field.startswith("migrate_") else {}
