@@ -4,7 +4,7 @@
 import PackageDescription
 
 /// Settings of every Swift target: warnings stop the build.
-let strict: [SwiftSetting] = [
+let common: [SwiftSetting] = [
     .swiftLanguageMode(.v6),
     .treatAllWarnings(as: .error),
     .enableUpcomingFeature("ExistentialAny"),
@@ -12,14 +12,29 @@ let strict: [SwiftSetting] = [
     .unsafeFlags(["-cross-module-optimization"], .when(configuration: .release)),
     // Run-time checks of exclusive access cost a tenth of the event loop. Test builds keep them.
     .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
-    // These shorten a debug build: line numbers but no variables for a debugger, fewer compiler
-    // processes (each parses the whole module), no index of the SDK, and no self-checks of LLVM.
+    // The package ships without debug information, and a test's backtrace needs only line numbers.
+    .unsafeFlags(["-Xfrontend", "-gnone"], .when(configuration: .release)),
+    .unsafeFlags(["-Xfrontend", "-gline-tables-only"], .when(configuration: .debug)),
+    // These shorten a build without changing its result: no self-checks of LLVM, fewer compiler
+    // processes (each parses the whole module), no index of the SDK, and no hash of LLVM's input.
+    .unsafeFlags(["-Xfrontend", "-disable-llvm-verify"]),
     .unsafeFlags(
         [
-            "-Xfrontend", "-gline-tables-only", "-driver-batch-size-limit", "200",
-            "-index-ignore-system-modules", "-Xfrontend", "-disable-llvm-verify",
+            "-driver-batch-size-limit", "200", "-index-ignore-system-modules",
+            "-Xfrontend", "-disable-incremental-llvm-codegen",
         ], .when(configuration: .debug)),
 ]
+
+/// Most modules are compiled as a whole in debug builds too. That takes a third less processor time
+/// than compiling file by file, but a change to one file compiles its module again.
+let strict =
+    common + [
+        .unsafeFlags(
+            [
+                "-whole-module-optimization", "-num-threads", "2", "-disable-batch-mode",
+                "-no-emit-module-separately-wmo",
+            ], .when(configuration: .debug))
+    ]
 
 /// Modules that loop over every byte of a message, database page or console file. They are
 /// optimised in debug builds too, where those loops would take half of a node's time.
@@ -27,7 +42,8 @@ let byteLoops = strict + [.unsafeFlags(["-O"], .when(configuration: .debug))]
 
 /// Modules in which a webhook, click or reply spends little or no time. That includes `Server`,
 /// whose handlers only pass them on. Optimising for size compiles them a quarter faster.
-let small = strict + [.unsafeFlags(["-Osize"], .when(configuration: .release))]
+let forSize: [SwiftSetting] = [.unsafeFlags(["-Osize"], .when(configuration: .release))]
+let small = strict + forSize
 
 /// A library room under Sources.
 func room(
@@ -45,7 +61,7 @@ func tests(_ name: String, _ dependencies: [Target.Dependency], fixtures: Bool =
     .testTarget(
         name: name, dependencies: dependencies,
         exclude: fixtures ? ["Fixtures"] : [],
-        swiftSettings: strict + [
+        swiftSettings: common + [
             .unsafeFlags([
                 "-Onone", "-no-emit-module-separately-wmo", "-index-ignore-system-modules",
             ])
@@ -67,6 +83,7 @@ let package = Package(
         .systemLibrary(name: "COpenSSL", pkgConfig: "openssl", providers: [.apt(["libssl-dev"])]),
         // The pure modules: no clock, no I/O.
         room("Wire", ["CChecksum"], byteLoops),
+        room("SQLiteFormat", [], byteLoops),
         room("Raft", ["Wire"]),
         room("RoutingModel", ["Wire"]),
         room("Routing", ["RoutingModel", "Wire"]),
@@ -76,7 +93,7 @@ let package = Package(
         // The operating system, OpenSSL and SQLite.
         room("Crypto", ["COpenSSL"]),
         room("Transport", ["CLinux", "COpenSSL"]),
-        room("Storage", ["CLinux", "CSQLite", "HTTP", "Raft", "Routing", "Wire"], byteLoops),
+        room("Storage", ["CLinux", "CSQLite", "HTTP", "Raft", "Routing", "SQLiteFormat", "Wire"]),
         // The console's files, compiled into the binary.
         .plugin(name: "EmbedAssets", capability: .buildTool(), path: "Sources/EmbedAssets"),
         .target(
@@ -87,12 +104,12 @@ let package = Package(
         room("HTTPService", ["Base", "HTTP", "Transport", "Wire"]),
         room("Peers", ["Base", "Crypto", "Raft", "Transport", "Wire"]),
         room("AdminCLI", ["Base", "Crypto", "HTTP", "RoutingModel", "Transport", "Wire"], small),
+        room("APIModels", ["Base", "Crypto", "HTTP", "Raft", "Routing", "Telegram", "Wire"]),
+        room("CSVImport", ["APIModels", "Base", "Routing", "Wire"], small),
         room(
-            "APIModels",
-            ["Base", "Crypto", "HTTP", "Raft", "Replica", "Routing", "Telegram", "Wire"]),
-        room(
-            "Reports", ["APIModels", "Base", "HTTP", "Replica", "Routing", "Storage", "Wire"], small
-        ),
+            "Reports",
+            ["APIModels", "Base", "CSVImport", "HTTP", "Replica", "Routing", "Storage", "Wire"],
+            small),
         room(
             "Jobs",
             [
@@ -113,20 +130,21 @@ let package = Package(
             "Translators", ["Base", "HTTP", "HTTPService", "RoutingModel", "Transport", "Wire"],
             small),
         room("OpenID", ["Base", "Crypto", "HTTP", "HTTPService", "Transport", "Wire"], small),
+        // Nothing else is left to compile beside these two, so they use several processes each.
         room(
             "NodeRuntime",
             [
                 "APIModels", "Base", "Bots", "Crypto", "Deliveries", "HTTP", "HTTPService", "Jobs",
                 "OpenID", "Peers", "Raft", "Replica", "Routing", "Storage", "Translators",
                 "Transport", "Wire",
-            ]),
+            ], common),
         room(
             "Server",
             [
-                "APIModels", "Base", "Bots", "Console", "Crypto", "HTTP", "HTTPService", "Jobs",
-                "NodeRuntime", "OpenID", "Raft", "Replica", "Reports", "Routing", "Storage",
-                "Telegram", "Translators", "Transport", "Wire",
-            ], small),
+                "APIModels", "Base", "Bots", "CSVImport", "Console", "Crypto", "HTTP",
+                "HTTPService", "Jobs", "NodeRuntime", "OpenID", "Raft", "Replica", "Reports",
+                "Routing", "Storage", "Telegram", "Translators", "Transport", "Wire",
+            ], common + forSize),
         // The programs.
         .executableTarget(
             name: "roundhouse",
@@ -185,9 +203,9 @@ let package = Package(
         tests(
             "ServerTests",
             [
-                "APIModels", "AdminCLI", "Base", "Bots", "Crypto", "HTTP", "HTTPService", "Jobs",
-                "NodeRuntime", "Peers", "Raft", "Replica", "Reports", "Routing", "RoutingModel",
-                "Server", "Storage", "Transport", "Wire",
+                "APIModels", "AdminCLI", "Base", "Bots", "CSVImport", "Crypto", "HTTP",
+                "HTTPService", "Jobs", "NodeRuntime", "Peers", "Raft", "Replica", "Reports",
+                "Routing", "RoutingModel", "Server", "Storage", "Transport", "Wire",
             ]),
         tests(
             "DeliveriesTests",

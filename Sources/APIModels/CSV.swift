@@ -34,7 +34,7 @@ package enum CSV {
     package static func reversibleCell(_ text: String) -> String { cell(text, isReversible: true) }
 
     /// The content of a cell without the apostrophes that guard against formulas.
-    static func unguarded(_ content: String) -> String {
+    package static func unguarded(_ content: String) -> String {
         guard content.utf8.contains(apostrophe) else { return content }
         let bytes = Array(content.utf8)
         let kept = bytes.indices.filter { place in

@@ -116,7 +116,7 @@ extension API {
     }
 
     /// Refuses a text that repeats an earlier one. Empty texts are skipped.
-    static func checkUnique(_ texts: [Text], path: (Int) -> String) throws(Problem) {
+    package static func checkUnique(_ texts: [Text], path: (Int) -> String) throws(Problem) {
         var seen: Set<Text> = []
         for (place, text) in texts.enumerated() where !text.isEmpty && !seen.insert(text).inserted {
             throw .invalidField(path(place), .unique, "repeats an earlier one.")

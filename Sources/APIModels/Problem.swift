@@ -17,11 +17,11 @@ package struct Problem: Error, Encodable {
     /// The path of the offending field, or the name of the parameter or header.
     var field: String?
     /// The line of an imported file, and the content of the offending cell.
-    var line: Int?
-    var value: String?
+    package var line: Int?
+    package var value: String?
     /// The columns and campaigns of a refused file of ad spend.
-    var columns: [API.ImportColumn]?
-    var campaigns: [API.ImportCampaign]?
+    package var columns: [API.ImportColumn]?
+    package var campaigns: [API.ImportCampaign]?
     /// The moderation rule that the text matches.
     var moderation: API.ModerationMark?
     /// Reasons of a transfer that needs confirmation, or of a refused claim.

@@ -6,19 +6,21 @@ import Testing
     /// The modules from the bottom up. A module imports only modules of earlier layers.
     static let layers = [
         ["CLinux", "CChecksum", "CSQLite", "COpenSSL", "EmbedAssets"],
-        ["Wire", "Crypto", "Transport", "Console"],
+        ["Wire", "SQLiteFormat", "Crypto", "Transport", "Console"],
         ["Raft", "RoutingModel", "HTTP", "Telegram"],
         ["Routing"],
         ["Replica", "Storage", "Base"],
         ["HTTPService", "Peers", "AdminCLI", "APIModels"],
-        ["Jobs"],
+        ["Jobs", "CSVImport"],
         ["Bots", "Deliveries", "OpenID", "Translators"],
         ["NodeRuntime", "Reports"],
         ["Server"],
         ["roundhouse", "telegram-standin"],
     ]
     static let modules = layers.flatMap(\.self)
-    static let pure = ["Wire", "Raft", "RoutingModel", "Routing", "HTTP", "Telegram", "Replica"]
+    static let pure = [
+        "Wire", "SQLiteFormat", "Raft", "RoutingModel", "Routing", "HTTP", "Telegram", "Replica",
+    ]
     private static let system: Set = ["Foundation", "Glibc", "Dispatch", "Synchronization"]
 
     /// Everything that the files of each module import.

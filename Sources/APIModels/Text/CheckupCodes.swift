@@ -1,4 +1,4 @@
-import Replica
+import Raft
 import Routing
 import Wire
 

@@ -1,5 +1,4 @@
 import Raft
-import Replica
 import Routing
 
 /// A clock that needs an operator's attention, in words for the log, `status` and the checkup.

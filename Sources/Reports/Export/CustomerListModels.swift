@@ -1,5 +1,6 @@
 import APIModels
 import Base
+import CSVImport
 import Routing
 import Storage
 import Wire

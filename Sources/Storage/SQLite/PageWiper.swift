@@ -1,4 +1,5 @@
 import CSQLite
+import SQLiteFormat
 
 /// Zeroes the unused middle of every b-tree page on its way into a database file.
 ///
@@ -61,7 +62,9 @@ struct PageWiper {
             var code = original.xRead(file, &page, size, offset)
             if code == Self.shortRead { return SQLITE_DONE }
             guard code == SQLITE_OK else { return code }
-            let gap = page.withUnsafeBytes { Self.staleGap(in: $0, methods.pointee.maxPages) }
+            let gap = page.withUnsafeBytes {
+                DatabasePage.staleGap(in: $0, maxPages: methods.pointee.maxPages)
+            }
             guard let gap else { continue }
             page.replaceSubrange(gap, with: repeatElement(0, count: gap.count))
             code = original.xWrite(file, page, size, offset)
@@ -82,31 +85,16 @@ struct PageWiper {
         let original = methods.pointee.original
         let page = UnsafeRawBufferPointer(start: bytes, count: Int(count))
         var size: Int64 = 0
-        if methods.pointee.isSparse, page.allSatisfy({ $0 == 0 }),
+        if methods.pointee.isSparse, DatabasePage.isBlank(page),
             original.pointee.xFileSize(file, &size) == SQLITE_OK, offset >= size
         {
             return original.pointee.xTruncate(file, offset + Int64(count))
         }
         guard page.count == pageBytes, offset % Int64(pageBytes) == 0,
-            let gap = staleGap(in: page, methods.pointee.maxPages)
+            let gap = DatabasePage.staleGap(in: page, maxPages: methods.pointee.maxPages)
         else { return original.pointee.xWrite(file, bytes, count, offset) }
         var wiped = [UInt8](page)
         wiped.replaceSubrange(gap, with: repeatElement(0, count: gap.count))
         return original.pointee.xWrite(file, wiped, count, offset)
-    }
-
-    /// The unused middle of a b-tree page, unless it is all zeros. Nil also for other kinds of
-    /// pages and for a page that contradicts itself, which is left to the corruption checks.
-    private static func staleGap(in page: UnsafeRawBufferPointer, _ maxPages: Int) -> Range<Int>? {
-        func number(at offset: Int) -> Int { Int(page[offset]) << 8 | Int(page[offset + 1]) }
-        let kind = Int(page[0])
-        let isLeaf = kind == 10 || kind == 13
-        guard isLeaf || kind == 2 || kind == 5, kind << 24 > maxPages else { return nil }
-        let header = isLeaf ? 8 : 12
-        let (start, end) = (header + 2 * number(at: 3), number(at: 5))
-        guard start < end, end <= page.count, page[start..<end].contains(where: { $0 != 0 }),
-            stride(from: header, to: start, by: 2).allSatisfy({ number(at: $0) >= end })
-        else { return nil }
-        return start..<end
     }
 }

@@ -1,4 +1,5 @@
 import Glibc
+import SQLiteFormat
 
 /// A look at a write-ahead log before SQLite opens it.
 ///
@@ -54,41 +55,25 @@ enum WALInspection {
     /// The walk over the frames of one generation, which its salts tell from older ones.
     private struct Scan {
         let pageSize: Int
-        let isBigEndian: Bool
         let salts: [UInt8]
-        var sum: (UInt32, UInt32) = (0, 0)
+        var sum: WALChecksum
 
         /// Nil when the header is not valid.
         init?(_ header: [UInt8]) {
             let magic = WALInspection.word(header, 0)
             guard magic & ~1 == 0x377f_0682 else { return nil }
-            isBigEndian = magic & 1 == 1
+            sum = WALChecksum(isBigEndian: magic & 1 == 1)
             let size = Int(WALInspection.word(header, 8))
             guard (512...65_536).contains(size), size & (size - 1) == 0 else { return nil }
             pageSize = size
             salts = Array(header[16..<24])
-            add(header[0..<24])
+            sum.add(header[0..<24])
             let stored = (WALInspection.word(header, 24), WALInspection.word(header, 28))
-            guard sum == stored else { return nil }
-        }
-
-        /// The checksum of the format: two sums over pairs of words.
-        private mutating func add(_ bytes: ArraySlice<UInt8>) {
-            let isBig = isBigEndian
-            var (first, second) = sum
-            bytes.withUnsafeBytes { raw in
-                for offset in stride(from: 0, to: raw.count, by: 8) {
-                    let a = raw.loadUnaligned(fromByteOffset: offset, as: UInt32.self)
-                    let b = raw.loadUnaligned(fromByteOffset: offset + 4, as: UInt32.self)
-                    first &+= (isBig ? UInt32(bigEndian: a) : UInt32(littleEndian: a)) &+ second
-                    second &+= (isBig ? UInt32(bigEndian: b) : UInt32(littleEndian: b)) &+ first
-                }
-            }
-            sum = (first, second)
+            guard sum.value == stored else { return nil }
         }
 
         func run(_ descriptor: Int32, _ file: String) throws(StorageError) {
-            var scan = self
+            var sum = sum
             var frame = [UInt8](repeating: 0, count: frameHeaderSize + pageSize)
             var offset = headerSize
             var number = 1
@@ -97,10 +82,10 @@ enum WALInspection {
             while try WALInspection.read(descriptor, &frame, at: offset, file) == frame.count {
                 let isOurs = Array(frame[8..<16]) == salts
                 if bad == nil {
-                    scan.add(frame[0..<8])
-                    scan.add(frame[frameHeaderSize...])
+                    sum.add(frame[0..<8])
+                    sum.add(frame[frameHeaderSize...])
                     let stored = (WALInspection.word(frame, 16), WALInspection.word(frame, 20))
-                    if !isOurs || scan.sum != stored { bad = number }
+                    if !isOurs || sum.value != stored { bad = number }
                 }
                 if let bad, isOurs {
                     if isCommitBehindBad {

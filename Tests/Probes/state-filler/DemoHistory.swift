@@ -51,6 +51,8 @@ final class DemoHistory {
     /// Starts high, because the fake Bot API numbers later messages of the same chats from 1.
     private var messages: Int64 = 1_000_000
     private var clicks: UInt64 = 0
+    /// Log time at the start of the current step.
+    private var now: Int64 = 0
 
     /// Sets log time back, and creates the project without credentials.
     init(at node: FilledNode) throws {
@@ -84,7 +86,8 @@ final class DemoHistory {
         }
         _ = node.run([.setMembers(project, by: admin, members)])
         sales = DemoSales(at: node, project: project, manager: agents[0])
-        node.pass(milliseconds: max(0, start - now))
+        node.pass(milliseconds: max(0, start - node.time.milliseconds))
+        now = node.time.milliseconds
     }
 
     func play() {
@@ -105,14 +108,13 @@ final class DemoHistory {
             }
             visits = visits.compactMap { $0.due <= now ? advance($0) : $0 }
             let next = (visits.map(\.due) + [renewalDue, arrivals.first ?? end, end]).min()!
-            node.pass(milliseconds: max(0, next - now))
+            node.skip(milliseconds: max(0, next - now))
+            now = node.time.milliseconds
         }
         run(.updateProject(project, by: agents[0], DemoCast.project))
         for visit in visits { complete(visit.session) }
         setOnline([])
     }
-
-    private var now: Int64 { node.time.milliseconds }
 
     @discardableResult private func run(_ command: Command) -> Int64 { node.run([command])[0] }
 
@@ -160,7 +162,7 @@ final class DemoHistory {
         if !leases.isEmpty {
             commands.append(.renewLeases(node: 1, incarnation: incarnation, leases))
         }
-        _ = node.run(commands)
+        if !commands.isEmpty { _ = node.run(commands) }
     }
 
     // MARK: Visitors

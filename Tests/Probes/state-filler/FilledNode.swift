@@ -101,6 +101,12 @@ final class FilledNode {
         _ = turn()
     }
 
+    /// The same without a turn. The timers that become due fire with the next command.
+    func skip(milliseconds: Int64) {
+        ahead = (ahead.monotonic + milliseconds, ahead.wall + milliseconds)
+        replica.timeAdvanced(to: now, wall: wall)
+    }
+
     /// Carries the commands out, in order; gives what each did. All must be done.
     func run(_ commands: [Command]) -> [Int64] {
         var ids: [Int64] = []

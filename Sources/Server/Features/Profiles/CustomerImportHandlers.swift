@@ -1,6 +1,7 @@
 import APIModels
 import Base
 import Bots
+import CSVImport
 import HTTP
 import HTTPService
 import NodeRuntime

@@ -1,18 +1,7 @@
+import APIModels
 import Base
 import Routing
 import Wire
-
-extension API {
-    /// A campaign in a file of ad spend that needs, or has, a manager's choice of its link.
-    package struct ImportCampaign: Encodable, Sendable {
-        let name: String
-        /// Its first row.
-        let line: Int
-        /// Absent if it has none.
-        let link: String?
-        let isRemembered: Bool
-    }
-}
 
 /// Finds the link of each campaign in a file: the one chosen for this import, the one that the
 /// project remembers, or the one of that name.

@@ -1,3 +1,4 @@
+import APIModels
 import Base
 import Routing
 import Wire

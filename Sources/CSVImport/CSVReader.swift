@@ -1,3 +1,4 @@
+import APIModels
 import Base
 
 /// Reads a table as spreadsheets and other programs save it, in pieces of any size, so that its

@@ -1,3 +1,5 @@
+import APIModels
+
 extension API {
     /// Something in an imported file that may have been misread. It never stops an import.
     package struct ImportWarning: Encodable, Sendable {

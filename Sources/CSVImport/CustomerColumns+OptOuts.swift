@@ -1,3 +1,4 @@
+import APIModels
 import Wire
 
 // Finds the columns that say who opted out. Known words adopt a column, but its shape is enough

@@ -1,3 +1,4 @@
+import APIModels
 import Base
 
 /// The header and the rows of an imported file. It holds only one piece's rows at a time, and a
@@ -127,18 +128,6 @@ struct ImportTable: Sendable {
 
     /// Whether a row has several filled cells, unlike a title.
     static func isWide(_ cells: [String]) -> Bool { cells.count { !$0.isEmpty } > 1 }
-}
-
-extension API {
-    /// A column of an imported file, and where its cells go.
-    package struct ImportColumn: Encodable, Sendable {
-        /// From 1.
-        package var number: Int
-        package var header: String
-        package var target: String
-        /// Its first different values.
-        package var samples: [String]
-    }
 }
 
 extension String {

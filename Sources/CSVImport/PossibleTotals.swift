@@ -1,3 +1,5 @@
+import APIModels
+
 extension API {
     /// A row of ad spend that may be the total of other rows.
     package struct PossibleTotal: Encodable, Sendable {

@@ -4,6 +4,7 @@ import Testing
 import Wire
 
 @testable import APIModels
+@testable import CSVImport
 
 @Suite struct CustomerFileTests {
     private static let schema = numbered(

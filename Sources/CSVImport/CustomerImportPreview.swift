@@ -1,3 +1,4 @@
+import APIModels
 import Routing
 import Wire
 

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import APIModels
+@testable import CSVImport
 
 @Suite struct CSVReaderTests {
     private static let table = "id,name\n1,\"Zoë, \"\"Z\"\"\n😀\"\n2,李\n"

@@ -3,6 +3,7 @@ import Testing
 import Wire
 
 @testable import APIModels
+@testable import CSVImport
 
 @Suite struct SpendImportTests {
     private static let head = "day;link;amount;currency\n"
