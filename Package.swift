@@ -86,7 +86,8 @@ let package = Package(
         room("SQLiteFormat", [], byteLoops),
         room("Raft", ["Wire"]),
         room("RoutingModel", ["Wire"]),
-        room("Routing", ["RoutingModel", "Wire"]),
+        room("Assignment", ["RoutingModel", "Wire"]),
+        room("Routing", ["Assignment", "RoutingModel", "Wire"]),
         room("HTTP", ["Wire"]),
         room("Telegram", ["Wire"]),
         room("Replica", ["Raft", "Routing", "Wire"]),
@@ -100,12 +101,12 @@ let package = Package(
             name: "Console", exclude: ["README.md", "Assets"], swiftSettings: byteLoops,
             plugins: ["EmbedAssets"]),
         // The node and its command-line client.
-        room("Base", ["Crypto", "Raft", "Transport", "Wire"]),
+        room("Base", ["Crypto", "Raft", "RoutingModel", "Transport", "Wire"]),
         room("HTTPService", ["Base", "HTTP", "Transport", "Wire"]),
         room("Peers", ["Base", "Crypto", "Raft", "Transport", "Wire"]),
         room("AdminCLI", ["Base", "Crypto", "HTTP", "RoutingModel", "Transport", "Wire"], small),
         room("APIModels", ["Base", "Crypto", "HTTP", "Raft", "Routing", "Telegram", "Wire"]),
-        room("CSVImport", ["APIModels", "Base", "Routing", "Wire"], small),
+        room("CSVImport", ["APIModels", "Base", "Routing", "Wire"]),
         room(
             "Reports",
             ["APIModels", "Base", "CSVImport", "HTTP", "Replica", "Routing", "Storage", "Wire"],
@@ -113,18 +114,18 @@ let package = Package(
         room(
             "Jobs",
             [
-                "APIModels", "Base", "HTTP", "HTTPService", "Raft", "Replica", "Routing",
+                "Base", "HTTP", "HTTPService", "Raft", "Replica", "Routing",
                 "Transport", "Wire",
             ]),
         room(
             "Bots",
             [
-                "APIModels", "Base", "Crypto", "HTTP", "HTTPService", "Jobs", "Peers", "Raft",
+                "Base", "Crypto", "HTTP", "HTTPService", "Jobs", "Peers", "Raft",
                 "Replica", "Routing", "Telegram", "Transport", "Wire",
             ]),
         room(
             "Deliveries",
-            ["APIModels", "Base", "HTTP", "HTTPService", "Jobs", "Routing", "Transport", "Wire"],
+            ["Base", "HTTP", "HTTPService", "Jobs", "Routing", "Transport", "Wire"],
             small),
         room(
             "Translators", ["Base", "HTTP", "HTTPService", "RoutingModel", "Transport", "Wire"],
@@ -191,7 +192,8 @@ let package = Package(
         tests("WireTests", ["Wire"]),
         tests("RaftTests", ["Raft", "Wire"]),
         tests(
-            "RoutingTests", ["Raft", "Routing", "RoutingModel", "Storage", "Wire"], fixtures: true),
+            "RoutingTests", ["Assignment", "Raft", "Routing", "RoutingModel", "Storage", "Wire"],
+            fixtures: true),
         tests("HTTPTests", ["Crypto", "HTTP", "Wire"]),
         tests("TelegramTests", ["Telegram", "Wire"]),
         tests("ReplicaTests", ["Replica", "Raft", "Routing", "Wire", "Simulation"]),

@@ -1,4 +1,3 @@
-import APIModels
 import Routing
 import Telegram
 import Wire

@@ -1,4 +1,3 @@
-import APIModels
 import Base
 import HTTPService
 import Jobs

@@ -1,4 +1,3 @@
-import APIModels
 import Base
 import Raft
 import Replica
@@ -34,8 +33,8 @@ package protocol JobContext: AnyObject, StateLender {
     var isVoter: Bool { get }
     /// Why the node is not ready; nil if it is.
     var whyNotReady: String? { get }
-    /// Why the node accepts no writes now; nil if it does.
-    var refusalOfChanges: Problem? { get }
+    /// False while the node refuses writes, because it is overloaded or its disk is full.
+    var acceptsChanges: Bool { get }
     /// Whether the node is shutting down or has been replaced. A job then begins no new work.
     var isStopping: Bool { get }
 

@@ -8,6 +8,7 @@ import Testing
         ["CLinux", "CChecksum", "CSQLite", "COpenSSL", "EmbedAssets"],
         ["Wire", "SQLiteFormat", "Crypto", "Transport", "Console"],
         ["Raft", "RoutingModel", "HTTP", "Telegram"],
+        ["Assignment"],
         ["Routing"],
         ["Replica", "Storage", "Base"],
         ["HTTPService", "Peers", "AdminCLI", "APIModels"],
@@ -19,7 +20,8 @@ import Testing
     ]
     static let modules = layers.flatMap(\.self)
     static let pure = [
-        "Wire", "SQLiteFormat", "Raft", "RoutingModel", "Routing", "HTTP", "Telegram", "Replica",
+        "Wire", "SQLiteFormat", "Raft", "RoutingModel", "Assignment", "Routing", "HTTP", "Telegram",
+        "Replica",
     ]
     private static let system: Set = ["Foundation", "Glibc", "Dispatch", "Synchronization"]
 

@@ -12,7 +12,7 @@ package struct DeliveryWords {
 
     /// The words for a reason that `DeliveryState.failed` has.
     init(reason: Text) {
-        kind = reason == DeliveryWords.noToken ? .unauthorized : BotFailure.Kind(reason: reason)
+        kind = reason == StoredReason.noToken ? .unauthorized : BotFailure.Kind(reason: reason)
         isWalletBlocked = reason == WalletRule.failure
         obstacle = ReplyObstacle(reason: reason)
     }
@@ -22,8 +22,10 @@ package struct DeliveryWords {
         if let obstacle { return obstacle.rawValue }
         if isWalletBlocked { return "walletBlocked" }
         return switch kind {
-        case .blockedByUser, .userDeactivated, .chatNotFound, .forbidden:
-            kind.unreachable!.word
+        case .blockedByUser: Unreachable.blockedBot.word
+        case .userDeactivated: Unreachable.deactivated.word
+        case .chatNotFound: Unreachable.chatNotFound.word
+        case .forbidden: Unreachable.notAllowed.word
         case .unauthorized, .notFound: "badToken"
         case .messageTooLong, .messageEmpty, .conflict, .migrated, .badRequest: "refused"
         }
@@ -58,21 +60,6 @@ package struct DeliveryWords {
     }
 }
 
-extension BotFailure.Kind {
-    /// What it says of the customer; nil: nothing.
-    package var unreachable: Unreachable? {
-        switch self {
-        case .blockedByUser: .blockedBot
-        case .userDeactivated: .deactivated
-        case .chatNotFound: .chatNotFound
-        case .forbidden: .notAllowed
-        case .unauthorized, .notFound, .conflict, .messageTooLong, .messageEmpty, .migrated,
-            .badRequest:
-            nil
-        }
-    }
-}
-
 extension Unreachable {
     /// The API's word.
     package var word: String {
@@ -83,9 +70,4 @@ extension Unreachable {
         case .notAllowed: "notAllowed"
         }
     }
-}
-
-extension DeliveryWords {
-    /// Why a message fails without asking Telegram.
-    package static let noToken: Text = "the project has no bot token that this cluster can read"
 }

@@ -198,15 +198,3 @@ extension Candidate {
     }
     private func until(_ time: LogTime?) -> String { time.map { ", until \($0.text)" } ?? "" }
 }
-
-extension TextEntity.Kind {
-    /// The kind of a word of the Bot API, if it is one that is kept.
-    package init?(word: Text) {
-        if word == "expandable_blockquote" {
-            self = .blockquote
-            return
-        }
-        guard let kind = Self.allCases.first(where: { $0.word == word }) else { return nil }
-        self = kind
-    }
-}

@@ -1,4 +1,3 @@
-import APIModels
 import Base
 import Crypto
 import HTTP
@@ -298,7 +297,7 @@ package final class FileSender: Job {
             return finish(turn, message, .failed(reason: Self.notKept, unreachable: nil))
         }
         guard let token = node.secrets.botToken(of: node.state.project(message.project)) else {
-            return finish(turn, message, .failed(reason: DeliveryWords.noToken, unreachable: nil))
+            return finish(turn, message, .failed(reason: StoredReason.noToken, unreachable: nil))
         }
         let addressed: AddressedMessage
         switch node.delivery.address(message) {

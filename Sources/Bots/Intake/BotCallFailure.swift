@@ -1,4 +1,3 @@
-import APIModels
 import HTTP
 import HTTPService
 import Routing
@@ -12,9 +11,9 @@ package struct BotCallFailure: Error {
     /// The cause and Telegram's description, without any token.
     package let failure: IntakeFailure
     /// The pause that Telegram asked for, in seconds.
-    private(set) var retryAfter = 0
+    package private(set) var retryAfter = 0
     /// Replaces the advice for the cause.
-    private var hint: String?
+    package private(set) var hint: String?
     /// False if the call certainly left the bot's webhook as it was.
     package private(set) var mayHaveEffect = false
 
@@ -75,16 +74,5 @@ package struct BotCallFailure: Error {
     /// least what Telegram asked for.
     func pause(after failures: Int) -> Duration {
         max(min(.seconds(1 << min(failures - 1, 6)), Self.longestPause), .seconds(retryAfter))
-    }
-
-    /// The API's error response. `note` is appended to the detail.
-    package func problem(note: String? = nil) -> Problem {
-        let wait = "Wait \(retryAfter) second\(retryAfter == 1 ? "" : "s"), then try again."
-        let reason = failure.reason.string
-        let sentence = reason.prefix(1).uppercased() + reason.dropFirst() + "."
-        return Problem(
-            502, "telegram", "Telegram request failed",
-            detail: note.map { "\(sentence) \($0)" } ?? sentence,
-            hint: hint ?? (failure.cause == .rateLimited ? wait : failure.cause.advice))
     }
 }

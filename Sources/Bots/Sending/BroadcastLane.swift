@@ -1,4 +1,3 @@
-import APIModels
 import Base
 import Jobs
 import Routing

@@ -1,4 +1,3 @@
-import APIModels
 import Jobs
 import Routing
 import Telegram

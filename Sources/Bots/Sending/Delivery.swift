@@ -1,4 +1,3 @@
-import APIModels
 import Base
 import HTTP
 import HTTPService
@@ -165,10 +164,10 @@ package final class Delivery: Job {
         guard let token = node.secrets.botToken(of: project) else {
             scheduler.endedCall(message, wasMade: false)
             guard message.broadcast == nil else {
-                scheduler.broadcasts.halt(message, .botUnavailable, reason: DeliveryWords.noToken)
-                return finish(message, epoch, retry(after: 0, DeliveryWords.noToken))
+                scheduler.broadcasts.halt(message, .botUnavailable, reason: StoredReason.noToken)
+                return finish(message, epoch, retry(after: 0, StoredReason.noToken))
             }
-            return finish(message, epoch, .failed(reason: DeliveryWords.noToken, unreachable: nil))
+            return finish(message, epoch, .failed(reason: StoredReason.noToken, unreachable: nil))
         }
         guard !wallets.blocks(message) else {
             scheduler.endedCall(message, wasMade: false)

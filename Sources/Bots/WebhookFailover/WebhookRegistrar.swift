@@ -1,4 +1,3 @@
-import APIModels
 import Base
 import HTTP
 import HTTPService
@@ -137,10 +136,6 @@ package struct WebhookRegistrar {
     static func isTelegram(_ apiURL: String) -> Bool {
         ServiceURL(apiURL)?.host == "api.telegram.org"
     }
-
-    package static let noToken = Problem.invalid(
-        "The project has no bot token, or this cluster cannot decrypt its secrets.", .state,
-        hint: "Set the bot token and the webhook secret first.")
 
     /// Why the Bot API at `apiURL` is certain to refuse a webhook URL. A self-hosted server can
     /// accept any URL, so only Telegram's own rules are checked.

@@ -83,6 +83,8 @@ extension Node {
     /// Whether so much waits for state.db that nothing more is taken.
     var isOverloaded: Bool { stores.state.isOverloaded }
 
+    var acceptsChanges: Bool { refusalOfChanges == nil }
+
     /// Why no change is taken here now, before the cluster is asked; nil: it is.
     var refusalOfChanges: Problem? {
         if isOutOfRoom { return outOfRoom }

@@ -29,7 +29,7 @@ final class CustomerActionJob: Job {
 
     private func look(after pause: Duration) {
         node.after(pause) { [self] in
-            guard node.officeEpoch != nil, node.refusalOfChanges == nil else { return start() }
+            guard node.officeEpoch != nil, node.acceptsChanges else { return start() }
             let running = node.state.runningCustomerActions
             guard let id = (running.first { $0.id > last } ?? running.first)?.id else {
                 return start()

@@ -48,7 +48,7 @@ final class ProfilePurge: Job {
 
     private func look() {
         guard let epoch = node.officeEpoch, node.state.level >= .fifth,
-            node.refusalOfChanges == nil
+            node.acceptsChanges
         else { return start() }
         if office != epoch { (office, purged) = (epoch, [:]) }
         while let project = round.popFirst() {

@@ -60,7 +60,7 @@ final class SSOChecks: Job {
 
     /// A node that cannot store a new token must not ask for one.
     private var mayCheck: Bool {
-        node.officeEpoch != nil && !isFinishing && !node.isStopping && node.refusalOfChanges == nil
+        node.officeEpoch != nil && !isFinishing && !node.isStopping && node.acceptsChanges
     }
 
     /// Also true if log time was set back.

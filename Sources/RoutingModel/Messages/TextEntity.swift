@@ -66,6 +66,16 @@ public struct TextEntity: Hashable, Sendable {
 }
 
 extension TextEntity.Kind {
+    /// The kind of a word of the Bot API, if it is one that is kept.
+    package init?(word: Text) {
+        if word == "expandable_blockquote" {
+            self = .blockquote
+            return
+        }
+        guard let kind = Self.allCases.first(where: { $0.word == word }) else { return nil }
+        self = kind
+    }
+
     /// The Bot API's word, which is also this API's.
     package var word: Text {
         switch self {

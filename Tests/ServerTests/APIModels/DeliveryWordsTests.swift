@@ -3,6 +3,7 @@ import Testing
 import Wire
 
 @testable import APIModels
+@testable import Bots
 @testable import Routing
 @testable import RoutingModel
 
@@ -29,7 +30,7 @@ import Wire
     }
 
     @Test func `stored reasons are translated for display, and Telegram's are not`() {
-        let stored: [Text] = [DeliveryWords.noToken, FileOffer.lost, FileOffer.inDoubt]
+        let stored: [Text] = [StoredReason.noToken, FileOffer.lost, FileOffer.inDoubt]
         for reason in stored { #expect(StoredReason.text(reason) != reason.string) }
         #expect(StoredReason.text("Unauthorized") == "Unauthorized")
     }

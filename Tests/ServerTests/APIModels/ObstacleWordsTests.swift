@@ -4,6 +4,7 @@ import Testing
 import Wire
 
 @testable import APIModels
+@testable import Bots
 
 @Suite struct ObstacleWordsTests {
     private func obstacle(_ description: Text, in kind: ChatKind, isDeletion: Bool = false)

@@ -104,3 +104,11 @@ extension BroadcastContent: Coded {
         try Self.fields.decode(into: &self, from: &reader)
     }
 }
+
+extension BroadcastContent {
+    /// Everything that a customer can read or open, with its field in the API.
+    package var outboundTexts: [(field: String, text: Text)] {
+        text.outboundTexts("text") + unsubscribeLabel.outboundTexts("unsubscribeLabel")
+            + Menu.outboundTexts(of: buttons, "buttons")
+    }
+}

@@ -62,7 +62,7 @@ struct FileHandlers: Handlers {
     ) {
         guard let project = (state.session(session)?.project).flatMap({ state.project($0) }),
             let token = secrets.botToken(of: project)
-        else { return call.respond(Problem.fileRefused(StoredReason.text(DeliveryWords.noToken))) }
+        else { return call.respond(Problem.fileRefused(StoredReason.text(StoredReason.noToken))) }
         if wanted.isKnown(to: call.exchange.request) {
             let headers: HTTPHeaders = [
                 "ETag": wanted.entityTag, "Cache-Control": Self.fileCaching, "Vary": Self.fileVary,

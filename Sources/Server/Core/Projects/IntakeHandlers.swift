@@ -45,7 +45,7 @@ struct IntakeHandlers: Handlers {
         }
         guard secrets.botToken(of: project) != nil,
             secrets.open(project.settings.sealedSecret, for: .webhookSecret) != nil
-        else { throw WebhookRegistrar.noToken }
+        else { throw Problem.noBotToken }
         withWebhookInfo(of: project, call) { previous in
             webhooks.register(project, at: url, waits: true) { result in
                 switch result {
@@ -163,7 +163,7 @@ struct IntakeHandlers: Handlers {
         let project = try call.managedProject()
         var view = API.WebhookView(project, in: state)
         guard secrets.botToken(of: project) != nil else {
-            view.problem = WebhookRegistrar.noToken.sentence
+            view.problem = Problem.noBotToken.sentence
             return call.respond(view)
         }
         webhooks.askWebhookInfo(project) { result in

@@ -17,7 +17,7 @@ extension IntakeHandlers {
         let project = try call.activeProject()
         let isConfirmed = try call.body(Body.self).confirm ?? false
         guard node.level >= .third else { throw .needsLevel }
-        guard secrets.botToken(of: project) != nil else { throw WebhookRegistrar.noToken }
+        guard secrets.botToken(of: project) != nil else { throw Problem.noBotToken }
         withWebhookInfo(of: project, call) { info in
             switch frontDoor.owner(of: info.url, project: project.id) {
             case .nobody, .cluster: break

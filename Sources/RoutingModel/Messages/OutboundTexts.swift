@@ -1,14 +1,6 @@
-import Routing
 import Wire
 
 // Everything that a customer can read or open, with its field in the API.
-
-extension BroadcastContent {
-    package var outboundTexts: [(field: String, text: Text)] {
-        text.outboundTexts("text") + unsubscribeLabel.outboundTexts("unsubscribeLabel")
-            + Menu.outboundTexts(of: buttons, "buttons")
-    }
-}
 
 extension Menu {
     package var outboundTexts: [(field: String, text: Text)] {
@@ -31,7 +23,7 @@ extension Menu {
         return texts
     }
 
-    fileprivate static func outboundTexts(of buttons: [Button], _ path: String)
+    package static func outboundTexts(of buttons: [Button], _ path: String)
         -> [(field: String, text: Text)]
     {
         buttons.enumerated().flatMap { place, button in
@@ -68,7 +60,7 @@ extension RatingSettings {
 
 extension Localized {
     /// Includes what formatting hides or sets apart, such as the targets of links.
-    fileprivate func outboundTexts(_ field: String, versionsIn prefix: String = "")
+    package func outboundTexts(_ field: String, versionsIn prefix: String = "")
         -> [(field: String, text: Text)]
     {
         formattedTexts.flatMap { language, version -> [(field: String, text: Text)] in

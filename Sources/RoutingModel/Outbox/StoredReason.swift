@@ -3,6 +3,9 @@ import Wire
 /// The display text for the reason of a failed delivery. Reasons are part of the replicated state,
 /// so their stored spelling never changes.
 package enum StoredReason {
+    /// Why a message fails without a call to Telegram.
+    package static let noToken: Text = "the project has no bot token that this cluster can read"
+
     /// The text to show. Any other reason, such as Telegram's own, is shown as it is stored.
     package static func text(_ reason: Text) -> String {
         texts[reason.string] ?? reason.string
@@ -14,7 +17,7 @@ package enum StoredReason {
         "the node that holds the file does not say what became of it: look before you send it again"
 
     private static let texts: [String: String] = [
-        DeliveryWords.noToken.string:
+        noToken.string:
             "the project has no bot token, or this cluster cannot decrypt it",
         "the sender changed during the call":
             "the leader changed while the message was being sent",

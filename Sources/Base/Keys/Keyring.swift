@@ -1,5 +1,4 @@
-import Base
-import Routing
+import RoutingModel
 import Wire
 
 /// The cluster keys that a node knows.

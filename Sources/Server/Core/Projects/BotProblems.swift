@@ -1,0 +1,22 @@
+import APIModels
+import Bots
+import Routing
+
+extension BotCallFailure {
+    /// The API's error response. `note` is appended to the detail.
+    func problem(note: String? = nil) -> Problem {
+        let wait = "Wait \(retryAfter) second\(retryAfter == 1 ? "" : "s"), then try again."
+        let reason = failure.reason.string
+        let sentence = reason.prefix(1).uppercased() + reason.dropFirst() + "."
+        return Problem(
+            502, "telegram", "Telegram request failed",
+            detail: note.map { "\(sentence) \($0)" } ?? sentence,
+            hint: hint ?? (failure.cause == .rateLimited ? wait : failure.cause.advice))
+    }
+}
+
+extension Problem {
+    static let noBotToken = Problem.invalid(
+        "The project has no bot token, or this cluster cannot decrypt its secrets.", .state,
+        hint: "Set the bot token and the webhook secret first.")
+}
