@@ -205,8 +205,8 @@ let package = Package(
         tests(
             "ServerTests",
             [
-                "APIModels", "AdminCLI", "Base", "Bots", "CSVImport", "Crypto", "HTTP",
-                "HTTPService", "Jobs", "NodeRuntime", "Peers", "Raft", "Replica", "Reports",
+                "APIModels", "AdminCLI", "Assignment", "Base", "Bots", "CSVImport", "Crypto",
+                "HTTP", "HTTPService", "Jobs", "NodeRuntime", "Peers", "Raft", "Replica", "Reports",
                 "Routing", "RoutingModel", "Server", "Storage", "Transport", "Wire",
             ]),
         tests(

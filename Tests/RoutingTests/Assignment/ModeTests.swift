@@ -32,19 +32,6 @@ import Wire
         #expect(world.owners(project, users: 3...4) == [agents[0], agents[1]])
     }
 
-    @Test(arguments: [
-        (Strategy.inTurn, -1, 0), (.inTurn, 0, 2), (.inTurn, 2, 3), (.inTurn, 3, 0),
-        (.leastLoaded, 0, 3), (.random, 0, 2),
-    ])
-    func `Each strategy chooses by its own rule`(strategy: Strategy, cursor: Int, chosen: Int) {
-        let entries = [(0, 2, Int64(1)), (2, 1, 9), (3, 1, 5)].map {
-            Strategy.Ballot.Entry(position: $0.0, open: $0.1, lastIndex: $0.2)
-        }
-        let ballot = Strategy.Ballot(entries: entries, cursor: cursor, draw: 7)
-        #expect(strategy.choose(ballot) == chosen)
-        #expect(strategy.choose(Strategy.Ballot(entries: [], cursor: 0, draw: 0)) == nil)
-    }
-
     @Test func `Online first by load takes the fewest open, then the longest idle`() {
         var (world, agents, project) = desk {
             $0.mode = .onlineFirst

@@ -1,3 +1,4 @@
+import Assignment
 import Testing
 import Wire
 
@@ -201,11 +202,16 @@ private struct Laws {
         if let tier = decision.tier {
             // Who belongs to a tier is told by the list that is in force, not by one that was.
             let room = world.state.rooms[world.state.roomSlots[project]!]
+            let request = AssignmentRequest(
+                world.state.session(session)!, cause: decision.cause, at: Moment())
             guard room.project.rosterVersion == decision.rosterVersion,
-                let preference = room.preference(of: world.state.session(session)!)
+                let preference = room.team.preference(for: request)
             else { return }
-            cursor.tier = room.cursorKey(pool: decision.pool, tier: tier, preference)
-            members = Set(room.roster.filter { preference.tier(of: $0) == tier }.map(\.agent))
+            let all = room.team.members
+            let positions = all.indices.filter { preference.rank(of: all[$0]) == tier }
+            cursor.tier = room.rotation.key(
+                pool: decision.pool, tier: preference.bestTier(among: positions, in: room.team))
+            members = Set(positions.map { all[$0].agent })
             tierTurns += 1
         }
         // Nobody receives where it goes to somebody offline: who could have had it so are in turn.

@@ -1,3 +1,4 @@
+import Assignment
 import Base
 import Foundation
 import Testing
@@ -154,7 +155,7 @@ import Testing
         ("admin/ads/outcomes", "MAX_DAYS", Int(OutcomeLimits.attributionDays.upperBound)),
         ("admin/ads/outcomes", "MAX_TYPES", OutcomeLimits.types),
         ("admin/ads/outcomes", "NAME_BYTES", OutcomeLimits.nameBytes.upperBound),
-        ("admin/agents/actions", "MAX_PER_MINUTE", Int(Load.recentLimit)),
+        ("admin/agents/actions", "MAX_PER_MINUTE", Int(RecentAssignments.maxEntries)),
         ("admin/broadcasts/draft", "buttons", Broadcast.Limits.buttons),
         ("admin/broadcasts/draft", "caption", Menu.Limits.caption),
         ("admin/broadcasts/draft", "label", Menu.Limits.label),

@@ -1,3 +1,4 @@
+import Assignment
 import Wire
 
 // The checks of what people do: pages, notifications, completed sessions, sign-ins, deliveries.
@@ -6,8 +7,8 @@ extension RoutingState {
         let stale = stalePages(in: rooms[slot].project.id, at: time)
         var findings: [Checkup.AgentFinding] = []
         var current = 0
-        for place in rooms[slot].roster where desks[place.desk].isOnline {
-            let desk = desks[place.desk]
+        for place in rooms[slot].team.members where desks[place.agentIndex].isOnline {
+            let desk = desks[place.agentIndex]
             guard let since = stale[place.agent] else {
                 current += 1
                 continue
@@ -23,9 +24,9 @@ extension RoutingState {
     func notifications(in slot: Int) -> [Checkup.AgentFinding] {
         var findings: [Checkup.AgentFinding] = []
         var granted = 0
-        for place in rooms[slot].roster
-        where desks[place.desk].isOnline && !place.rules.contains(.cannotReply) {
-            let pages = desks[place.desk].connections
+        for place in rooms[slot].team.members
+        where desks[place.agentIndex].isOnline && !place.rules.contains(.cannotReply) {
+            let pages = desks[place.agentIndex].connections
             if pages.contains(where: { connections[$0]!.mayNotify }) {
                 granted += 1
             } else {
@@ -60,8 +61,8 @@ extension RoutingState {
     func signIns(in slot: Int, at time: LogTime) -> [Checkup.AgentFinding] {
         var findings: [Checkup.AgentFinding] = []
         var active = 0
-        for place in rooms[slot].roster where !place.rules.contains(.deactivated) {
-            let desk = desks[place.desk]
+        for place in rooms[slot].team.members where !place.rules.contains(.deactivated) {
+            let desk = desks[place.agentIndex]
             guard let signedIn = desk.account.lastSignIn else {
                 findings.append(.neverSignedIn(place.agent))
                 continue

@@ -1,27 +1,29 @@
+import Assignment
+
 // The checks of who may be given what comes in: roster, scope, seats.
 extension RoutingState {
     func roster(in slot: Int) -> [Checkup.RosterFinding] {
         let room = rooms[slot]
         var findings: [Checkup.RosterFinding] = []
-        let members = room.roster.filter(\.mayAnswer).count
+        let members = room.team.members.filter(\.mayReply).count
         if members == 0 { findings.append(.empty) }
-        for pool in room.pools where !pool.isManned {
+        for pool in room.team.pools where !pool.isManned {
             findings.append(.emptyPool(pool.id, links: linkCount(of: pool.id)))
         }
         return findings.isEmpty
-            ? [.manned(members: members, pools: room.pools.count)] : findings
+            ? [.manned(members: members, pools: room.team.pools.count)] : findings
     }
 
     func scope(in slot: Int) -> [Checkup.RosterFinding] {
         let room = rooms[slot]
         var findings: [Checkup.RosterFinding] = []
-        let able = room.roster.filter { $0.rules.isEmpty }
+        let able = room.team.members.filter { $0.rules.isEmpty }
         if able.isEmpty {
             findings.append(.nobodyInScope)
         } else {
             findings.append(.inScope(able.count))
-            for (index, pool) in room.pools.enumerated() where pool.isManned {
-                let bit: UInt64 = 2 << UInt64(index)
+            for pool in room.team.pools where pool.isManned {
+                let bit = room.team.poolMask(pool.id)
                 if able.contains(where: { $0.pools & bit != 0 }) { continue }
                 findings.append(.poolOutOfScope(pool.id, links: linkCount(of: pool.id)))
             }
@@ -34,7 +36,7 @@ extension RoutingState {
                 findings += wishes(of: link, agents: agents, tags: tags, in: room)
             }
         }
-        for place in room.roster where place.rules == .notInScope {
+        for place in room.team.members where place.rules == .notInScope {
             findings.append(.leftOut(place.agent, waiting: room.queue.count))
         }
         return findings
@@ -46,15 +48,14 @@ extension RoutingState {
     ) -> [Checkup.RosterFinding] {
         var findings: [Checkup.RosterFinding] = []
         let language = link.settings.language
-        if !language.isEmpty, room.hasLanguages {
-            var preference = Preference()
-            if !room.speak(language, &preference) || tags & preference.related == 0 {
-                findings.append(.unspoken(link.id, language: language))
-            }
+        if !language.isEmpty, room.team.hasLanguages,
+            tags & room.team.languageMasks(language).related == 0
+        {
+            findings.append(.unspoken(link.id, language: language))
         }
         let prefer = link.settings.prefer
         if !prefer.isEmpty {
-            let wanted = room.mask(of: prefer.tags)
+            let wanted = room.team.tagMask(prefer.tags)
             let isThere = tags & wanted != 0 || prefer.agents.contains(where: agents.contains)
             if !isThere { findings.append(.preferredNobody(link.id)) }
         }
@@ -66,7 +67,7 @@ extension RoutingState {
         guard let seats = room.project.settings.seats.map(Int.init) else {
             return [.seatsUnlimited]
         }
-        let able = room.roster.filter(\.mayAnswer)
+        let able = room.team.members.filter(\.mayReply)
         let over = able.filter { $0.rules.contains(.overSeat) }
         return [.seats(taken: able.count - over.count, of: seats)]
             + over.map { .overSeat($0.agent, seats: seats) }
@@ -77,9 +78,4 @@ extension RoutingState {
             $0.settings.pool == pool && $0.settings.isEnabled && $0.lifecycle == .active
         }
     }
-}
-
-extension ProjectRoom.Place {
-    /// Whether the member is active and has *reply*.
-    fileprivate var mayAnswer: Bool { rules.isDisjoint(with: [.deactivated, .cannotReply]) }
 }

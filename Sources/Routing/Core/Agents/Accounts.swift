@@ -1,3 +1,4 @@
+import Assignment
 import Wire
 
 extension RoutingState {
@@ -291,7 +292,7 @@ extension AgentChange {
     fileprivate var refusal: Text? {
         if let name, name.utf8.count > FieldLimits.name { return "name" }
         if let passwordHash, passwordHash.utf8.count > FieldLimits.secret { return "password" }
-        if let newPerMinute, newPerMinute > Load.recentLimit { return "newPerMinute" }
+        if let newPerMinute, newPerMinute > RecentAssignments.maxEntries { return "newPerMinute" }
         return nil
     }
 }

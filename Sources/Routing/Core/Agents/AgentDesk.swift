@@ -1,3 +1,4 @@
+import Assignment
 import Wire
 
 /// An agent with what routing keeps for them in memory.
@@ -28,7 +29,7 @@ struct AgentDesk: Equatable, Sendable {
     /// Completed sessions that the agent owned last; no set is empty.
     var completed: [ProjectID: OrderedSet<SessionID>] = [:]
     /// Assignments of late.
-    var load = Load()
+    var load = RecentAssignments()
     /// Living console connections, ascending by key.
     var connections: [Connection.Key] = []
     /// What their pages are worth together.

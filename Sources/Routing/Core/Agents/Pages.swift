@@ -1,3 +1,4 @@
+import Assignment
 import Wire
 
 /// What the open console pages of an agent show, taken together: whether one of them counts.
@@ -95,8 +96,8 @@ extension RoutingState {
     public func stalePages(in project: ProjectID, at time: LogTime) -> [AgentID: LogTime] {
         guard let slot = roomSlots[project] else { return [:] }
         var stale: [AgentID: LogTime] = [:]
-        for place in rooms[slot].roster {
-            stale[place.agent] = desks[place.desk].pages.staleSince(at: time)
+        for place in rooms[slot].team.members {
+            stale[place.agent] = desks[place.agentIndex].pages.staleSince(at: time)
         }
         return stale
     }

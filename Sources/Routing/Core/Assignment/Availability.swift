@@ -1,3 +1,5 @@
+import Assignment
+
 /// Whether a project would assign a new session to one of its members.
 public struct Availability: Sendable {
     /// The member as the router assesses them for a session without a pool.
@@ -15,13 +17,13 @@ extension RoutingState {
     public func availability(
         of agent: AgentID, in project: ProjectID, at time: LogTime
     ) -> Availability? {
-        guard let slot = roomSlots[project],
-            let place = rooms[slot].roster.first(where: { $0.agent == agent })
-        else { return nil }
+        guard let slot = roomSlots[project], let member = rooms[slot].team.member(agent) else {
+            return nil
+        }
         var assignsOffline = false
         if case .after = rooms[slot].project.assignOffline { assignsOffline = true }
         return Availability(
-            candidate: assess(place, pool: rooms[slot].poolBit(nil), in: slot, at: time),
+            candidate: assess(member, in: slot, at: time),
             heldUntil: heldUntil(slot, at: time),
             isClaimOnly: rooms[slot].project.settings.claimOnly, assignsOffline: assignsOffline)
     }

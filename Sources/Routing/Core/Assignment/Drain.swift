@@ -1,51 +1,5 @@
+import Assignment
 import Wire
-
-/// Who could be given what waits in one project, whatever the session.
-private struct Openings {
-    /// A member, with the pools that may have them.
-    struct Opening {
-        var agent: AgentID
-        var pools: UInt64
-    }
-    /// Members without any reason against them, or free on their phones.
-    var candidates: [Opening] = []
-    /// Members who could be given a session although they are not receiving.
-    var offline: [Opening] = []
-    /// The pools in which somebody who passes the rules is receiving: nothing goes offline there.
-    var receiving: UInt64 = 0
-    /// How long a session must have waited to go offline; nil: never.
-    var patienceMilliseconds: Int64?
-
-    /// Adds a member to the lists that these reasons allow.
-    mutating func add(_ place: ProjectRoom.Place, _ reasons: Reasons) {
-        let opening = Opening(agent: place.agent, pools: place.pools)
-        if reasons.isEmpty || reasons.isFreeOnPhone { candidates.append(opening) }
-        if reasons.isDisjoint(with: .rules), reasons.isPresent { receiving |= place.pools }
-        if reasons.isDisjoint(with: [.rules, .load, .neverSignedIn]) { offline.append(opening) }
-    }
-
-    /// Removes a member whose load changed; `receiving` does not depend on load.
-    mutating func remove(_ agent: AgentID) {
-        if let index = candidates.firstIndex(where: { $0.agent == agent }) {
-            candidates.remove(at: index)
-        }
-        if let index = offline.firstIndex(where: { $0.agent == agent }) {
-            offline.remove(at: index)
-        }
-    }
-
-    /// Whether the head of a class could be given to somebody.
-    func suit(_ head: QueuePlace, excluded: [AgentID], pool: UInt64, at time: LogTime) -> Bool {
-        func suits(_ opening: Opening) -> Bool {
-            opening.pools & pool != 0 && !excluded.contains(opening.agent)
-        }
-        if candidates.contains(where: suits) { return true }
-        guard let patienceMilliseconds, receiving & pool == 0,
-            head.since.adding(milliseconds: patienceMilliseconds) <= time
-        else { return false }
-        return offline.contains(where: suits)
-    }
-}
 
 extension RoutingState {
     /// After anything that decisions depend on: first the sessions of agents who left go back to
@@ -59,7 +13,7 @@ extension RoutingState {
     /// every member, so from level 3 on an entry makes fewer of them in a large project.
     func decisionCost(in slot: Int) -> Int {
         let membersPerUnit = 125
-        return level >= .third ? max(1, rooms[slot].roster.count / membersPerUnit) : 1
+        return level >= .third ? max(1, rooms[slot].team.members.count / membersPerUnit) : 1
     }
 
     /// Gives waiting sessions of all projects, oldest unanswered message first, as long as one has
@@ -74,11 +28,8 @@ extension RoutingState {
             let agent = give(next.session, in: next.slot)
             // The agent's load changed, which all of their projects see, and nothing else.
             for (index, slot) in toDrain.enumerated() where openings[index] != nil {
-                guard let position = rooms[slot].positions[agent] else { continue }
-                let place = rooms[slot].roster[position]
-                let reasons = assess(place, pool: .max, in: slot, at: now.time).reasons
-                openings[index]?.remove(agent)
-                openings[index]?.add(place, reasons)
+                guard let member = rooms[slot].team.member(agent) else { continue }
+                openings[index]?.update(member, assess(member, in: slot, at: now.time).reasons)
             }
         }
         for slot in toDrain { schedulePatience(slot) }
@@ -100,9 +51,10 @@ extension RoutingState {
             for waiting in rooms[slot].queue.classes {
                 let head = waiting.places.first!
                 if let best, best < head { continue }
-                let pool = rooms[slot].poolBit(waiting.kind.pool)
-                let excluded = waiting.kind.excluded
-                if known[index]!.suit(head, excluded: excluded, pool: pool, at: now.time) {
+                if known[index]!.hasAgent(
+                    pool: rooms[slot].team.poolMask(waiting.kind.pool),
+                    excluded: waiting.kind.excluded, waitingSince: head.since, at: now.time)
+                {
                     best = head
                     bestSlot = slot
                 }
@@ -112,12 +64,9 @@ extension RoutingState {
     }
 
     private func openings(in slot: Int) -> Openings {
-        var openings = Openings()
-        for place in rooms[slot].roster {
-            openings.add(place, assess(place, pool: .max, in: slot, at: now.time).reasons)
-        }
-        if case .after(let patience) = rooms[slot].project.assignOffline {
-            openings.patienceMilliseconds = patience
+        var openings = Openings(assignOffline: rooms[slot].project.assignOffline)
+        for member in rooms[slot].team.members {
+            openings.add(member, assess(member, in: slot, at: now.time).reasons)
         }
         return openings
     }
@@ -125,16 +74,17 @@ extension RoutingState {
     /// Gives a waiting session to whom the decision chooses, and returns that agent.
     private mutating func give(_ id: SessionID, in slot: Int) -> AgentID {
         var session = sessions[id]!
-        let decision = decide(
-            Question(
-                session: session, cause: .drain, waitsSince: session.place,
-                lastOwner: session.isReturning ? session.lastOwner ?? session.earlierOwner : nil),
-            in: slot, at: now)
+        let choice = decide(
+            AssignmentRequest(
+                session, cause: .drain, at: now, waitingSince: session.place,
+                lastAgent: session.isReturning ? session.lastOwner ?? session.earlierOwner : nil),
+            in: slot)
+        let decision = choice.decision
         precondition(decision.chosen != nil, "the drain and the decision differ")
         noteWait(of: session)
         let isUntold = session.isUntold
         dequeue(&session, in: slot)
-        carryOut(decision, &session, in: slot)
+        carryOut(choice, &session, in: slot)
         if isUntold, decision.way == .offline { noteUntold(&session) }
         record(.assigned, decision, in: &session)
         store(session)
@@ -240,7 +190,7 @@ extension RoutingState {
                 successor, for: session, isConfirmed: true, in: slot)
         else { return requeue(&session, from: entry.agent) }
         release(&session)
-        carryOut(decision, &session, in: slot)
+        carryOut(Router.Choice(decision), &session, in: slot)
         record(.handedOver(from: entry.agent, to: successor), decision, in: &session)
     }
 

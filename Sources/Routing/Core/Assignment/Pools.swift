@@ -1,3 +1,5 @@
+import Assignment
+
 extension RoutingState {
     /// A new pool of a project. It begins at the project's cursor.
     mutating func createPool(
@@ -6,13 +8,13 @@ extension RoutingState {
         guard let slot = roomSlots[project] else { return .refused(.notFound) }
         guard isManager(by, of: project) else { return .refused(.forbidden) }
         if let why = settings.refusal { return .refused(.invalid(why)) }
-        guard rooms[slot].pools.count < Pool.limit else { return .refused(.invalid("pools")) }
-        guard !rooms[slot].pools.contains(where: { $0.settings.name == settings.name }) else {
+        guard rooms[slot].team.pools.count < Pool.limit else { return .refused(.invalid("pools")) }
+        guard !rooms[slot].team.pools.contains(where: { $0.settings.name == settings.name }) else {
             return .refused(.alreadyExists)
         }
         let id = PoolID(now.index)
         poolRooms[id] = slot
-        rooms[slot].pools.append(Pool(id: id, project: project, settings: settings))
+        rooms[slot].team.pools.append(Pool(id: id, project: project, settings: settings))
         changedPool(id, in: slot)
         return .done(id: id.rawValue)
     }
@@ -22,10 +24,10 @@ extension RoutingState {
         guard let slot = poolRooms[id] else { return .refused(.notFound) }
         guard isManager(by, of: rooms[slot].project.id) else { return .refused(.forbidden) }
         if let why = settings.refusal { return .refused(.invalid(why)) }
-        let place = rooms[slot].poolIndex(id)!
-        let sameName = rooms[slot].pools.first { $0.settings.name == settings.name }
+        let place = rooms[slot].team.poolIndex(id)!
+        let sameName = rooms[slot].team.pools.first { $0.settings.name == settings.name }
         guard sameName == nil || sameName!.id == id else { return .refused(.alreadyExists) }
-        rooms[slot].pools[place].settings = settings
+        rooms[slot].team.pools[place].settings = settings
         changedPool(id, in: slot)
         scheduleRestriction(id, in: slot)
         return .done(id: id.rawValue)
@@ -36,11 +38,8 @@ extension RoutingState {
         guard let slot = poolRooms[id] else { return .refused(.notFound) }
         guard isManager(by, of: rooms[slot].project.id) else { return .refused(.forbidden) }
         poolRooms[id] = nil
-        rooms[slot].pools.removeAll { $0.id == id }
-        for cursor in rooms[slot].cursors where cursor.pool == id {
-            draft.note(cursor.key, in: slot)
-        }
-        rooms[slot].cursors.removeAll { $0.pool == id }
+        rooms[slot].team.pools.removeAll { $0.id == id }
+        for key in rooms[slot].rotation.removeCursors(of: id) { draft.note(key, in: slot) }
         changedPool(id, in: slot)
         expiries.set(.restriction(id), nil)
         return .done(id: id.rawValue)
@@ -54,8 +53,8 @@ extension RoutingState {
     /// When the first session will have waited long enough for a pool to have the whole project.
     mutating func scheduleRestriction(_ id: PoolID, in slot: Int) {
         var next: LogTime?
-        if let place = rooms[slot].poolIndex(id),
-            let patience = rooms[slot].pools[place].settings.untilMilliseconds
+        if let place = rooms[slot].team.poolIndex(id),
+            let patience = rooms[slot].team.pools[place].settings.untilMilliseconds
         {
             for waiting in rooms[slot].queue.classes where waiting.kind.pool == id {
                 let due = waiting.places.first!.since.adding(milliseconds: patience)

@@ -1,3 +1,4 @@
+import Assignment
 import Wire
 
 extension RoutingState {
@@ -10,16 +11,17 @@ extension RoutingState {
         _ session: inout Session, cause: Decision.Cause, lastOwner: AgentID? = nil, in slot: Int
     ) -> Decision {
         if cause == .new || cause == .reopen || cause == .handover { willRoute(&session) }
-        var decision = decide(
-            Question(
-                session: session, cause: cause, waitsSince: session.place, lastOwner: lastOwner),
-            in: slot, at: now)
-        if decision.chosen != nil, isBacklogged {
-            session.isReturning = decision.way == .lastOwner && level >= .second
-            decision.chosen = nil
-            decision.way = .behindQueue
-            decision.cursorAfter = decision.cursorBefore
+        var choice = decide(
+            AssignmentRequest(
+                session, cause: cause, at: now, waitingSince: session.place, lastAgent: lastOwner),
+            in: slot)
+        if choice.decision.chosen != nil, isBacklogged {
+            session.isReturning = choice.decision.way == .lastOwner && level >= .second
+            choice.decision.chosen = nil
+            choice.decision.way = .behindQueue
+            choice.decision.cursorAfter = choice.decision.cursorBefore
         }
+        let decision = choice.decision
         // Once the project opens it goes where it would go now.
         if decision.way == .held, lastOwner != nil, level >= .second { session.isReturning = true }
         if decision.chosen == nil {
@@ -27,7 +29,7 @@ extension RoutingState {
             didEnqueue(session, because: cause)
             if decision.way == .behindQueue { noteDrain(slot) }
         } else {
-            carryOut(decision, &session, in: slot)
+            carryOut(choice, &session, in: slot)
             draft.applied.events.append(
                 .sessionAssigned(in: session.project, waitedMilliseconds: 0))
         }
@@ -37,8 +39,9 @@ extension RoutingState {
     /// Gives a session that is in no queue and nobody's to the chosen agent, and moves the turn.
     /// `actor` is the agent who asked for it, if any.
     mutating func carryOut(
-        _ decision: Decision, _ session: inout Session, in slot: Int, by actor: AgentID? = nil
+        _ choice: Router.Choice, _ session: inout Session, in slot: Int, by actor: AgentID? = nil
     ) {
+        let decision = choice.decision
         let desk = deskSlots[decision.chosen!]!
         assign(&session, to: desk, in: slot)
         if decision.chosen != actor { notify(decision.chosen!, of: .assigned, in: session) }
@@ -50,30 +53,9 @@ extension RoutingState {
             if usesPhones(slot) { awaitOpening(of: session.id, by: desk, in: slot) }
             if decision.way == .offline, !desks[desk].isOnline { went(decision.chosen!, in: slot) }
         }
-        if decision.way == .phone { return movePhoneCursor(decision, session, in: slot) }
-        guard decision.way == .mode || decision.way == .offline else { return }
-        let key = cursorKey(decision, session, in: slot)
-        // A tier that never chose looked where the project stands. Now its turn is its own, also
-        // where both are the same agent at this moment.
-        guard decision.cursorAfter != decision.cursorBefore || !rooms[slot].hasCursor(key) else {
-            return
-        }
-        rooms[slot].moveCursor(key, pool: decision.pool, to: decision.cursorAfter)
-        draft.note(key, in: slot)
-    }
-
-    private mutating func movePhoneCursor(_ decision: Decision, _ session: Session, in slot: Int) {
-        let key = rooms[slot].phoneCursorKey(
-            pool: decision.pool, tier: decision.tier, preference(of: session, in: slot))
-        rooms[slot].moveCursor(key, pool: decision.pool, to: decision.chosen)
-        draft.note(key, in: slot)
-    }
-
-    /// Which cursor a decision looked at and moves.
-    private func cursorKey(_ decision: Decision, _ session: Session, in slot: Int) -> Int64 {
-        guard decision.pool != nil || decision.tier != nil else { return 0 }
-        let preference = decision.tier == nil ? nil : preference(of: session, in: slot)
-        return rooms[slot].cursorKey(pool: decision.pool, tier: decision.tier, preference)
+        guard let cursor = choice.cursor else { return }
+        rooms[slot].rotation.move(cursor)
+        draft.note(cursor.key, in: slot)
     }
 
     /// Makes a session that is in no queue and nobody's an agent's.

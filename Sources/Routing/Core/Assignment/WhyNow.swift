@@ -1,3 +1,5 @@
+import Assignment
+
 /// One change that would release a waiting session, everything else being as it is.
 public enum Release: Hashable, Sendable {
     /// The agent's limit of open sessions were this.
@@ -86,9 +88,10 @@ extension RoutingState {
         var other = self
         var moment = time
         other.assume(idea, &asked, &moment, in: slot)
-        let question = Question(session: asked, cause: .question, waitsSince: asked.place)
-        let answer = other.decide(question, in: slot, at: Moment(index: now.index, time: moment))
-        return answer.chosen != nil
+        let request = AssignmentRequest(
+            asked, cause: .question, at: Moment(index: now.index, time: moment),
+            waitingSince: asked.place)
+        return other.decide(request, in: slot).decision.chosen != nil
     }
 
     /// What might help, each once: what the project would need, then time, then what each member
@@ -106,7 +109,7 @@ extension RoutingState {
         var figures: Set<Release> = []
         var members: [Release] = []
         for (position, candidate) in now.candidates.enumerated() {
-            let desk = rooms[slot].roster[position].desk
+            let desk = rooms[slot].team.members[position].agentIndex
             for idea in ideas(for: candidate, desk, position, in: slot) {
                 if idea.figure == nil { members.append(idea) } else { figures.insert(idea) }
             }
@@ -139,7 +142,7 @@ extension RoutingState {
             ideas.append(.projectOpenLimit(UInt32(clamping: here + 1)))
         }
         if reasons.contains(.rateLimited) {
-            let recent = UInt32(clamping: desks[desk].load.recent.count)
+            let recent = UInt32(clamping: desks[desk].load.entries.count)
             ideas.append(.newPerMinute(agent, max(recent, account.newPerMinute) + 1))
             let limit = rooms[slot].project.settings.newPerMinute
             ideas.append(.projectNewPerMinute(max(recent, limit) + 1))
@@ -156,9 +159,7 @@ extension RoutingState {
         if reasons.contains(.notInScope) { ideas.append(.inScope(agent)) }
         if reasons.contains(.linkRestricted) { ideas.append(.inPool(agent)) }
         if reasons.contains(.overSeat) {
-            let holders = rooms[slot].roster[...position].filter {
-                $0.rules.isDisjoint(with: [.deactivated, .cannotReply])
-            }
+            let holders = rooms[slot].team.members[...position].filter(\.mayReply)
             ideas.append(.seats(UInt32(holders.count)))
         }
         return ideas
@@ -174,7 +175,7 @@ extension RoutingState {
         if case .after(let patience) = rooms[slot].project.assignOffline {
             moments.append(session.place.adding(milliseconds: patience))
         }
-        if let patience = rooms[slot].pool(inForce: session.pool)?.settings.untilMilliseconds {
+        if let patience = rooms[slot].team.activePool(session.pool)?.settings.untilMilliseconds {
             moments.append(session.place.adding(milliseconds: patience))
         }
         return Set(moments.compactMap { $0 }.filter { time < $0 }).sorted()
@@ -197,7 +198,7 @@ extension RoutingState {
         case .time(let later):
             moment = later
             session.exclusions.removeAll { $0.until <= later }
-            if let pool = rooms[slot].pool(inForce: session.pool),
+            if let pool = rooms[slot].team.activePool(session.pool),
                 let patience = pool.settings.untilMilliseconds,
                 session.place.adding(milliseconds: patience) <= later
             {
@@ -224,8 +225,8 @@ extension ProjectRoom {
         case .mayReply(let agent): change(agent) { $0.permissions.insert(.reply) }
         case .inScope(let agent): change(agent) { $0.isInScope = true }
         case .inPool(let agent):
-            guard let id = session.pool, let index = poolIndex(id) else { return }
-            pools[index].settings.only.agents.append(agent)
+            guard let id = session.pool, let index = team.poolIndex(id) else { return }
+            team.pools[index].settings.only.agents.append(agent)
         case .openLimit, .newPerMinute, .notAway, .pageVisible, .online, .activated, .time:
             preconditionFailure("not the project's")
         }

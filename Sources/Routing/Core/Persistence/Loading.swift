@@ -1,3 +1,4 @@
+import Assignment
 import Wire
 
 // A state is rebuilt from rows alone: first `load` for every row of the tables that are loaded at
@@ -74,7 +75,7 @@ extension RoutingState {
             scheduleOpening(slot)
             scheduleRequestExpiry(of: rooms[slot].project.id)
             expiries.set(.gone(rooms[slot].project.id), rooms[slot].gone?.next)
-            for pool in rooms[slot].pools { scheduleRestriction(pool.id, in: slot) }
+            for pool in rooms[slot].team.pools { scheduleRestriction(pool.id, in: slot) }
             if isDrainPending { noteDrain(slot) }
         }
         for desk in desks.indices {

@@ -1,3 +1,4 @@
+import Assignment
 import Wire
 
 extension RowTable {
@@ -50,7 +51,7 @@ extension RowTable {
             .owned(.majorAndMinor, journal: .copy, customerData: false) {
                 state, row throws(WireError) in
                 let slot = try state.slot(ofOwner: ProjectID(row.major))
-                try state.rooms[slot].loadCursor(row.minor, value: row.value)
+                try state.rooms[slot].rotation.loadCursor(at: row.minor, value: row.value)
             }
         case .seenUpdates:
             .owned(.majorAndMinor, journal: .copy, customerData: false) {
@@ -82,7 +83,7 @@ extension RowTable {
         case .load:
             .owned(.major, journal: .copy, customerData: false) { state, row throws(WireError) in
                 let desk = try state.slot(ofOwner: AgentID(row.major))
-                state.desks[desk].load = try Load(value: row.value)
+                state.desks[desk].load = try RecentAssignments(value: row.value)
             }
         case .seenClicks:
             .loaded(.majorAndMinor, journal: .copy, customerData: false) {
@@ -96,7 +97,7 @@ extension RowTable {
                 let pool = try Pool(id: PoolID(row.major), value: row.value)
                 let slot = try state.slot(ofOwner: pool.project)
                 state.poolRooms[pool.id] = slot
-                state.rooms[slot].pools.append(pool)
+                state.rooms[slot].team.pools.append(pool)
             }
         case .replyWatch:
             .owned(.majorAndMinor, journal: .copy, customerData: false) {

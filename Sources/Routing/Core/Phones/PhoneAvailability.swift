@@ -52,13 +52,6 @@ extension RoutingState {
             && !desks[desk].absence(at: time, graceMilliseconds: 0).reasons.isEmpty
     }
 
-    /// Adds the reasons of a member who relies on their phone to those of their presence.
-    func addPhone(of desk: Int, in slot: Int, at time: LogTime, to candidate: inout Candidate) {
-        guard reliesOnPhone(desk, in: slot, at: time) else { return }
-        if !candidate.reasons.isDisjoint(with: .presence) { candidate.reasons.insert(.onPhone) }
-        if phones[candidate.agent]!.isFull { candidate.reasons.insert(.unopened) }
-    }
-
     /// Applies `PhoneCommand.setAvailable`. Becoming available also ends the status away.
     mutating func setPhoneAvailability(_ agent: AgentID, _ seconds: UInt32) -> Outcome {
         guard let desk = deskSlots[agent] else { return .refused(.notFound) }

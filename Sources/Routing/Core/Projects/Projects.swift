@@ -1,3 +1,4 @@
+import Assignment
 import Wire
 
 extension RoutingState {
@@ -47,10 +48,10 @@ extension RoutingState {
         if before.hours != settings.hours { forgetHours(slot, wasHeld: wasHeld) }
         scheduleOpening(slot)
         changed(slot)
-        for place in rooms[slot].roster {
-            scheduleWindow(place.desk)
-            scheduleGrace(place.desk)
-            runWatches(of: place.desk)
+        for place in rooms[slot].team.members {
+            scheduleWindow(place.agentIndex)
+            scheduleGrace(place.agentIndex)
+            runWatches(of: place.agentIndex)
         }
         if before.timers.goneMilliseconds == nil { beginGone(slot) }
         schedulePatience(slot)
@@ -78,29 +79,32 @@ extension RoutingState {
         guard !members.contains(where: { desks[deskSlots[$0.agent]!].account.isDeleted }) else {
             return .refused(.invalid("deleted"))
         }
-        let before = rooms[slot].roster
+        let before = rooms[slot].team.members
         if let handOver {
             let permissions = members.first { $0.agent == handOver }?.permissions ?? []
             guard permissions.contains(.reply) else { return .refused(.invalid("handOver")) }
         }
-        for key in rooms[slot].keepTurn(for: members) { draft.note(key, in: slot) }
+        let moved = rooms[slot].rotation.keepTurns(
+            from: before.map(\.agent), to: members.map(\.agent))
+        for key in moved { draft.note(key, in: slot) }
         let earlier = rooms[slot].project.members
         rooms[slot].project.members = members
         changed(slot)
         if by != nil { didEditMembers(of: id, before: earlier) }
-        for place in before where rooms[slot].positions[place.agent] == nil {
-            desks[place.desk].rooms.removeAll { $0 == slot }
+        for place in before where rooms[slot].team.positions[place.agent] == nil {
+            desks[place.agentIndex].rooms.removeAll { $0 == slot }
             leave(place.agent, id, as: .left, to: handOver)
-            scheduleWindow(place.desk)
-            scheduleGrace(place.desk)
+            scheduleWindow(place.agentIndex)
+            scheduleGrace(place.agentIndex)
         }
-        for place in rooms[slot].roster {
-            let index = desks[place.desk].rooms.firstIndex { $0 >= slot }
-            if index == nil || desks[place.desk].rooms[index!] != slot {
-                desks[place.desk].rooms.insert(slot, at: index ?? desks[place.desk].rooms.count)
+        for place in rooms[slot].team.members {
+            let index = desks[place.agentIndex].rooms.firstIndex { $0 >= slot }
+            if index == nil || desks[place.agentIndex].rooms[index!] != slot {
+                desks[place.agentIndex].rooms.insert(
+                    slot, at: index ?? desks[place.agentIndex].rooms.count)
             }
-            scheduleWindow(place.desk)
-            scheduleGrace(place.desk)
+            scheduleWindow(place.agentIndex)
+            scheduleGrace(place.agentIndex)
             if rooms[slot].mayReply(place.agent) {
                 stay(place.agent, id)
             } else {

@@ -1,3 +1,4 @@
+import Assignment
 import Wire
 
 // What agents do with sessions. Every change of owner or state is compare-and-set on the version.
@@ -252,11 +253,9 @@ extension RoutingState {
     func objections(
         to agent: AgentID, in slot: Int, at time: LogTime, for session: Session? = nil
     ) -> Reasons {
-        guard let place = rooms[slot].roster.first(where: { $0.agent == agent }) else {
-            return .cannotReply
-        }
-        let pool = rooms[slot].poolBit(session?.pool)
-        return assess(place, pool: pool, in: slot, at: time).reasons
+        guard let member = rooms[slot].team.member(agent) else { return .cannotReply }
+        let pool = rooms[slot].team.poolMask(session?.pool)
+        return assess(member, pool: pool, in: slot, at: time).reasons
     }
 
     /// Why an agent may not claim a session: it is not waiting, a rule or the capacity forbids it,
@@ -286,9 +285,9 @@ extension RoutingState {
 
     /// The first waiting session that an agent may be given; the first of all if there is none.
     private func head(for agent: AgentID, in slot: Int) -> QueuePlace? {
-        let pools = rooms[slot].roster.first { $0.agent == agent }?.pools ?? 1
+        let pools = rooms[slot].team.member(agent)?.pools ?? Team.wholeProject
         return rooms[slot].queue.head { kind in
-            !kind.excluded.contains(agent) && pools & rooms[slot].poolBit(kind.pool) != 0
+            !kind.excluded.contains(agent) && pools & rooms[slot].team.poolMask(kind.pool) != 0
         }
     }
 

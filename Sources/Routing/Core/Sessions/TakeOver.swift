@@ -1,3 +1,5 @@
+import Assignment
+
 extension RoutingState {
     /// A manager takes a session over from its agent, or out of the queue: recorded, and shown to
     /// the agent. As with any choice by name, the cursor stays and what is pending is cancelled.
@@ -14,7 +16,7 @@ extension RoutingState {
         case .success(let decision):
             let from = session.owner
             detach(&session, by: agent, in: slot)
-            carryOut(decision, &session, in: slot, by: agent)
+            carryOut(Router.Choice(decision), &session, in: slot, by: agent)
             record(.tookOver(from: from, by: agent), decision, in: &session)
             store(session)
             return .done(id: id.rawValue)

@@ -1,3 +1,4 @@
+import Assignment
 import Wire
 
 extension RoutingState {
@@ -23,17 +24,17 @@ extension RoutingState {
         let slot = roomSlots[session.project]!
         let answer =
             if let to {
-                name(to, for: session, isConfirmed: isConfirmed, in: slot)
+                name(to, for: session, isConfirmed: isConfirmed, in: slot).map(Router.Choice.init)
             } else {
                 anybody(for: session, in: slot)
             }
         switch answer {
         case .failure(let refusal): return .refused(refusal)
-        case .success(let decision):
-            let from = session.owner
+        case .success(let choice):
+            let (from, decision) = (session.owner, choice.decision)
             detach(&session, by: agent, in: slot)
             session.forgetNeglect(byHand: false)
-            carryOut(decision, &session, in: slot, by: agent)
+            carryOut(choice, &session, in: slot, by: agent)
             record(
                 .transferred(from: from, to: decision.chosen!, by: agent, remark: remark),
                 decision, in: &session)
@@ -63,8 +64,8 @@ extension RoutingState {
         _ cause: Decision.Cause, _ chosen: AgentID, for session: Session, isOverride: Bool,
         in slot: Int
     ) -> Decision {
-        var decision = decide(
-            Question(session: session, cause: cause, giver: session.owner), in: slot, at: now)
+        let request = AssignmentRequest(session, cause: cause, at: now, currentAgent: session.owner)
+        var decision = decide(request, in: slot).decision
         decision.chosen = chosen
         decision.way = .named
         decision.cursorAfter = decision.cursorBefore
@@ -73,12 +74,12 @@ extension RoutingState {
     }
 
     /// The mode decides, the giver excluded; without a candidate the session stays.
-    private func anybody(for session: Session, in slot: Int) -> Result<Decision, Refusal> {
-        let decision = decide(
-            Question(
-                session: session, cause: .transfer, waitsSince: session.waitingSince,
-                giver: session.owner),
-            in: slot, at: now)
-        return decision.chosen == nil ? .failure(.noCandidate) : .success(decision)
+    private func anybody(for session: Session, in slot: Int) -> Result<Router.Choice, Refusal> {
+        let choice = decide(
+            AssignmentRequest(
+                session, cause: .transfer, at: now, waitingSince: session.waitingSince,
+                currentAgent: session.owner),
+            in: slot)
+        return choice.decision.chosen == nil ? .failure(.noCandidate) : .success(choice)
     }
 }

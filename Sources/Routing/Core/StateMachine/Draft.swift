@@ -1,3 +1,4 @@
+import Assignment
 import Wire
 
 /// What one entry changes: things touched, in order of first touch, and the rows already known.
@@ -107,7 +108,7 @@ extension RoutingState {
             for moved in draft.cursors {
                 draft.applied.write(
                     .cursor, rooms[moved.slot].project.id.rawValue, moved.key,
-                    as: rooms[moved.slot].encodedCursor(moved.key))
+                    as: rooms[moved.slot].rotation.encodedCursor(at: moved.key))
             }
             draft.cursors.removeAll(keepingCapacity: true)
         }
@@ -165,7 +166,7 @@ extension RoutingState {
             draft.applied.events.append(.projectChanged(project.id))
         }
         for id in draft.pools {
-            let pool = poolRooms[id].map { rooms[$0].pools[rooms[$0].poolIndex(id)!] }
+            let pool = poolRooms[id].map { rooms[$0].team.pools[rooms[$0].team.poolIndex(id)!] }
             draft.applied.write(.pool, id.rawValue, as: pool?.encoded())
         }
         draft.pools.removeAll(keepingCapacity: true)

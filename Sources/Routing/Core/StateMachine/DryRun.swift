@@ -1,3 +1,4 @@
+import Assignment
 import Wire
 
 extension RoutingState {
@@ -24,11 +25,11 @@ extension RoutingState {
         plan(planned.pools.count) { place, name in
             // `createPool` would go through the project's members once for each placeholder.
             let (id, project) = (PoolID(copy.now.index), planned.pools[place])
-            guard let slot = copy.roomSlots[project], copy.rooms[slot].pools.count < Pool.limit
+            guard let slot = copy.roomSlots[project], copy.rooms[slot].team.pools.count < Pool.limit
             else { return }
             let settings = PoolSettings(name: name, only: MemberRule(tags: [name]))
             copy.poolRooms[id] = slot
-            copy.rooms[slot].pools.append(Pool(id: id, project: project, settings: settings))
+            copy.rooms[slot].team.pools.append(Pool(id: id, project: project, settings: settings))
         }
         return copy
     }

@@ -1,3 +1,5 @@
+import Assignment
+
 extension RoutingState {
     /// Traps when something that must hold does not. For tests: it looks at everything.
     public func checkInvariants() {
@@ -129,7 +131,7 @@ extension RoutingState {
         var fresh = room
         fresh.seat(desks: desks, slots: deskSlots)
         precondition(fresh == room, "stale rule reasons")
-        if let cursor = room.cursor {
+        if let cursor = room.rotation.lastAgent {
             precondition(room.project.members.contains { $0.agent == cursor })
         }
         let unanswered = room.unanswered
@@ -144,11 +146,11 @@ extension RoutingState {
             for due in gone.dues { precondition(!desks[deskSlots[due.agent]!].isOnline) }
             precondition(expiries[.gone(room.project.id)] == gone.next)
         }
-        for tier in room.cursors {
+        for tier in room.rotation.cursors {
             precondition(room.project.members.contains { $0.agent == tier.agent })
-            precondition(tier.pool == nil || room.poolIndex(tier.pool!) != nil)
+            precondition(tier.pool == nil || room.team.poolIndex(tier.pool!) != nil)
         }
-        precondition(room.cursors.map(\.key) == room.cursors.map(\.key).sorted())
+        precondition(room.rotation.cursors.map(\.key) == room.rotation.cursors.map(\.key).sorted())
         for waiting in room.queue.classes {
             for place in waiting.places.ascending() {
                 let session = sessions[place.session]!
@@ -208,8 +210,8 @@ extension RoutingState {
         if case .after = rooms[slot].project.assignOffline {
             barring = [.rules, .load, .neverSignedIn]
         }
-        return rooms[slot].roster.contains { place in
-            let reasons = assess(place, pool: .max, in: slot, at: now.time).reasons
+        return rooms[slot].team.members.contains { place in
+            let reasons = assess(place, in: slot, at: now.time).reasons
             return reasons.isDisjoint(with: barring) || reasons.isFreeOnPhone
         }
     }

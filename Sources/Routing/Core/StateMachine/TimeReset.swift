@@ -1,3 +1,5 @@
+import Assignment
+
 // An operator set log time back, after a wrong clock had moved it ahead. Times that decide what
 // happens next may now lie in the future; they are moved to the present, so their timers restart.
 // Records of the past (histories, audit lines, completed sessions) keep the dates they were given.
@@ -132,7 +134,7 @@ extension RoutingState {
         forgetHours(slot, wasHeld: true)
         scheduleTarget(slot)
         resetBotSessions(slot)
-        for pool in rooms[slot].pools { scheduleRestriction(pool.id, in: slot) }
+        for pool in rooms[slot].team.pools { scheduleRestriction(pool.id, in: slot) }
         schedulePatience(slot)
         noteDrain(slot)
     }

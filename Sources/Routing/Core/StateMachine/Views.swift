@@ -1,3 +1,4 @@
+import Assignment
 import Wire
 
 // What the node may read. Nothing here changes anything.
@@ -16,19 +17,15 @@ extension RoutingState {
     public var agents: [Agent] { desks.map(\.account) }
     /// The named pools of a project in order of creation.
     public func pools(of project: ProjectID) -> [Pool] {
-        roomSlots[project].map { rooms[$0].pools } ?? []
+        roomSlots[project].map { rooms[$0].team.pools } ?? []
     }
     /// A named pool.
     public func pool(_ id: PoolID) -> Pool? {
-        poolRooms[id].flatMap { slot in rooms[slot].pools.first { $0.id == id } }
+        poolRooms[id].flatMap { slot in rooms[slot].team.pools.first { $0.id == id } }
     }
     /// Whom a pool names, in list order, active or not.
     public func members(of pool: Pool) -> [AgentID] {
-        guard let slot = poolRooms[pool.id], let index = rooms[slot].poolIndex(pool.id) else {
-            return []
-        }
-        let bit: UInt64 = 2 << UInt64(index)
-        return rooms[slot].roster.filter { $0.pools & bit != 0 }.map(\.agent)
+        poolRooms[pool.id].map { rooms[$0].team.members(of: pool.id).map(\.agent) } ?? []
     }
     /// An agent.
     public func agent(_ id: AgentID) -> Agent? { deskSlots[id].map { desks[$0].account } }
@@ -135,7 +132,7 @@ extension RoutingState {
 
     /// The last agent chosen by a project's mode.
     public func cursor(of project: ProjectID) -> AgentID? {
-        roomSlots[project].flatMap { rooms[$0].cursor }
+        roomSlots[project].flatMap { rooms[$0].rotation.lastAgent }
     }
 
     /// The living console connections of an agent.
@@ -180,11 +177,11 @@ extension RoutingState {
     /// others as a transfer to "any" would. Changes nothing.
     public func question(_ id: SessionID, at time: LogTime) -> Decision? {
         guard let session = sessions[id], let slot = roomSlots[session.project] else { return nil }
-        var decision = decide(
-            Question(
-                session: session, cause: session.state == .unassigned ? .drain : .transfer,
-                waitsSince: session.waitingSince, giver: session.owner),
-            in: slot, at: Moment(index: now.index, time: time))
+        let request = AssignmentRequest(
+            session, cause: session.state == .unassigned ? .drain : .transfer,
+            at: Moment(index: now.index, time: time), waitingSince: session.waitingSince,
+            currentAgent: session.owner)
+        var decision = decide(request, in: slot).decision
         decision.cause = .question
         return decision
     }

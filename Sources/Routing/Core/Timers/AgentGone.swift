@@ -1,3 +1,4 @@
+import Assignment
 import Wire
 
 /// The agents of one project who went while they had sessions, on a clock that runs while the
@@ -82,9 +83,9 @@ extension RoutingState {
 
     /// The project begins to count: who is gone already is gone from now.
     mutating func beginGone(_ slot: Int) {
-        for place in rooms[slot].roster
-        where !desks[place.desk].isOnline
-            && desks[place.desk].openCount(in: rooms[slot].project.id) > 0
+        for place in rooms[slot].team.members
+        where !desks[place.agentIndex].isOnline
+            && desks[place.agentIndex].openCount(in: rooms[slot].project.id) > 0
         {
             went(place.agent, in: slot)
         }
@@ -153,8 +154,8 @@ extension RoutingState {
     /// holds them.
     private func hasCandidate(in slot: Int) -> Bool {
         heldUntil(slot, at: now.time) == nil
-            && rooms[slot].roster.contains {
-                let reasons = assess($0, pool: .max, in: slot, at: now.time).reasons
+            && rooms[slot].team.members.contains {
+                let reasons = assess($0, in: slot, at: now.time).reasons
                 return reasons.isEmpty || reasons.isFreeOnPhone
             }
     }

@@ -1,3 +1,4 @@
+import Assignment
 import Wire
 
 /// The sessions of one agent in one project that wait for their first reply, on a clock that runs
@@ -166,8 +167,10 @@ extension RoutingState {
         let mayMove = session.moves < rooms[slot].project.settings.timers.firstReplyMoves
         if isBacklogged { return watch(&session, desk: deskSlots[owner]!, in: slot) }
         if mayMove {
-            let decision = decide(
-                Question(session: session, cause: .unanswered, giver: owner), in: slot, at: now)
+            let choice = decide(
+                AssignmentRequest(session, cause: .unanswered, at: now, currentAgent: owner),
+                in: slot)
+            let decision = choice.decision
             if decision.way == .held {
                 return watch(&session, desk: deskSlots[owner]!, in: slot)
             }
@@ -176,7 +179,7 @@ extension RoutingState {
                 release(&session)
                 if isMissed { countMiss(of: owner) }
                 session.moves += 1
-                carryOut(decision, &session, in: slot)
+                carryOut(choice, &session, in: slot)
                 record(.rerouted(from: owner, because: .unanswered), decision, in: &session)
                 return
             }

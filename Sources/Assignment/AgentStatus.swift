@@ -1,0 +1,27 @@
+import RoutingModel
+
+/// An agent's load and presence at one moment, as one project sees them.
+public struct AgentStatus {
+    /// The open sessions that are not snoozed, in all projects.
+    public var open = 0
+    /// Those of them that belong to this project.
+    public var openInProject = 0
+    /// The account's limit of open sessions in all projects; 0 means no limit.
+    public var openLimit: UInt32 = 0
+    /// The account's limit of new sessions in all projects; 0 means no limit.
+    public var newPerMinute: UInt32 = 0
+    /// The assignments that count towards a limit of new sessions.
+    public var recent = RecentAssignments()
+
+    /// Why the agent is not receiving sessions at a console; empty if they are.
+    public var absence: Reasons = []
+    /// Since when the agent has been offline or without a working tab.
+    public var absentSince: LogTime?
+    /// Whether the agent is available on their phone and has no visible console.
+    public var reliesOnPhone = false
+    /// Whether the agent must open a session on their phone before getting another.
+    public var hasUnopenedSessions = false
+
+    /// An idle agent at a console, without limits.
+    public init() {}
+}

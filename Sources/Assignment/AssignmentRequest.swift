@@ -1,0 +1,48 @@
+import RoutingModel
+import Wire
+
+/// A session that needs an agent, with everything about it that affects the choice.
+package struct AssignmentRequest {
+    package var session: SessionID
+    package var cause: Decision.Cause
+    /// The log index and log time of the decision.
+    package var moment: Moment
+    /// Nil if the session is not waiting, which counts as a wait of zero.
+    package var waitingSince: LogTime?
+
+    /// The pool that the session is restricted to.
+    package var pool: PoolID?
+    /// The members whom a link or a customer tag prefers.
+    package var preferred = MemberRule()
+    /// The customer tag that chose the pool or the preferred members. It is only recorded.
+    package var customerTag: RoutingTag?
+    /// In lower case; empty if unknown.
+    package var language: Text = ""
+
+    /// The agents who recently unassigned the session.
+    package var exclusions: [Session.Exclusion] = []
+    /// The agent that the session is being moved away from.
+    package var currentAgent: AgentID?
+    /// The agent who gets the session back if they are eligible, as after a reopening.
+    package var lastAgent: AgentID?
+    /// The agent of the customer's previous session, until this session has had one of its own.
+    package var previousAgent: AgentID?
+
+    /// A request for a session without a pool, a preference or a history.
+    package init(session: SessionID, cause: Decision.Cause, at moment: Moment) {
+        (self.session, self.cause, self.moment) = (session, cause, moment)
+    }
+
+    package init(
+        _ session: Session, cause: Decision.Cause, at moment: Moment, waitingSince: LogTime? = nil,
+        currentAgent: AgentID? = nil, lastAgent: AgentID? = nil
+    ) {
+        self.init(session: session.id, cause: cause, at: moment)
+        self.waitingSince = waitingSince
+        (pool, preferred, language) = (session.pool, session.prefer, session.spokenLanguage)
+        customerTag = session.routingTag.map { RoutingTag(project: session.project, number: $0) }
+        exclusions = session.exclusions
+        (self.currentAgent, self.lastAgent) = (currentAgent, lastAgent)
+        previousAgent = session.lastOwner == nil ? session.previousAgent : nil
+    }
+}

@@ -1,0 +1,49 @@
+import RoutingModel
+import Wire
+
+/// The settings of a project that the router reads for each decision. The `Team` applies the
+/// others, which are seats, scope and pools.
+public struct RoutingSettings {
+    package var project: ProjectID
+    /// The version of the project's settings and members, which each decision records.
+    package var version: UInt64
+    package var mode: Mode
+    package var balance: Balance
+    package var assignOffline: AssignOffline
+    package var claimOnly: Bool
+    package var preferPreviousAgent: Bool
+    package var seats: UInt32?
+    /// Each agent's limits for the sessions of this project; 0 means no limit.
+    package var openLimit: UInt32
+    package var newPerMinute: UInt32
+    /// Whether the project is closed now, and holds its sessions until it opens.
+    package var isHeld = false
+    /// Whether a decision records the number of seats and the figures of a rate limit.
+    package var recordsLimits: Bool
+
+    /// The settings of an open project.
+    @inline(__always) public init(_ project: borrowing Project, level: FeatureLevel) {
+        (self.project, version) = (project.id, project.rosterVersion)
+        (mode, balance) = (project.settings.mode, project.settings.balance)
+        (assignOffline, claimOnly) = (project.assignOffline, project.settings.claimOnly)
+        preferPreviousAgent = project.settings.preferPreviousAgent
+        seats = project.settings.seats
+        (openLimit, newPerMinute) = (project.settings.openLimit, project.settings.newPerMinute)
+        recordsLimits = level >= .second
+    }
+
+    /// Offline agents always take turns, whatever the mode.
+    package func strategy(for group: AgentGroup) -> Strategy {
+        group == .offline ? .roundRobin : Strategy(mode, balance)
+    }
+}
+
+extension AssignOffline {
+    /// Whether a session has waited long enough to go to an agent who is offline.
+    func allows(waitingSince: LogTime, at time: LogTime) -> Bool {
+        switch self {
+        case .never: false
+        case .after(let delay): waitingSince.adding(milliseconds: delay) <= time
+        }
+    }
+}
