@@ -16,25 +16,23 @@ let common: [SwiftSetting] = [
     .unsafeFlags(["-Xfrontend", "-gnone"], .when(configuration: .release)),
     .unsafeFlags(["-Xfrontend", "-gline-tables-only"], .when(configuration: .debug)),
     // These shorten a build without changing its result: no self-checks of LLVM, fewer compiler
-    // processes (each parses the whole module), no index of the SDK, and no hash of LLVM's input.
+    // processes (each parses the whole module), and no index of the SDK.
     .unsafeFlags(["-Xfrontend", "-disable-llvm-verify"]),
     .unsafeFlags(
-        [
-            "-driver-batch-size-limit", "200", "-index-ignore-system-modules",
-            "-Xfrontend", "-disable-incremental-llvm-codegen",
-        ], .when(configuration: .debug)),
+        ["-driver-batch-size-limit", "200", "-index-ignore-system-modules"],
+        .when(configuration: .debug)),
 ]
 
-/// Most modules are compiled as a whole in debug builds too. That takes a third less processor time
-/// than compiling file by file, but a change to one file compiles its module again.
-let strict =
-    common + [
-        .unsafeFlags(
-            [
-                "-whole-module-optimization", "-num-threads", "2", "-disable-batch-mode",
-                "-no-emit-module-separately-wmo",
-            ], .when(configuration: .debug))
-    ]
+/// Compiles a module as a whole in debug builds too. That takes a third less processor time than
+/// compiling file by file, but a change to one file compiles the whole module again.
+let wholeModule: SwiftSetting = .unsafeFlags(
+    [
+        "-whole-module-optimization", "-num-threads", "2", "-disable-batch-mode",
+        "-no-emit-module-separately-wmo",
+    ], .when(configuration: .debug))
+
+/// The settings of most modules. With ROUNDHOUSE_INCREMENTAL=1, they compile file by file.
+let strict = common + (Context.environment["ROUNDHOUSE_INCREMENTAL"] == "1" ? [] : [wholeModule])
 
 /// Modules that loop over every byte of a message, database page or console file. They are
 /// optimised in debug builds too, where those loops would take half of a node's time.
@@ -131,7 +129,7 @@ let package = Package(
             "Translators", ["Base", "HTTP", "HTTPService", "RoutingModel", "Transport", "Wire"],
             small),
         room("OpenID", ["Base", "Crypto", "HTTP", "HTTPService", "Transport", "Wire"], small),
-        // Nothing else is left to compile beside these two, so they use several processes each.
+        // Little is left to compile beside these two, and file by file they use both cores.
         room(
             "NodeRuntime",
             [

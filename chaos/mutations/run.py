@@ -135,8 +135,8 @@ class Tree:
         For debugging, where only the changed files are compiled again: a release build of their
         rooms and of all above takes longer than the few seeds that find a bug."""
         done = subprocess.run(
-            ["swift", "build", "--product", "roundhouse-sim", "-debug-info-format", "none",
-             "-Xswiftc", "-O"],
+            ["env", "ROUNDHOUSE_INCREMENTAL=1", "swift", "build", "--product", "roundhouse-sim",
+             "-debug-info-format", "none", "-Xswiftc", "-O"],
             cwd=self.path, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
         if done.returncode == 0:
             return None
