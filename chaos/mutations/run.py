@@ -23,14 +23,14 @@ import time
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
 SCRATCH = ROOT / ".build" / "mutations"
-ROOMS = ["CChecksum", "Wire", "Raft", "RoutingModel", "Routing", "Replica"]
+ROOMS = ["CChecksum", "Wire", "Raft", "RoutingModel", "Assignment", "Routing", "Replica"]
 SIMULATED_SECONDS = 8
 
 # What a copy's manifest adds to the project's: only these targets, and warnings are no errors.
 NARROWED = """
 let kept: Set<String> = [
-    "CChecksum", "Wire", "Raft", "RoutingModel", "Routing", "Replica", "Simulation",
-    "roundhouse-sim",
+    "CChecksum", "Wire", "Raft", "RoutingModel", "Assignment", "Routing", "Replica",
+    "Simulation", "roundhouse-sim",
 ]
 package.targets.removeAll { !kept.contains($0.name) }
 package.products = []
