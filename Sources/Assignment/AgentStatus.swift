@@ -8,10 +8,10 @@ public struct AgentStatus {
     public var openInProject = 0
     /// The account's limit of open sessions in all projects; 0 means no limit.
     public var openLimit: UInt32 = 0
-    /// The account's limit of new sessions in all projects; 0 means no limit.
-    public var newPerMinute: UInt32 = 0
-    /// The assignments that count towards a limit of new sessions.
-    public var recent = RecentAssignments()
+    /// The limit of new sessions per minute that the agent has reached, if any.
+    public var rateLimit: RateLimit?
+    /// The log index of the agent's last assignment; 0 before the first.
+    public var lastAssignment: Int64 = 0
 
     /// Why the agent is not receiving sessions at a console; empty if they are.
     public var absence: Reasons = []
@@ -24,4 +24,12 @@ public struct AgentStatus {
 
     /// An idle agent at a console, without limits.
     public init() {}
+}
+
+/// A limit of new sessions per minute that an agent has reached.
+public struct RateLimit {
+    var limit: UInt32
+    /// The agent's new sessions in the last minute.
+    var count: UInt32
+    var until: LogTime
 }

@@ -34,13 +34,15 @@ package struct AssignmentRequest {
     }
 
     package init(
-        _ session: Session, cause: Decision.Cause, at moment: Moment, waitingSince: LogTime? = nil,
-        currentAgent: AgentID? = nil, lastAgent: AgentID? = nil
+        _ session: borrowing Session, cause: Decision.Cause, at moment: Moment,
+        waitingSince: LogTime? = nil, currentAgent: AgentID? = nil, lastAgent: AgentID? = nil
     ) {
         self.init(session: session.id, cause: cause, at: moment)
         self.waitingSince = waitingSince
         (pool, preferred, language) = (session.pool, session.prefer, session.spokenLanguage)
-        customerTag = session.routingTag.map { RoutingTag(project: session.project, number: $0) }
+        if let number = session.routingTag {
+            customerTag = RoutingTag(project: session.project, number: number)
+        }
         exclusions = session.exclusions
         (self.currentAgent, self.lastAgent) = (currentAgent, lastAgent)
         previousAgent = session.lastOwner == nil ? session.previousAgent : nil

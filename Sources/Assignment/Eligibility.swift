@@ -3,11 +3,8 @@ import RoutingModel
 /// Finds every reason against assigning a session to a member, with the figures that explain it.
 package struct Eligibility {
     private let settings: RoutingSettings
-    private let time: LogTime
 
-    package init(_ settings: RoutingSettings, at time: LogTime) {
-        (self.settings, self.time) = (settings, time)
-    }
+    package init(_ settings: RoutingSettings) { self.settings = settings }
 
     /// Assesses every member for one session, in the team's order.
     func assess(_ team: Team, _ statuses: [AgentStatus], for request: AssignmentRequest)
@@ -54,22 +51,12 @@ package struct Eligibility {
         (candidate.open, candidate.openLimit) = (UInt32(clamping: open), limit)
     }
 
-    /// If both limits of new sessions are reached, the one that lasts longer is recorded.
     private func checkRate(_ status: AgentStatus, _ candidate: inout Candidate) {
-        var (limit, project) = (status.newPerMinute, ProjectID?.none)
-        var until = status.recent.limitedUntil(limit, in: nil, at: time)
-        if let here = status.recent.limitedUntil(
-            settings.newPerMinute, in: settings.project, at: time),
-            until.map({ $0 < here }) ?? true
-        {
-            (until, limit, project) = (here, settings.newPerMinute, settings.project)
-        }
-        guard let until else { return }
+        guard let rate = status.rateLimit else { return }
         candidate.reasons.insert(.rateLimited)
-        candidate.rateLimitedUntil = until
+        candidate.rateLimitedUntil = rate.until
         guard settings.recordsLimits else { return }
-        candidate.newSessions = status.recent.count(in: project, at: time)
-        candidate.newPerMinute = limit
+        (candidate.newSessions, candidate.newPerMinute) = (rate.count, rate.limit)
     }
 }
 

@@ -16,7 +16,7 @@ public struct RecentAssignments: Equatable, Sendable {
     /// Assignments in the window, oldest first; kept only while some limit applies.
     package private(set) var entries: [Entry] = []
     /// The log index of the last assignment; 0 before the first.
-    package private(set) var lastIndex: Int64 = 0
+    public private(set) var lastIndex: Int64 = 0
 
     /// An agent who has never been assigned a session.
     public init() {}
@@ -40,6 +40,22 @@ public struct RecentAssignments: Equatable, Sendable {
         return true
     }
 
+    /// The account's or the project's limit, if reached. If both are, the one that lasts longer.
+    package func reachedLimit(
+        ofAccount accountLimit: UInt32, orProject projectLimit: UInt32, _ project: ProjectID,
+        at time: LogTime
+    ) -> RateLimit? {
+        let inAll = limitedUntil(accountLimit, in: nil, at: time)
+        if let until = limitedUntil(projectLimit, in: project, at: time),
+            inAll.map({ $0 < until }) ?? true
+        {
+            return RateLimit(limit: projectLimit, count: count(in: project, at: time), until: until)
+        }
+        return inAll.map {
+            RateLimit(limit: accountLimit, count: count(in: nil, at: time), until: $0)
+        }
+    }
+
     /// When the agent will be below a limit again, in all projects or in one. Nil if they are below
     /// it now, or if the limit is 0.
     package func limitedUntil(_ limit: UInt32, in project: ProjectID?, at time: LogTime) -> LogTime?
@@ -57,7 +73,7 @@ public struct RecentAssignments: Equatable, Sendable {
     }
 
     /// How many assignments are in the window, over all projects or in one.
-    func count(in project: ProjectID?, at time: LogTime) -> UInt32 {
+    private func count(in project: ProjectID?, at time: LogTime) -> UInt32 {
         let horizon = time.adding(milliseconds: -Self.windowMilliseconds)
         let counted = entries.count {
             $0.at > horizon && (project == nil || $0.project == project)

@@ -70,8 +70,7 @@ package struct Router {
         return Decision(
             cause: request.cause, mode: settings.mode, way: .none, isOverride: false,
             rosterVersion: settings.version,
-            candidates: Eligibility(settings, at: request.moment.time)
-                .assess(team, statuses, for: request),
+            candidates: Eligibility(settings).assess(team, statuses, for: request),
             cursorBefore: cursor, cursorAfter: cursor, pool: pool, customerTag: request.customerTag)
     }
 

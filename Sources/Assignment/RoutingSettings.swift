@@ -4,7 +4,6 @@ import Wire
 /// The settings of a project that the router reads for each decision. The `Team` applies the
 /// others, which are seats, scope and pools.
 public struct RoutingSettings {
-    package var project: ProjectID
     /// The version of the project's settings and members, which each decision records.
     package var version: UInt64
     package var mode: Mode
@@ -13,9 +12,8 @@ public struct RoutingSettings {
     package var claimOnly: Bool
     package var preferPreviousAgent: Bool
     package var seats: UInt32?
-    /// Each agent's limits for the sessions of this project; 0 means no limit.
+    /// Each agent's limit of open sessions in this project; 0 means no limit.
     package var openLimit: UInt32
-    package var newPerMinute: UInt32
     /// Whether the project is closed now, and holds its sessions until it opens.
     package var isHeld = false
     /// Whether a decision records the number of seats and the figures of a rate limit.
@@ -23,12 +21,11 @@ public struct RoutingSettings {
 
     /// The settings of an open project.
     @inline(__always) public init(_ project: borrowing Project, level: FeatureLevel) {
-        (self.project, version) = (project.id, project.rosterVersion)
+        version = project.rosterVersion
         (mode, balance) = (project.settings.mode, project.settings.balance)
         (assignOffline, claimOnly) = (project.assignOffline, project.settings.claimOnly)
         preferPreviousAgent = project.settings.preferPreviousAgent
-        seats = project.settings.seats
-        (openLimit, newPerMinute) = (project.settings.openLimit, project.settings.newPerMinute)
+        (seats, openLimit) = (project.settings.seats, project.settings.openLimit)
         recordsLimits = level >= .second
     }
 

@@ -41,7 +41,7 @@ package enum Strategy: CaseIterable, Sendable {
     }
 
     private static func isLessLoaded(_ a: AgentStatus, _ b: AgentStatus) -> Bool {
-        (a.open, a.recent.lastIndex) < (b.open, b.recent.lastIndex)
+        (a.open, a.lastAssignment) < (b.open, b.lastAssignment)
     }
 
     /// Hashes the log index and the session with the finaliser of SplitMix64.

@@ -55,8 +55,7 @@ import Wire
         (fixture.settings.mode, fixture.settings.balance) = (.onlineFirst, .leastLoaded)
         for (position, (open, index)) in [(2, Int64(1)), (1, 9), (1, 5), (1, 5)].enumerated() {
             fixture.statuses[position].open = open
-            fixture.statuses[position].recent.note(
-                Moment(index: index), project: ProjectID(1), isLimited: false)
+            fixture.statuses[position].lastAssignment = index
         }
         #expect(fixture.assign() == [2])
         #expect(

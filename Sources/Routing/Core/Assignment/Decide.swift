@@ -20,18 +20,24 @@ extension RoutingState {
     func assess(
         _ member: Team.Member, pool: UInt64 = .max, in slot: Int, at time: LogTime
     ) -> Candidate {
-        Eligibility(RoutingSettings(rooms[slot].project, level: level), at: time)
+        Eligibility(RoutingSettings(rooms[slot].project, level: level))
             .assess(member, status(of: member, in: slot, at: time), pool: pool)
     }
 
+    @inline(__always)
     private func status(of member: Team.Member, in slot: Int, at time: LogTime) -> AgentStatus {
         let index = member.agentIndex
         var status = AgentStatus()
         status.open = desks[index].activeCount
         status.openInProject = desks[index].activeCount(in: rooms[slot].project.id)
         status.openLimit = desks[index].account.openLimit
-        status.newPerMinute = desks[index].account.newPerMinute
-        status.recent = desks[index].load
+        status.lastAssignment = desks[index].load.lastIndex
+        let ownRate = desks[index].account.newPerMinute
+        let projectRate = rooms[slot].project.settings.newPerMinute
+        if ownRate > 0 || projectRate > 0 {
+            status.rateLimit = desks[index].load.reachedLimit(
+                ofAccount: ownRate, orProject: projectRate, rooms[slot].project.id, at: time)
+        }
         (status.absence, status.absentSince) = desks[index].absence(
             at: time, graceMilliseconds: rooms[slot].project.settings.hiddenGraceMilliseconds)
         if usesPhones(slot), reliesOnPhone(index, in: slot, at: time) {
