@@ -18,7 +18,9 @@ PYTHON = ROOT / ".build" / "quick" / "venv" / "bin" / "python"
 LINKS = ROOT / ".build" / "quick" / "programs"
 # This variable is set in every process of the tier.
 IS_QUICK = "ROUNDHOUSE_QUICK"
-SYSTEM_PROGRAM = re.compile(r"(?:/usr(?:/local)?)?/s?bin/([^/\s]+)")
+SYSTEM_PATH = re.compile(r"(?<![\w./-])/(?:usr|s?bin|opt)/[\w.+/-]+")
+HINT = ("`make test` hides the Python packages that are not in Tests/requirements-quick.txt, and\n"
+        "the programs that are not in Tests/programs-quick.txt. Add one that a quick test needs.")
 
 
 def declared_programs() -> list[str]:
@@ -38,20 +40,23 @@ def enter() -> None:
 
 
 def refuse_undeclared_programs() -> None:
-    """In the quick tier, fails a command that bypasses PATH, as `/usr/sbin/nginx` does."""
+    """In the quick tier, fails a command that bypasses its PATH, as `/usr/sbin/nginx` does."""
     if not os.environ.get(IS_QUICK):
         return
     declared = declared_programs()
 
     def check(event: str, details: tuple[Any, ...]) -> None:
-        if event != "subprocess.Popen":
+        if event == "subprocess.Popen":
+            program, arguments, _, environment = details
+            search = os.pathsep.join(os.get_exec_path(environment))
+            # An argument can be a program too, which `env` or a shell starts.
+            words = [shutil.which(program, path=search) or "", *arguments]
+        elif event == "os.system":
+            words = list(details)
+        else:
             return
-        # The program is not always the first word: `env` or `setpriv` may start it.
-        for word in details[1]:
-            program = SYSTEM_PROGRAM.fullmatch(os.fsdecode(word))
-            if program and program[1] not in declared:
-                raise RuntimeError(
-                    f"The quick tier cannot run {program[0]}. Add it to "
-                    f"{DECLARATION.relative_to(ROOT)}, or remove the test's marker `quick`.")
+        for path in map(Path, SYSTEM_PATH.findall(" ".join(map(os.fsdecode, words)))):
+            if shutil.which(path) and path.name not in declared and ROOT not in path.parents:
+                raise RuntimeError(f"{path} is not declared in {DECLARATION.relative_to(ROOT)}")
 
     sys.addaudithook(check)

@@ -340,6 +340,8 @@ def main():
         python = list(catalogue.python_tests(ROOT))
         build = builds.OPTIMISED if options.optimised else builds.DEBUG
         done, notes = run_quick_tier(swift, python, build), [left_out(swift + python)]
+        if any(stage.failures for stage in done):
+            notes.append(quick_tier.HINT)
     else:
         done, notes = run_everything(options.midnight), []
     # Swift starts all its tests at once, so their wall times say nothing.

@@ -10,6 +10,7 @@ import quick_tier
 import run
 
 SAMPLE = """\
+import os
 import subprocess
 
 def test_declared():
@@ -30,6 +31,12 @@ def test_program_in_a_shell():
 
 def test_program_by_its_path():
     subprocess.run(["env", "/usr/bin/jq", "--version"], check=True)
+
+def test_path_in_a_shell():
+    assert os.system("/usr/bin/jq --version") == 0
+
+def test_other_environment():
+    subprocess.run(["jq", "--version"], env={"LANG": "C"}, check=True)
 """
 
 
@@ -62,7 +69,8 @@ def test_an_undeclared_import_or_program_fails(run_sample):
     assert run_sample(sys.executable) == []
     quick_tier.enter()
     assert run_sample(quick_tier.PYTHON) == [
-        "import", "import_in_a_script", "program", "program_in_a_shell", "program_by_its_path"]
+        "import", "import_in_a_script", "program", "program_in_a_shell", "program_by_its_path",
+        "path_in_a_shell", "other_environment"]
 
 
 def test_ci_begins_with_the_readmes_command():
