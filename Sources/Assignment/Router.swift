@@ -5,12 +5,14 @@ import RoutingModel
 /// `decide` is the whole policy, and the module's other files define its terms:
 ///
 /// 1. `Eligibility` lists the reasons against each member of the `Team`.
-/// 2. The first `AgentGroup` that has an eligible member gets the session.
+/// 2. The first `AgentGroup` that has an eligible member gets the session, unless the project holds
+///    its sessions or leaves them to be claimed.
 /// 3. A returning customer goes back to their agent, if that agent is in the group.
 /// 4. Otherwise, the session's `Preference` keeps the group's best tier.
 /// 5. The `Strategy` picks one agent of that tier. Round robin continues from the `Rotation`.
 ///
-/// The router changes nothing and reads no clock, so every node makes the same choice.
+/// The router changes nothing and reads no clock, so every node makes the same choice. The queue,
+/// in `Routing/Core/Assignment`, determines which session is decided first.
 package struct Router {
     /// A decision, and the state of the rotation once it is carried out.
     package struct Choice {
