@@ -33,6 +33,7 @@ def add_chats(seeded: Seeded, standin: StandIn, token: str) -> None:
     # Telegram discards Business updates until the leader has subscribed to them.
     wait_until("the webhook accepts Business updates", lambda: "business_message" in standin.post(
         f"/bot{token}/getWebhookInfo", {})["result"].get("allowed_updates", ["business_message"]))
+    seeded.wait_known()
     account, group = demo_account(standin), demo_group(standin)
     account.connect()
     group.add_bot()
@@ -40,6 +41,7 @@ def add_chats(seeded: Seeded, standin: StandIn, token: str) -> None:
     for chat in admin.get(f"{path}/chats")["items"]:
         admin.post(f"{path}/chats/{chat['id']}/approve",
                    {"signsReplies": True} if chat["kind"] == "group" else {})
+    seeded.wait_known()
     account.customer_writes(CUSTOMER, "Hi Maria, is the offer from last week still valid?")
     account.greets(CUSTOMER, "Thanks for your message! I usually answer within an hour.")
     question = group.write(CLIENT, "Our March invoice has the wrong address. Can you correct it?")

@@ -62,7 +62,7 @@ def start_with_history(cluster: Cluster) -> Seeded:
          "password": password} for login, password in PASSWORDS.items()]
     for agent in agents:
         admin.put(f"/api/v1/agents/{agent['id']}", {"password": agent["password"]})
-    return Seeded(admin, project["id"], agents, admin.get("/api/v1/links")["items"])
+    return Seeded(admin, project["id"], agents, admin.get("/api/v1/links")["items"], cluster.nodes)
 
 
 def _start_joining(node: Node, first: Node) -> None:

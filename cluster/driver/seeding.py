@@ -18,6 +18,13 @@ class Seeded:
     project: str
     agents: list  # of dicts {id, login, name, password}
     links: list  # of the API's links
+    nodes: list = dataclasses.field(default_factory=list)  # those that `wait_known` asks
+
+    def wait_known(self) -> None:
+        """Waits until every node has the administrator's changes. A webhook carries no log index,
+        so a node that lags would handle it with the earlier settings."""
+        for node in self.nodes:
+            node.wait_applied(self.admin.seen.index)
 
     @property
     def webhook_path(self):

@@ -75,6 +75,7 @@ def add_first_customer(seeded: Seeded, standin: StandIn) -> None:
     link = admin.post("/api/v1/links", {
         "name": f"{user['name']}'s email signature", "code": "signature",
         "project": seeded.project, "pool": pool["id"]})
+    seeded.wait_known()
     set_name(standin, FIRST_CUSTOMER, "Emma Clarke")
     standin.set_language(FIRST_CUSTOMER, "en")
     question = "Hello! My order was due on Tuesday. Can you tell me where it is?"
