@@ -2655,7 +2655,7 @@ paths:
 
         A named agent must be active and have the `reply` permission and a seat. Agent scope and pools do not apply to a
         named agent. With `"to": "any"`, the routing rules choose the agent. If no other agent is eligible, the request
-        fails with 409 `no_candidate`.
+        fails with 409 `no_candidate`, and the error's `candidates` say why.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -7760,6 +7760,10 @@ paths:
           in: query
           description: Only return assignments with this cause.
           schema: {$ref: '#/components/schemas/AssignmentCause'}
+        - name: reason
+          in: query
+          description: Only return assignments with this reason.
+          schema: {$ref: '#/components/schemas/AssignmentReason'}
         - name: limit
           in: query
           description: The maximum number of items to return.
@@ -8564,6 +8568,13 @@ components:
           description: Why the agent is not eligible for the session. Present for `refused` and `needs_confirmation`.
           type: array
           items: {$ref: '#/components/schemas/Reason'}
+        candidates:
+          description: For `no_candidate`, the other members with the reasons against each, those who are present first.
+          type: array
+          items: {$ref: '#/components/schemas/Candidate'}
+        pool:
+          $ref: '#/components/schemas/Named'
+          description: For `no_candidate`, the pool to which the session is restricted.
         owner:
           $ref: '#/components/schemas/Named'
           description: The session's assigned agent, if any. Present for `owned` and `version_conflict`.
@@ -8864,9 +8875,11 @@ components:
       properties:
         kind:
           type: string
-          enum: [assigned, message, mention, overdue, undelivered, test, edited, woke, ratedPoor, phoneEnded]
+          enum: [assigned, message, mention, overdue, undelivered, test, edited, woke, ratedPoor, phoneEnded,
+            reassignSoon]
           description: |
-            A project's managers get `overdue` for a missed reply target or first reply. Feature level 5 adds:
+            A project's managers get `overdue` when a customer has waited too long. Only in a project with
+            `reassignWhenAway`, an absent agent gets `reassignSoon` before they lose a session. Feature level 5 adds:
 
             - `undelivered`: A reply that the agent wrote, or one in their session, failed or may not have arrived.
             - `edited`: The customer edited a message in a session that the agent has or completed.
@@ -9478,6 +9491,17 @@ components:
         at: {type: string, format: date-time}
         confirmed: {type: boolean, description: Whether Telegram has confirmed the registration.}
 
+    LostSession:
+      type: object
+      required: [session, reason, index, at]
+      properties:
+        session: {$ref: '#/components/schemas/ID'}
+        reason:
+          description: The limit that ran out; see `AssignmentReason`.
+          type: string
+          enum: [unanswered, overdue, gone, away, unopened]
+        index: {$ref: '#/components/schemas/Index'}
+        at: {$ref: '#/components/schemas/Time'}
     Me:
       type: object
       required: [agent, projects, nodes, node, index]
@@ -9497,6 +9521,12 @@ components:
               type: array
               items: {$ref: '#/components/schemas/ID'}
               description: The IDs of the caller's unread mentions, newest first. Absent if there are none.
+            lostSessions:
+              type: array
+              items: {$ref: '#/components/schemas/LostSession'}
+              description: >-
+                The last 20 sessions that timers took from the caller within 14 days, oldest first, except those that
+                returned to them. Absent if there are none. The caller's own `agent` events have this field too.
         projects: {type: array, items: {$ref: '#/components/schemas/OwnProject'}}
         nodes:
           type: array
@@ -9801,8 +9831,8 @@ components:
         isAlerted:
           type: boolean
           description: >-
-            Whether the first-reply timer expired and the session could not be reassigned. A reply or a transfer clears
-            the alert.
+            Whether the customer waited too long for an agent, and no colleague could be given the session at that
+            time. A reply, a claim or a transfer clears the alert.
         pool:
           $ref: '#/components/schemas/MaybeNamed'
           description: The pool to which a magic link restricted the session, or null.
@@ -9846,7 +9876,14 @@ components:
         openDueAt:
           type: string
           format: date-time
-          description: When the unopened session is routed again. Absent if `phoneOpenSeconds` is 0.
+          description: >-
+            When the unopened session is routed again. Absent if `phoneOpenSeconds` is 0, or while the timers pause.
+        reassignAt:
+          type: string
+          format: date-time
+          description: >-
+            When the session moves to a colleague unless its agent returns. Present once an agent who is away has been
+            warned, except while the timers pause.
         wokeAt:
           type: string
           format: date-time
@@ -10054,8 +10091,9 @@ components:
             - `transfer`: The session was transferred or taken over.
             - `giveBack`: The agent unassigned the session.
             - `leaving`: The agent was deactivated, was removed from the project or lost the `reply` permission.
-            - `unanswered`: The first-reply timer expired.
-            - `gone`: The agent was offline for longer than `goneSeconds`.
+            - `unanswered`: The agent did not reply within `firstReplySeconds`, or with `reassignOverdue` within the
+              reply target.
+            - `gone`: The agent was offline, or with `reassignWhenAway` away, for longer than `goneSeconds`.
             - `unopened`: The agent did not open the session on their phone within `phoneOpenSeconds`.
             - `claim`, `reopenByHand`: An agent claimed or reopened the session.
             - `handover`: The bot handed the conversation to a person.
@@ -10132,8 +10170,9 @@ components:
               any.
             - `requeued`, `handedOver`: `agent` was deactivated, was removed or lost the `reply` permission. The session
               was routed again (`requeued`) or given to the successor in `to` (`handedOver`).
-            - `rerouted`: A timer took the session away from `agent`. `text` is `unanswered`, `gone` or `unopened`.
-            - `alerted`: `agent` sent no first reply in time, and the session could not be reassigned.
+            - `rerouted`: A timer took the session away from `agent`. `text` is `unanswered`, `gone` or `unopened`,
+              or `away` with `reassignWhenAway` and `overdue` with `reassignOverdue`.
+            - `alerted`: The customer waited too long for `agent`, and no colleague could be given the session.
             - `replyTarget`: `agent` answered within the reply target, or had the session when the target ran out.
             - `autoCompleted`: The auto-complete timer completed the session.
             - `blocked`, `unblocked`: The customer blocked or unblocked the bot.
@@ -11561,8 +11600,8 @@ components:
           minimum: 0
           maximum: 31536000
           description: >-
-            How long an agent has to send the first reply before the session is reassigned. The timer runs only while
-            the agent is `receiving`. The default of 0 disables the timer.
+            How long an agent has to send the first reply before the session is reassigned. The timer pauses while no
+            agent is present. The default of 0 disables the timer.
         replyTargetSeconds:
           type: integer
           minimum: 0
@@ -11575,15 +11614,25 @@ components:
           minimum: 0
           maximum: 100
           description: >-
-            How many times the first-reply timer can reassign a session before it sets `isAlerted` instead. Defaults to
-            2.
+            How many times a missed first reply or reply target can reassign a session before it sets `isAlerted`
+            instead. Defaults to 2.
+        reassignOverdue:
+          type: boolean
+          description: >-
+            Whether a missed reply target reassigns the session, once its agent has had the whole time. Defaults to
+            false. Requires feature level 7.
+        reassignWhenAway:
+          type: boolean
+          description: >-
+            Whether `goneSeconds` also applies to agents who are away or have only hidden or stale tabs. They are warned
+            after half the time. Otherwise, managers are alerted. Defaults to false. Requires feature level 7.
         goneSeconds:
           type: integer
           minimum: 0
           maximum: 31536000
           description: >-
             How long an agent can be offline before their unanswered sessions are routed again. The timer runs only
-            while another agent is eligible. 0 disables the timer. Defaults to 900.
+            while another agent is present. 0 disables the timer. Defaults to 900.
         autoCompleteSeconds:
           type: integer
           minimum: 0
@@ -12024,8 +12073,8 @@ components:
           minimum: -1
           maximum: 604800
           description: >-
-            How long a session waits for the pool before all members of the project become eligible. The default of -1
-            keeps the restriction indefinitely.
+            How long a session waits for the pool before all members of the project become eligible, not counting the
+            time for which the project holds its sessions. The default of -1 keeps the restriction indefinitely.
     NewPool:
       allOf: [{$ref: '#/components/schemas/PoolChange'}]
       type: object
@@ -12077,6 +12126,15 @@ components:
         botProgram: {$ref: '#/components/schemas/Check', description: Present only if the project has a bot program.}
         chats: {$ref: '#/components/schemas/Check', description: Present only if the `chats` setting has a kind turned on.}
         clocks: {$ref: '#/components/schemas/Check', description: The check for clock skew in the cluster.}
+        recommendations:
+          description: Project settings that are worth turning on. They do not affect `verdict`. Absent if there are none.
+          type: array
+          items:
+            type: object
+            required: [setting, text]
+            properties:
+              setting: {type: string, description: 'The name of the setting, such as `reassignWhenAway`.'}
+              text: {type: string}
     Verdict:
       description: >-
         The severity of a finding, in ascending order. A check or checkup has the severity of its worst finding.
@@ -12245,6 +12303,8 @@ components:
         replyTargetSeconds: {type: [integer, 'null']}
         firstReplyMoves: {type: integer}
         goneSeconds: {type: [integer, 'null']}
+        reassignWhenAway: {type: boolean}
+        reassignOverdue: {type: boolean}
         autoCompleteSeconds: {type: [integer, 'null']}
         messagesPerMinute: {type: integer}
         clickRetentionDays: {type: [integer, 'null'], description: Null if clicks are kept indefinitely.}
@@ -12963,7 +13023,13 @@ components:
       required: [name, value, project]
       properties:
         name: {type: string, minLength: 1, maxLength: 100, description: The name of the query parameter to match.}
-        value: {type: string, maxLength: 100, description: The exact value that the parameter must have.}
+        value: {type: string, maxLength: 100, description: The value that the parameter must have.}
+        match:
+          type: string
+          enum: [exact, language]
+          description: >-
+            With `language`, `value` is a language that also matches its variants, in any case: `zh` matches `zh-CN`
+            and `zh_TW`. That requires feature level 7. Responses omit `exact`, which is the default.
         project:
           $ref: '#/components/schemas/ID'
           description: The project whose bot the click is redirected to. The caller must manage this project.
@@ -14401,8 +14467,24 @@ components:
           description: The first waiting sessions, or the oldest open sessions of `agent`.
           type: array
           items: {$ref: '#/components/schemas/Session'}
+    AssignmentReason:
+      description: |
+        Why the session needed an agent, whether or not it then waited in the queue:
+
+        - `new`, `handover`: A customer opened it, or the bot handed it over.
+        - `returning`: The same, but it went to the agent whom the customer already had.
+        - `reopen`, `reopenByHand`: The customer or an agent reopened it.
+        - `transfer`, `giveBack`: It was transferred or taken from `previous`, or they unassigned it.
+        - `leaving`: `previous` can no longer reply in the project.
+        - `unanswered`, `overdue`, `unopened`: `previous` missed the first reply, the reply target or the time to open it.
+        - `gone`, `away`: `previous` was offline, or was away or had a hidden tab.
+      type: string
+      enum: [new, returning, reopen, handover, transfer, giveBack, leaving, unanswered, overdue, gone, away, unopened,
+        reopenByHand]
     AssignmentCause:
-      description: See `cause` of a `Decision`.
+      description: >-
+        The event that made the assignment; see `cause` of a `Decision`. After a wait in the queue, that is `drain`,
+        `claim` or `transfer`, whatever put the session there.
       type: string
       enum: [new, reopen, drain, transfer, giveBack, leaving, unanswered, gone, claim, reopenByHand, handover, unopened]
     Assignments:
@@ -14423,10 +14505,17 @@ components:
               customer: {$ref: '#/components/schemas/MaybeNamed', description: Null if the customer was erased.}
               agent: {$ref: '#/components/schemas/Named'}
               cause: {$ref: '#/components/schemas/AssignmentCause'}
+              reason: {$ref: '#/components/schemas/AssignmentReason'}
+              method:
+                description: How the agent was chosen; see `method` of a `Decision`.
+                type: string
+                enum: [mode, phone, offline, lastAgent, previousAgent, manual]
               mode:
-                description: The routing mode. Null if a person chose the agent.
+                description: The project's routing mode, also if `method` says that it did not choose. Null if a person did.
                 enum: [roundRobin, onlineFirst, null]
-              previous: {$ref: '#/components/schemas/MaybeNamed', description: The agent who had the session until then.}
+              previous:
+                $ref: '#/components/schemas/MaybeNamed'
+                description: The agent who had the session until then, or until it joined the queue.
               actor: {$ref: '#/components/schemas/MaybeNamed', description: The person who made the assignment.}
               override: {type: boolean, description: Whether the assignment overrode the agent's presence or limits.}
               onPhone: {type: boolean, description: Present and true if the agent was available only on their phone.}

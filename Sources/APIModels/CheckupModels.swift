@@ -17,6 +17,18 @@ extension API {
         var chats: CheckView?
         /// Whether the nodes' clocks and log time agree.
         var clocks: CheckView
+        /// Absent if there are none.
+        var recommendations: [Recommendation]?
+    }
+    /// A project setting that is worth turning on.
+    struct Recommendation: Encodable {
+        var setting: String
+        var text: String
+
+        static let reassignWhenAway = Recommendation(
+            setting: "reassignWhenAway",
+            text: "Customers keep waiting for an agent who is away or has locked their screen. "
+                + "Turn on reassignWhenAway, so that their sessions move after goneSeconds.")
     }
     /// One check.
     struct CheckView: Encodable {

@@ -42,6 +42,8 @@ extension API {
             var pool: String?
             /// Empty or absent: as without the rule.
             var language: String?
+            /// `exact` or `language`. Responses leave out `exact`, which is the default.
+            var match: String?
 
             init(_ rule: LinkTerms.Rule) {
                 name = rule.name.string
@@ -49,6 +51,7 @@ extension API {
                 project = "\(rule.project)"
                 pool = rule.pool.map { "\($0)" }
                 language = rule.language.unlessEmpty
+                match = rule.matchesLanguage ? "language" : nil
             }
         }
 
@@ -64,8 +67,22 @@ extension API {
                 return LinkTerms.Rule(
                     name: try API.checked(rule.name, "rules.name", 1...LinkTerms.maxBytes),
                     value: try API.checked(rule.value, "rules.value", 0...LinkTerms.maxBytes),
-                    project: project, pool: try checkedPool(rule.pool), language: language)
+                    project: project, pool: try checkedPool(rule.pool), language: language,
+                    matchesLanguage: try matchesLanguage(rule))
             }
+        }
+
+        private static func matchesLanguage(_ rule: Rule) throws(Problem) -> Bool {
+            guard let match = rule.match, match != "exact" else { return false }
+            guard match == "language" else {
+                throw .invalidField("rules.match", .choice, "must be exact or language.")
+            }
+            guard Text(rule.value).lowercased.isLanguage else {
+                throw .invalidField(
+                    "rules.value", .format,
+                    "must be a language such as zh or pt-BR, because match is language.")
+            }
+            return true
         }
 
         private static func checkedPool(_ id: String?) throws(Problem) -> PoolID? {

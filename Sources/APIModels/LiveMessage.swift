@@ -22,6 +22,7 @@ package enum LiveMessage {
         var phoneUntil: String?
         /// Only for the agent's own consoles.
         var mentions: [String]?
+        var lostSessions: [API.LostSessionView]?
     }
 
     /// Most `session` and `item` messages fit into this size.
@@ -81,7 +82,7 @@ package enum LiveMessage {
     }
     package static func agent(
         _ agent: API.AgentSummary, isAway: Bool, phoneUntil: LogTime? = nil,
-        mentions: [String]? = nil
+        mentions: [String]? = nil, lostSessions: [API.LostSessionView]? = nil
     )
         -> [UInt8]
     {
@@ -90,6 +91,6 @@ package enum LiveMessage {
                 type: "agent",
                 agent: LiveAgent(
                     id: agent.id, name: agent.name, presence: agent.presence, away: isAway,
-                    phoneUntil: phoneUntil?.text, mentions: mentions)))
+                    phoneUntil: phoneUntil?.text, mentions: mentions, lostSessions: lostSessions)))
     }
 }

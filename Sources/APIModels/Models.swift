@@ -86,6 +86,8 @@ package enum API {
             var phoneUntil: String?
             /// The IDs of the unread mentions; absent if there are none.
             var mentions: [String]?
+            /// Absent if there are none.
+            var lostSessions: [LostSessionView]?
         }
         package struct OwnProject: Encodable {
             var id: String
@@ -240,7 +242,7 @@ package enum API {
         var lastMessage: LastMessage?
         var unread: Int
         var canClaim: Bool
-        /// Whether it got no first reply in time from anybody whom it went to.
+        /// Whether managers were alerted that its customer has waited too long for an agent.
         var isAlerted: Bool
         /// The pool that it is for, by its link.
         var pool: Named?
@@ -256,6 +258,8 @@ package enum API {
         /// True while its agent has yet to open it on their phone, and the deadline for that.
         var isUnopened: Bool?
         var openDueAt: String?
+        /// When it moves to a colleague unless its agent, who has been warned, returns.
+        var reassignAt: String?
         /// The customer's session before this one, whose history is shown together with it.
         var previous: String?
         /// When the oldest unanswered message arrived.
@@ -317,6 +321,7 @@ package enum API {
             json.field("wokeAt", ifAny: wokeAt)
             json.field("isUnopened", ifAny: isUnopened)
             json.field("openDueAt", ifAny: openDueAt)
+            json.field("reassignAt", ifAny: reassignAt)
             json.field("previous", orNull: previous)
             json.field("unansweredSince", orNull: unansweredSince)
             json.field("replyDueAt", ifAny: replyDueAt)

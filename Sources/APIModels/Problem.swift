@@ -26,6 +26,9 @@ package struct Problem: Error, Encodable {
     var moderation: API.ModerationMark?
     /// Reasons of a transfer that needs confirmation, or of a refused claim.
     package var reasons: [API.Reason]?
+    /// With `no_candidate`, the other members with the reasons against each, and the pool in force.
+    package var candidates: [API.Candidate]?
+    package var pool: API.Named?
     /// With `cannot_reply`, the code of the `ReplyObstacle`.
     var obstacle: String?
     /// The owner who was quicker.

@@ -33,7 +33,9 @@ package struct PushPayload: Encodable {
             case .mention: ("mention", localized("You were mentioned", "有人提及了你"))
             case .overdue where session?.isOverdue == true:
                 ("overdue", localized("Reply overdue", "回复超时"))
-            case .overdue: ("overdue", localized("No first reply", "未首次回复"))
+            case .overdue: ("overdue", localized("No reply", "无人回复"))
+            case .reassignSoon:
+                ("reassignSoon", localized("Session will be reassigned", "会话即将转给同事"))
             case .test: ("test", localized("Test notification", "测试通知"))
             case .edited: ("edited", localized("Message edited", "消息已编辑"))
             case .woke: ("woke", localized("Snooze ended", "暂缓已结束"))
@@ -55,6 +57,8 @@ package struct PushPayload: Encodable {
                 localized("None of your projects allows it any more.", "你的项目已不再允许用手机接待。")
             case .phoneStopped:
                 localized("It was stopped, or your status is Away.", "已手动结束，或你的状态已改为离开。")
+            case .reassignSoon:
+                localized("Return to the console or reply to keep it.", "回到控制台或回复即可保留。")
             case .assigned, .message, .mention, .overdue, .edited, .woke, .ratedPoor, .undelivered:
                 short(session.flatMap { state.project($0.project) }?.settings.name ?? "")
             }
@@ -67,7 +71,8 @@ package struct PushPayload: Encodable {
         guard device.showsText else { return }
         if !session.name.isEmpty { title += localized(": ", "：") + short(session.name) }
         // These are about something other than the customer's last message.
-        if [.mention, .edited, .ratedPoor, .undelivered].contains(notice.kind) { return }
+        let others: [Notice] = [.mention, .edited, .ratedPoor, .undelivered, .reassignSoon]
+        if others.contains(notice.kind) { return }
         // The preview is empty for a text that moderation withholds.
         if let last = session.last, last.from == .customer, !last.words.isEmpty {
             let author = last.authorName

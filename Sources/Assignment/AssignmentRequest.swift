@@ -21,6 +21,10 @@ package struct AssignmentRequest {
 
     /// The agents who recently unassigned the session.
     package var exclusions: [Session.Exclusion] = []
+    /// The agents who lost the session during the present wait. Their colleagues come first.
+    package var missedBy: [AgentID] = []
+    /// Whether the session must not go to an absent agent, because it was taken from an agent.
+    package var needsPresentAgent = false
     /// The agent that the session is being moved away from.
     package var currentAgent: AgentID?
     /// The agent who gets the session back if they are eligible, as after a reopening.
@@ -44,6 +48,7 @@ package struct AssignmentRequest {
             customerTag = RoutingTag(project: session.project, number: number)
         }
         exclusions = session.exclusions
+        (missedBy, needsPresentAgent) = (session.timer.missedBy, session.timer.needsPresentAgent)
         (self.currentAgent, self.lastAgent) = (currentAgent, lastAgent)
         previousAgent = session.lastOwner == nil ? session.previousAgent : nil
     }

@@ -22,7 +22,17 @@ package struct Eligibility {
             if candidate.agent == request.currentAgent { candidate.reasons.insert(.excluded) }
             candidates.append(candidate)
         }
+        if !request.missedBy.isEmpty { exclude(request.missedBy, from: &candidates) }
         return candidates
+    }
+
+    /// Excludes the agents who have missed the session, unless only they could take it.
+    private func exclude(_ missed: [AgentID], from candidates: inout [Candidate]) {
+        guard candidates.contains(where: { $0.reasons.isFree && !missed.contains($0.agent) })
+        else { return }
+        for position in candidates.indices where missed.contains(candidates[position].agent) {
+            candidates[position].reasons.insert(.excluded)
+        }
     }
 
     /// Assesses one member for any session of a pool, which is given as its `Team.poolMask`.
@@ -99,6 +109,9 @@ package enum AgentGroup: CaseIterable, Sendable {
 }
 
 extension Reasons {
+    /// Whether the member is eligible at a console or on a phone.
+    var isFree: Bool { AgentGroup.console.includes(self) || AgentGroup.phone.includes(self) }
+
     /// Whether the member is present and permitted to take the session, even if busy.
     var blocksOfflineAssignment: Bool { isDisjoint(with: .rules) && isPresent }
 }

@@ -23,9 +23,7 @@ package struct Openings {
     /// Adds a member with the reasons against them in any pool.
     package mutating func add(_ member: Team.Member, _ reasons: Reasons) {
         let opening = Opening(agent: member.agent, pools: member.pools)
-        if AgentGroup.console.includes(reasons) || AgentGroup.phone.includes(reasons) {
-            present.append(opening)
-        }
+        if reasons.isFree { present.append(opening) }
         if AgentGroup.offline.includes(reasons) { offline.append(opening) }
         if reasons.blocksOfflineAssignment { blockedPools |= member.pools }
     }
@@ -43,13 +41,14 @@ package struct Openings {
 
     /// Whether a member is eligible for a session. `pool` is its `Team.poolMask`.
     package func hasAgent(
-        pool: UInt64, excluded: [AgentID], waitingSince: LogTime, at time: LogTime
+        pool: UInt64, excluded: [AgentID], needsPresentAgent: Bool, waitingSince: LogTime,
+        at time: LogTime
     ) -> Bool {
         func suits(_ opening: Opening) -> Bool {
             opening.pools & pool != 0 && !excluded.contains(opening.agent)
         }
         if present.contains(where: suits) { return true }
-        return blockedPools & pool == 0
+        return !needsPresentAgent && blockedPools & pool == 0
             && assignOffline.allows(waitingSince: waitingSince, at: time)
             && offline.contains(where: suits)
     }

@@ -12,7 +12,8 @@ import RoutingModel
 /// 5. The `Strategy` picks one agent of that tier. Round robin continues from the `Rotation`.
 ///
 /// The router changes nothing and reads no clock, so every node makes the same choice. The queue,
-/// in `Routing/Core/Assignment`, determines which session is decided first.
+/// in `Routing/Core/Assignment`, determines which session is decided first, and `TimerPolicy` when
+/// an assigned session is decided again.
 package struct Router {
     /// A decision, and the state of the rotation once it is carried out.
     package struct Choice {
@@ -80,7 +81,8 @@ package struct Router {
     /// while a member who is permitted to take it is present, even at capacity.
     private func mayAssignOffline(_ request: AssignmentRequest, _ candidates: [Candidate]) -> Bool {
         let now = request.moment.time
-        return settings.assignOffline.allows(waitingSince: request.waitingSince ?? now, at: now)
+        return !request.needsPresentAgent
+            && settings.assignOffline.allows(waitingSince: request.waitingSince ?? now, at: now)
             && !candidates.contains { $0.reasons.blocksOfflineAssignment }
     }
 

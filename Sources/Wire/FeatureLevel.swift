@@ -23,8 +23,10 @@ public struct FeatureLevel: RawRepresentable, Hashable, Comparable, Sendable {
     public static let fifth = FeatureLevel(5)
     /// The format of release 0.5.0.
     public static let sixth = FeatureLevel(6)
+    /// The format of release 0.6.0.
+    public static let seventh = FeatureLevel(7)
     /// The highest level that this release applies.
-    public static let newest = FeatureLevel.sixth
+    public static let newest = FeatureLevel.seventh
 
     /// The level after this one.
     public var next: FeatureLevel { FeatureLevel(rawValue + 1) }

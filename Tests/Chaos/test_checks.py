@@ -254,6 +254,12 @@ def program_gets_messages_out_of_order(evidence):
     with_program(evidence, (0, 1, 2), (8, 5, 4))
 
 
+def customer_stays_with_an_absent_agent(evidence):
+    evidence.absence_histories["absence"] = [{
+        "at": "2027-01-04T09:00:00Z", "kind": "message", "from": "customer",
+        "decision": {"chosen": {"id": "absent"}, "method": "mode", "candidates": []}}]
+
+
 FALSIFIED = {
     "one_speaker": [program_reads_the_persons_message, program_reads_its_backlog_after_the_handover,
                     agent_claims_without_a_handover, bot_session_beside_a_persons],
@@ -277,6 +283,7 @@ FALSIFIED = {
     "planned_changes_deliver": [transfer_interrupts_a_call],
     "ready_nodes_serve": [ready_node_refuses],
     "timers_wait": [notice_counts_as_an_answer],
+    "nobody_waits_too_long": [customer_stays_with_an_absent_agent],
 }
 
 

@@ -213,6 +213,14 @@ import Testing
         #expect(counts.assigned > 10 && counts.opened > 0 && counts.missed > 0)
     }
 
+    @Test func `A customer who has waited too long moves, and the records say why`() throws {
+        var faults = Faults()
+        (faults.absences, faults.crashEvery, faults.crashLeader) = (600, 2_000, 1_000)
+        let runs = try (0..<4).map { try Run.run(seed: $0, faults: faults).waits }
+        #expect(Set(runs.flatMap(\.moves.keys)) == [.unanswered, .overdue, .gone, .away])
+        #expect(runs.contains { $0.alerts > 0 } && runs.allSatisfy { $0.records > 0 })
+    }
+
     @Test func `A message is translated once per language, within the budget`() throws {
         let runs = try (0..<3).map { try Run.run(seed: $0, faults: .translating(seed: $0)) }
         #expect(runs.map(\.translations).reduce(0, +) > 10)

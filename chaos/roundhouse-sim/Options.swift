@@ -46,6 +46,7 @@ struct Options {
                            menus: customers go through a menu; broadcasts: they get broadcasts;
                            translation: messages are translated;
                            chats: clients write to Business accounts and in groups;
+                           absences: agents leave their customers waiting;
                            push: agents get push notifications; phones: they take sessions there
           --brief          denser faults in shorter storms
           --trace          with --seed or --scenario: tell everything

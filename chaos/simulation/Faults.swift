@@ -86,6 +86,8 @@ public struct Faults: Sendable, Hashable, Codable {
     public var conversions = 0
     /// Chance that a command concerns an agent's phone.
     public var phones = 0
+    /// Chance that a command concerns an absent agent or the timers that move their sessions.
+    public var absences = 0
     /// Chance that a command concerns a device for push notifications.
     public var push = 0
     /// Chance that a command concerns a translation.

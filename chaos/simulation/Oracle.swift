@@ -63,6 +63,8 @@ struct Oracle {
     private(set) var elections = 0
     /// Who was given what in turn.
     private(set) var turns = TurnWatch()
+    /// How long customers wait for their agents, and what the records say.
+    private(set) var waits = WaitWatch()
     /// Nil unless the project may get a bot program.
     var program: ProgramWatch?
     /// Nil unless the project may get a menu.
@@ -253,6 +255,7 @@ struct Oracle {
             }
             newest = time
             commands += 1
+            try waits.commits(entry)
             try program?.commits(entry)
             try menu?.commits(entry)
             try requests?.commits(entry)

@@ -39,7 +39,7 @@ struct PhoneWatch {
 
     private var state = ReplicatedState()
     private var time = LogTime(milliseconds: 0)
-    /// When the present leader took office, or log time was set back.
+    /// When log time was set back, or below level 7 the present leader took office.
     private var restartedAt = LogTime(milliseconds: 0)
     /// The end of the period that each agent last chose.
     private var chosenEnds: [AgentID: LogTime] = [:]
@@ -58,12 +58,14 @@ struct PhoneWatch {
         let before = state.routing
         let epoch = before.epoch
         let (command, outcome): (Command, Outcome)
+        let items: [NewItem]
         do {
             (command, outcome) = try state.replay(entry, time: &time, into: &applied)
+            items = try applied.newItems(at: entry.index)
         } catch {
             throw Violation("entry \(entry.index) is unreadable: \(error)")
         }
-        if state.routing.epoch != epoch { restartedAt = time }
+        if state.routing.epoch != epoch, before.level < .seventh { restartedAt = time }
         var phone: PhoneCommand?
         if case .done = outcome { phone = command.asPhone }
         // Deadlines fire before the command, when the earlier period still holds.
@@ -71,9 +73,10 @@ struct PhoneWatch {
         if case .setAvailable(let agent, let seconds)? = phone {
             chosenEnds[agent] = time.adding(milliseconds: Int64(seconds) * 1000)
         }
-        for (session, item) in newDecisions(in: applied, at: entry.index) {
-            try check(item, of: session, earlierEnds)
-            noteConsole(of: session, item.decision!, before, command, at: entry.index)
+        for new in items {
+            guard let decision = new.item.decision else { continue }
+            try check(new.item, of: new.session, earlierEnds)
+            noteConsole(of: new.session, decision, before, command, at: entry.index)
         }
         try checkUnconfirmed(after: command, at: entry.index)
         if case .opened(let id, let agent)? = phone, tenures[id]?.agent == agent,
@@ -147,19 +150,6 @@ struct PhoneWatch {
         }
     }
 
-    /// The history items with a decision of this entry, in the order of each session's history.
-    private func newDecisions(in applied: Applied, at index: LogIndex) -> [(SessionID, HistoryItem)]
-    {
-        var items: [SimulatedDisk.RowKey: HistoryItem] = [:]
-        for row in applied.rows where row.table == .history {
-            guard let item = row.value.flatMap({ try? HistoryItem(value: $0) }),
-                item.index == Int64(index.rawValue), item.decision != nil
-            else { continue }
-            items[.init(table: row.table.rawValue, major: row.major, minor: row.minor)] = item
-        }
-        return items.keys.sorted().map { (SessionID($0.major), items[$0]!) }
-    }
-
     private mutating func check(
         _ item: HistoryItem, of session: SessionID, _ earlierEnds: [AgentID: LogTime]
     ) throws(Violation) {
@@ -198,6 +188,12 @@ struct PhoneWatch {
         }
         for session in ids.compactMap(routing.session) {
             let allowed = routing.project(session.project)?.settings.phoneOpenMilliseconds ?? 0
+            // From level 7 on, the timer pauses while nobody could take the session over.
+            let held = routing.availability(of: agent, in: session.project, at: time)?.heldUntil
+            let mayPause = held != nil || routing.phoneUntil(of: agent, at: time) == nil
+            if routing.level >= .seventh, mayPause, routing.opening(of: session).due == nil {
+                continue
+            }
             guard let due = routing.opening(of: session).due,
                 due == checkedDeadlines[session.id] || due <= time.adding(milliseconds: allowed)
             else { throw Violation("at \(index) \(agent) has too long to open a session") }

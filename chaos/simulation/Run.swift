@@ -40,6 +40,8 @@ public struct Run {
         public var chats: [ChatEvent: Int] = [:]
         /// What the broadcasts did.
         public var broadcasts = BroadcastCounts()
+        /// What the reassignment timers did.
+        public var waits = WaitCounts()
         /// What happened on phones.
         public var phones = PhoneCounts()
         /// The number of stored translations.
@@ -152,6 +154,7 @@ public struct Run {
         report.requests = cluster.oracle.requests?.counts ?? RequestCounts()
         report.chats = cluster.oracle.requests?.chats?.counts ?? [:]
         report.broadcasts = cluster.oracle.broadcasts?.counts ?? BroadcastCounts()
+        report.waits = cluster.oracle.waits.counts
         report.phones = cluster.oracle.phones?.counts ?? PhoneCounts()
         report.conversions = cluster.oracle.conversions?.kinds ?? []
         report.translations = cluster.oracle.translation?.count ?? 0

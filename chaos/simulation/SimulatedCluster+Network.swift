@@ -175,7 +175,7 @@ extension SimulatedCluster {
         cuts.remove(at: place)
         note { "a cut heals" }
         for way in cut.closed {
-            // A violation found here is found again at the node's next turn.
+            // `run` reports a violation that is found here.
             try? turn(members[way.to]!) { open(&$0, to: way.from) }
         }
         cut.closed = []

@@ -121,6 +121,8 @@ public final class SimulatedCluster {
     var frozen: Set<NodeID> = []
     private var storms = 0
     private var lastComparison = 0
+    /// The first violation that a turn found.
+    private var firstFailure: (any Error)?
     /// Where the nodes stood when their states were compared last.
     var compared: [Place] = []
     /// Faults that would have struck so far, by number from 1 on; those in `skipped` do not.
@@ -206,6 +208,7 @@ public final class SimulatedCluster {
             now = max(now, time)
             steps += 1
             try handle(happening)
+            if let firstFailure { throw firstFailure }
             if steps - lastComparison >= Self.comparisonSteps {
                 lastComparison = steps
                 try compareStates()
@@ -355,8 +358,17 @@ public final class SimulatedCluster {
             after: physics.number(0...faults.turn))
     }
 
-    /// The end of a turn: effects until there are none.
+    /// The end of a turn. Completion handlers cannot throw, so `run` reports a violation again.
     private func finishTurn(_ member: Member) throws {
+        do {
+            try carryOutEffects(member)
+        } catch {
+            firstFailure = firstFailure ?? error
+            throw error
+        }
+    }
+
+    private func carryOutEffects(_ member: Member) throws {
         member.turnIsDue = false
         var rounds = 0
         while true {

@@ -39,8 +39,9 @@ extension Workload {
         }
     }
 
-    /// The agents who have a console open: all but those on their phones.
+    /// The agents who have a console open: all but those who are absent or on their phones.
     var agentsAtConsoles: [AgentID] {
+        let agents = agents.filter { !absentAgents.contains($0) }
         guard cluster.faults.phones > 0, let view,
             let time = cluster.members[view.node]?.process?.status.logTime
         else { return agents }

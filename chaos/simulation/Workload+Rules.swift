@@ -53,6 +53,10 @@ extension Workload {
             if view.state.level >= .fifth {
                 settings.optionalFeatures = settings.optionalFeatures.isEmpty ? [.menu] : []
             }
+            if view.state.level >= .seventh {
+                settings.reassignWhenAway = settings.timers.goneMilliseconds == 1_000
+                settings.reassignOverdue = settings.replyTargetMilliseconds == 1_000
+            }
             try submit(.updateProject(project, by: agents[0], settings))
         case 1:
             settings.hours = cluster.chance.happens(permille: 500) ? Self.hours : nil

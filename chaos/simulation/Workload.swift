@@ -52,6 +52,8 @@ final class Workload {
     private var signedIn = 0
     private var unlimited = 0
     private var hasMembers = false
+    /// The agents whose consoles stay closed or hidden.
+    var absentAgents: Set<AgentID> = []
     var twoFactor = TwoFactorRecord()
     var sso = SSORecord()
     /// The outcomes that a caller of the API was told of.
@@ -96,6 +98,10 @@ final class Workload {
         if push > 0, cluster.chance.happens(permille: push) { return try actForPush(project) }
         let phones = cluster.faults.phones
         if phones > 0, cluster.chance.happens(permille: phones) { return try actOnPhone(project) }
+        let absences = cluster.faults.absences
+        if absences > 0, cluster.chance.happens(permille: absences) {
+            return try actForAbsences(project)
+        }
         let translation = cluster.faults.translation
         if translation > 0, cluster.chance.happens(permille: translation) {
             return try actForTranslation(project)
@@ -323,7 +329,14 @@ final class Workload {
     /// Somebody edits the link from what a console shows.
     private func editLink(_ id: LinkID) throws {
         guard let link = view?.state.link(id) else { return }
-        let terms = LinkTerms(addresses: cluster.chance.pick(LinkTerms.Addresses.allCases))
+        var terms = LinkTerms(addresses: cluster.chance.pick(LinkTerms.Addresses.allCases))
+        if terms.addresses == .dropped, view?.state.level ?? .first >= .seventh {
+            terms.rules = [
+                .init(
+                    name: "lang", value: "zh", project: link.settings.project, matchesLanguage: true
+                )
+            ]
+        }
         try submit(
             .editLink(id, by: agents[0], version: link.version, link.settings, terms))
     }

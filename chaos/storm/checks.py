@@ -8,7 +8,9 @@ import math
 import pathlib
 from collections.abc import Iterator
 
-from . import auto_completion, claims, lost_requests, readiness, speakers, turn, undelivered, wgl
+from . import (
+    auto_completion, claims, lost_requests, readiness, reassignment, speakers, turn, undelivered,
+    wgl)
 from .timeline import COMPLETED, Impossible, replay
 
 # Ways in which nobody named the agent.
@@ -49,11 +51,18 @@ class Evidence:
     """The project with a short auto-complete time. Only `auto_completion` follows its messages."""
     faults: list = dataclasses.field(default_factory=list)
     """Each fault's `kind`, and its `begin` and `end` on the history's clock."""
+    absence_histories: dict = dataclasses.field(default_factory=dict)
+    """The histories of the project with short reassignment timers. Only `reassignment` follows
+    them."""
+    remaining_agent: str | None = None
+    """The agent of that project who was present at the end."""
 
     def __post_init__(self):
         self.sessions = [
             each for each in self.exports[0]
-            if each["project"] not in (self.menu_project, self.timer_project)]
+            if each["project"] not in (self.menu_project, self.timer_project)
+            and each["id"] not in self.absence_histories]
+        self.reassignments = reassignment.replay(self.absence_histories, self.remaining_agent)
         self.timers = auto_completion.replay(
             [each for each in self.exports[0] if each["project"] == self.timer_project],
             self.operations)
@@ -352,6 +361,11 @@ def timers_wait(evidence):
     yield from evidence.timers.problems
 
 
+def nobody_waits_too_long(evidence: Evidence) -> Iterator[str]:
+    """A customer who has waited too long for one agent moves to another, and not sooner."""
+    yield from evidence.reassignments.problems
+
+
 def planned_changes_deliver(evidence: Evidence) -> Iterator[str]:
     """A planned change of leader makes no message uncertain."""
     yield from undelivered.after_planned_changes(evidence.operations)
@@ -371,7 +385,8 @@ CHECKS = [
     nodes_agree, processes_stay, answers_expected, updates_once, one_open_session, one_owner,
     exact_turn, nobody_absent, claims_linearizable, cursor_linearizable, replies_once,
     clicks_once, reads_agree, one_speaker, program_updates, messages_reach, requests_listed,
-    timers_wait, planned_changes_deliver, question_or_person, ready_nodes_serve]
+    timers_wait, nobody_waits_too_long, planned_changes_deliver, question_or_person,
+    ready_nodes_serve]
 
 
 def judge(evidence):

@@ -221,7 +221,9 @@ class Run:
             self.storm.members.lost_clicks, workload.program_project, workload.menu_project,
             workload.listed(nodes[0].url), workload.timer_project,
             [{"kind": each.kind, "begin": self.history.moment(each.started),
-              "end": self.history.moment(each.healed)} for each in self.storm.done])
+              "end": self.history.moment(each.healed)} for each in self.storm.done],
+            {each["id"]: admin.at(nodes[0].url).history(each["id"]) for each in exports[0]
+             if each["project"] == workload.absence_project}, workload.absent_team.remaining)
 
     def _wait_for_menu_timeouts(self):
         """Gives the menu time to hand over its last requests. The checks report any that stay."""
@@ -275,6 +277,7 @@ class Run:
                 f"{excuse or 'unexcused'}: {code}" for _, _, code, excuse in exits),
             "snapshots": self._snapshots(),
             "timers": evidence and evidence.timers.counts,
+            "reassignments": evidence and evidence.reassignments.counts,
             "planned_changes": {
                 "made": sum(each.op == "planned-change" for each in operations),
                 "checked": len(undelivered.undisturbed_changes(operations))},

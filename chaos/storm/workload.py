@@ -5,7 +5,7 @@ import threading
 
 from driver.seeding import SECRET, seed, sign_in_all
 
-from . import menu_bot, program, readiness, timer_bot, undelivered
+from . import absence_bot, menu_bot, program, readiness, timer_bot, undelivered
 from .client import Browser, NodeClient
 from .customers import Bot, Customers
 from .desk import Agent, Manager
@@ -22,7 +22,7 @@ TURN, CLAIM = 0, 1
 
 class Workload:
     """Two projects with six agents and a manager, one with a program, one with a menu, one with a
-    short auto-complete time, and the customers of all five."""
+    short auto-complete time, one with absent agents, and the customers of all six."""
 
     def __init__(self, history, seed_number, rate, click_rate):
         self.history = history
@@ -81,7 +81,9 @@ class Workload:
         self.lists = {each.project: everybody for each in self.seeded}
         self.bot_api = BotAPI(hub, bot_port, self.history)
         browsers += [self._prepare_menu(clients, limits), *self._prepare_timer(clients)]
-        for project in (*self.lists, self.program_project, self.menu_project, self.timer_project):
+        browsers += self._prepare_absences(clients)
+        for project in (*self.lists, self.program_project, self.menu_project, self.timer_project,
+                        self.absence_project):
             admin.post(f"/api/v1/projects/{project}/hooks", {
                 "url": f"http://{hub}:{bot_port}{undelivered.HOOK_PATH}",
                 "events": ["message.failed"]})
@@ -123,6 +125,21 @@ class Workload:
             for number in range(timer_bot.CONVERSATIONS_AT_ONCE)]
         return browsers
 
+    def _prepare_absences(self, clients):
+        """Makes the project with the short reassignment timers; returns its agents' browsers."""
+        seeded = seed(
+            self.admin, absence_bot.AGENTS, absence_bot.SETTINGS, (), absence_bot.LIMITS,
+            PERMISSIONS)
+        self.absence_project = seeded.project
+        browsers = sign_in_all(self.admin.url, seeded)
+        agents = {
+            agent["id"]: Browser(clients, api.cookie)
+            for agent, api in zip(seeded.agents, browsers)}
+        self.absent_team = absence_bot.Team(
+            self.customers, Bot(seeded.project, len(self.bots) + 2, 0, []), self.bot_api, agents,
+            str(self.seed))
+        return browsers
+
     def listed(self, url):
         """The sessions in the lists of the menu's agent. The queue is read twice, because a session
         may move between the lists meanwhile."""
@@ -161,7 +178,7 @@ class Workload:
         customers = asyncio.create_task(self.customers.run())
         await asyncio.gather(
             customers, self.program.run(customers), self.partner.run(), self.manager.run(),
-            self.hasty.run(),
+            self.hasty.run(), self.absent_team.run(),
             menu_bot.turn_day_and_night(self.customers, self.manager.browser, self.menu_project),
             timer_bot.alternate_modes(self.customers, self.manager.browser, self.timer_project),
             *(readiness.probe(self.customers, each.url) for each in self.customers.clients),

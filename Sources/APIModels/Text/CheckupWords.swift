@@ -29,7 +29,8 @@ package struct CheckupWords {
             chats: checkup.chats.map(view),
             clocks: API.CheckView(
                 id: "clocks", title: "Clocks", verdict: verdict.word,
-                evidence: evidence.isEmpty ? [fine] : evidence, fix: findings.first?.fix))
+                evidence: evidence.isEmpty ? [fine] : evidence, fix: findings.first?.fix),
+            recommendations: checkup.recommendsReassigning ? [.reassignWhenAway] : nil)
     }
 
     private func view(_ result: Checkup.Result) -> API.CheckView {

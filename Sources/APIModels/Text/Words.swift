@@ -61,12 +61,34 @@ extension HistoryItem.Neglect {
         case .unanswered: "unanswered"
         case .gone: "gone"
         case .unopened: "unopened"
+        case .away: "away"
+        case .overdue: "overdue"
+        }
+    }
+}
+
+extension AssignmentRecord.Reason {
+    package var word: String {
+        switch self {
+        case .new: "new"
+        case .returning: "returning"
+        case .reopen: "reopen"
+        case .handover: "handover"
+        case .transfer: "transfer"
+        case .giveBack: "giveBack"
+        case .leaving: "leaving"
+        case .unanswered: "unanswered"
+        case .overdue: "overdue"
+        case .gone: "gone"
+        case .away: "away"
+        case .unopened: "unopened"
+        case .reopenByHand: "reopenByHand"
         }
     }
 }
 
 extension Decision.Way {
-    var word: String {
+    package var word: String {
         switch self {
         case .none: "none"
         case .mode: "mode"

@@ -64,7 +64,8 @@ extension RoutingState {
                 id: "\(id)", login: agent.login.string, name: agent.name.string,
                 isAdmin: agent.isAdmin, away: agent.isAway,
                 presence: presence(of: id, at: time).word,
-                phoneUntil: phoneUntil(of: id, at: time)?.text, mentions: mentionIDs(of: id)),
+                phoneUntil: phoneUntil(of: id, at: time)?.text, mentions: mentionIDs(of: id),
+                lostSessions: lostSessionViews(of: id, at: time)),
             projects: [], nodes: nodes, node: node,
             index: index, sso: API.OwnSSO(agent, in: self))
     }
@@ -128,6 +129,7 @@ extension RoutingState {
             tags: tags(of: session.id).map(\.string),
             snoozedUntil: session.snooze?.until.text, wokeAt: session.wokeAt?.text,
             isUnopened: opening.isAwaited ? true : nil, openDueAt: opening.due?.text,
+            reassignAt: reassignmentTime(of: session)?.text,
             previous: sessionBefore(session).map { "\($0)" },
             unansweredSince: session.unansweredSince?.text,
             replyDueAt: replyDeadline(of: session)?.text, isOverdue: session.isOverdue ? true : nil,

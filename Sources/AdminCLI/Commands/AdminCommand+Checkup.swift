@@ -26,5 +26,8 @@ extension AdminCommand {
             for line in lines.dropFirst() { table.rows.append(["", "", line]) }
         }
         for line in table.lines { output.print(line) }
+        for each in found["recommendations"]?.elements ?? [] {
+            output.print("Recommended: \(TextTable.cell(each["text"]))")
+        }
     }
 }

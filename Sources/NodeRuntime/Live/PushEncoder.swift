@@ -17,7 +17,9 @@ final class PushEncoder {
 
     /// Everything on which a message's bytes depend.
     private enum View: Hashable {
-        case agent(AgentID, Presence, phoneUntil: LogTime?, mentions: [String]?, LogIndex)
+        case agent(
+            AgentID, Presence, phoneUntil: LogTime?, mentions: [String]?,
+            lost: [API.LostSessionView]?, LogIndex)
         case project(ProjectID, Permissions, LogIndex)
         case session(SessionID, canClaim: Bool, changedAt: LogIndex)
         case gone(SessionID, LogIndex)
@@ -65,11 +67,14 @@ final class PushEncoder {
         let presence = state.presence(of: id, seenBy: viewer, at: node.logTime)
         let mentions = id == viewer ? state.mentionIDs(of: id) : nil
         let phoneUntil = state.phoneUntil(of: id, seenBy: viewer, at: node.logTime)
-        return cached(.agent(id, presence, phoneUntil: phoneUntil, mentions: mentions, changedAt)) {
+        let lost = id == viewer ? state.lostSessionViews(of: id, at: node.logTime) : nil
+        return cached(
+            .agent(id, presence, phoneUntil: phoneUntil, mentions: mentions, lost: lost, changedAt)
+        ) {
             LiveMessage.agent(
                 state.summary(id, presence: presence),
                 isAway: state.agent(id)?.isAway ?? false, phoneUntil: phoneUntil,
-                mentions: mentions)
+                mentions: mentions, lostSessions: lost)
         }
     }
 

@@ -1,7 +1,6 @@
 import APIModels
 import Base
 import Routing
-import Storage
 import Wire
 
 extension API {
@@ -14,6 +13,8 @@ extension API {
         @Null var customer: Named?
         var agent: Named
         var cause: String
+        var reason: String
+        var method: String
         @Null var mode: String?
         @Null var previous: Named?
         @Null var actor: Named?
@@ -30,6 +31,7 @@ extension API {
             }
             agent = state.named(record.agent)
             cause = record.cause.word
+            (reason, method) = (record.reason.word, record.method.word)
             mode = record.mode?.word
             previous = record.previous.map { state.named($0) }
             actor = record.actor.map { state.named($0) }
@@ -40,7 +42,7 @@ extension API {
         /// The header of the CSV export.
         package static let columns = [
             "at", "session", "customerId", "customer", "agentId", "agent", "cause", "mode",
-            "previousId", "previous", "actorId", "actor", "override", "onPhone",
+            "previousId", "previous", "actorId", "actor", "override", "onPhone", "reason", "method",
         ]
 
         /// The record in the CSV export.
@@ -48,7 +50,7 @@ extension API {
             func cells(_ named: Named?) -> [String] { [named?.id ?? "", named?.name ?? ""] }
             let groups: [[String]] = [
                 [at, session], cells(customer), cells(agent), [cause, mode ?? ""], cells(previous),
-                cells(actor), ["\(override)", "\(onPhone ?? false)"],
+                cells(actor), ["\(override)", "\(onPhone ?? false)", reason, method],
             ]
             return groups.flatMap(\.self)
         }

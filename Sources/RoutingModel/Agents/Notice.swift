@@ -8,7 +8,7 @@ public enum Notice: UInt8, Hashable, Sendable, CaseIterable {
     case message = 1
     /// A team note mentions the agent.
     case mention = 2
-    /// A session that the agent manages missed its reply target or got no first reply.
+    /// A session that the agent manages missed its reply target, or its customer waits too long.
     case overdue = 3
     /// The agent asked for a test.
     case test = 4
@@ -28,16 +28,20 @@ public enum Notice: UInt8, Hashable, Sendable, CaseIterable {
     case phoneStopped = 11
     /// A reply of the agent, or one in their session, failed or may not have arrived.
     case undelivered = 12
+    /// A session will move to a colleague unless the agent returns.
+    case reassignSoon = 13
 
     /// The lowest feature level that has this kind.
-    package var level: FeatureLevel { rawValue <= Self.test.rawValue ? .fourth : .fifth }
+    package var level: FeatureLevel {
+        self == .reassignSoon ? .seventh : rawValue <= Self.test.rawValue ? .fourth : .fifth
+    }
 
     /// Whether it reports the end of the availability on a phone.
     public var isPhoneEnd: Bool {
         switch self {
         case .phoneExpired, .phoneMissed, .phoneDisallowed, .phoneStopped: true
         case .assigned, .message, .mention, .overdue, .test, .edited, .woke, .ratedPoor,
-            .undelivered:
+            .undelivered, .reassignSoon:
             false
         }
     }

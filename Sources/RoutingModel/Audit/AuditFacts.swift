@@ -150,7 +150,9 @@ extension AuditFacts {
                 link.terms.rules.map { rule in
                     let pool = rule.pool.map { " pool \($0)" } ?? ""
                     let language = rule.language.isEmpty ? "" : " language \(rule.language)"
-                    return "\(rule.name)=\(rule.value): \(rule.project)\(pool)\(language)"
+                    let variants = rule.matchesLanguage ? " and variants" : ""
+                    return
+                        "\(rule.name)=\(rule.value)\(variants): \(rule.project)\(pool)\(language)"
                 }.joined(", ")))
         add("addresses", Text("\(link.terms.addresses)"))
         add("programStart", link.terms.programStart)

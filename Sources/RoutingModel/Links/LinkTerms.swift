@@ -24,15 +24,29 @@ public struct LinkTerms: Hashable, Sendable {
         public var pool: PoolID?
         /// The language of the customer; empty: as without the rule.
         public var language: Text
+        /// Whether `value` is a language that also matches its variants (level 7).
+        public var matchesLanguage: Bool
         /// A rule of these parts.
         public init(
-            name: Text, value: Text, project: ProjectID, pool: PoolID? = nil, language: Text = ""
+            name: Text, value: Text, project: ProjectID, pool: PoolID? = nil, language: Text = "",
+            matchesLanguage: Bool = false
         ) {
+            self.matchesLanguage = matchesLanguage
             self.name = name
             self.value = value
             self.project = project
             self.pool = pool
             self.language = language
+        }
+
+        /// Whether a query parameter matches. As in RFC 4647, the language `zh` matches `zh` and
+        /// `zh-CN` in any case. Ad platforms also write that as `zh_CN`.
+        public func matches(name: Text, value: Text) -> Bool {
+            guard name == self.name else { return false }
+            guard matchesLanguage else { return value == self.value }
+            let hyphen = UInt8(ascii: "-")
+            let found = value.lowercased.utf8.map { $0 == UInt8(ascii: "_") ? hyphen : $0 }
+            return (found + [hyphen]).starts(with: self.value.lowercased.utf8 + [hyphen])
         }
     }
     /// UTM values of clicks that bring none: `utm_source`, `utm_medium`, `utm_campaign`,
@@ -65,9 +79,23 @@ public struct LinkTerms: Hashable, Sendable {
     public static let maxRules = 32
 
     /// The lowest feature level that has these terms.
-    package var level: FeatureLevel { Self.extras.areDefault(in: self) ? .second : .fourth }
+    package var level: FeatureLevel {
+        !languageRules.isEmpty ? .seventh : programStart.isEmpty ? .second : .fourth
+    }
 
-    private static let extras = ExtraFields<LinkTerms>([.init(1, \.programStart, default: "")])
+    private static let extras = ExtraFields<LinkTerms>([
+        .init(1, \.programStart, default: ""), .init(2, \.languageRules, default: []),
+    ])
+
+    /// The positions of the rules that match by language, for the encoding.
+    private var languageRules: [UInt32] {
+        get { rules.indices.filter { rules[$0].matchesLanguage }.map { UInt32($0) } }
+        set {
+            for place in rules.indices {
+                rules[place].matchesLanguage = newValue.contains(UInt32(place))
+            }
+        }
+    }
     /// The bit beside `addresses` that announces `extras`.
     private static let extrasFlag: UInt8 = 0x40
 
@@ -82,6 +110,7 @@ public struct LinkTerms: Hashable, Sendable {
                 !$0.name.isEmpty && $0.name.utf8.count <= Self.maxBytes
                     && $0.value.utf8.count <= Self.maxBytes
                     && ($0.language.isEmpty || $0.language.isLanguage)
+                    && (!$0.matchesLanguage || $0.value.lowercased.isLanguage)
             })
         else { return "rules" }
         return nil

@@ -34,7 +34,7 @@ public struct HistoryItem: Hashable, Sendable {
         case requeued(from: AgentID)
         /// Its agent did not answer or is gone; see the decision.
         case rerouted(from: AgentID, because: Neglect)
-        /// A manager is told that it gets no first reply.
+        /// Managers are alerted that the customer has waited too long for this agent.
         case alerted(noReplyFrom: AgentID)
         /// An answer met the project's reply target, or the target ran out (level 4).
         case replyTarget(ReplyTargetResult)
@@ -101,6 +101,10 @@ public struct HistoryItem: Hashable, Sendable {
         case gone = 1
         /// The agent did not open it on their phone in time (level 4).
         case unopened = 2
+        /// The agent was away, or had no visible console, for too long (level 7).
+        case away = 3
+        /// The reply target was missed (level 7).
+        case overdue = 4
     }
     /// A customer's message in the history.
     public struct Inbound: Hashable, Sendable {

@@ -120,6 +120,10 @@ public struct ProjectSettings: Hashable, Sendable {
     public var timers = Timers()
     /// The business time within which a customer should get each answer; nil: no target.
     public var replyTargetMilliseconds: Int64?
+    /// Whether `Timers.goneMilliseconds` also moves the sessions of agents who are away or hidden.
+    public var reassignWhenAway = false
+    /// Whether a missed reply target moves the session.
+    public var reassignOverdue = false
     /// When it is open; nil: always.
     public var hours: Hours?
     /// How many messages of one customer are taken in a minute; 0 is no limit.
@@ -197,12 +201,14 @@ extension ProjectSettings {
         SettingField(
             "goneSeconds", .timeout(\.timers.goneMilliseconds, max: year, never: 0),
             fixedSince: .second),
+        SettingField("reassignWhenAway", .flag(\.reassignWhenAway), number: 33, since: .seventh),
         SettingField(
             "autoCompleteSeconds", .timeout(\.timers.completeMilliseconds, max: year, never: 0),
             fixedSince: .second),
         SettingField(
             "replyTargetSeconds", .timeout(\.replyTargetMilliseconds, max: 604_800, never: 0),
             number: 2, since: .fourth),
+        SettingField("reassignOverdue", .flag(\.reassignOverdue), number: 34, since: .seventh),
         SettingField(
             "messagesPerMinute", .count(\.messagesPerMinute, max: FieldLimits.messagesPerMinute),
             fixedSince: .second),

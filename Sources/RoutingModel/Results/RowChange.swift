@@ -63,6 +63,12 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case goneWatch = 20
     /// A project's hours in UTC: (project).
     case openTimes = 21
+    /// The clock of a project's reassignment timers: (project).
+    case timerClock = 22
+    /// Members' presence as those timers see it: (project, agent).
+    case attendance = 23
+    /// The sessions that timers last took from an agent: (agent).
+    case lostSessions = 24
     /// Private notes: (author, log index).
     case note = 50
     /// What projects' desks say and file by: (project).

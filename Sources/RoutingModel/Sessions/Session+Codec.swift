@@ -123,6 +123,7 @@ extension Session {
         static let agentTrail = Extras(rawValue: 1 << 36)
         static let unsharedMessages = Extras(rawValue: 1 << 41)
         static let importedActiveAt = Extras(rawValue: 1 << 38)
+        static let timer = Extras(rawValue: 1 << 37)
     }
 
     private var extras: Extras {
@@ -167,6 +168,7 @@ extension Session {
         if case .some = suggestion { extras.insert(.suggestion) }
         if awaitsColleague { extras.insert(.awaitsColleague) }
         if !packedAgents.isEmpty { extras.insert(.agentTrail) }
+        if !timer.isEmpty { extras.insert(.timer) }
         return extras
     }
 
@@ -205,6 +207,7 @@ extension Session {
         if extras.contains(.fallbackTouches), let earlier { writer.put(earlier.fallbacks) }
         if !packedAgents.isEmpty { writer.text(Text(packedAgents)) }
         if let importedActiveAt { writer.put(importedActiveAt) }
+        if extras.contains(.timer) { timer.encode(into: &writer) }
     }
 
     private func encodeConnectedChat(into writer: inout ByteWriter) {
@@ -260,6 +263,7 @@ extension Session {
         if found.contains(.fallbackTouches) { earlier?.fallbacks = try [Touch](from: &reader) }
         if found.contains(.agentTrail) { packedAgents = try reader.text().utf8 }
         if found.contains(.importedActiveAt) { importedActiveAt = try LogTime(from: &reader) }
+        if found.contains(.timer) { timer = try ReassignmentTimer(from: &reader) }
         if found.contains(.changedAt) {
             changedAt = LogTime(milliseconds: openedAt.milliseconds &+ (try reader.zigzag()))
         }

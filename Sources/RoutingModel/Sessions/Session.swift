@@ -119,7 +119,7 @@ public struct Session: Hashable, Sendable {
     public package(set) var replyDue: Int64?
     /// How often it went to somebody else since it was last answered or placed by a person.
     public package(set) var moves: UInt32 = 0
-    /// Whether a manager was told that it gets no first reply.
+    /// Whether managers were alerted that its customer has waited too long for an agent.
     public package(set) var isAlerted = false
     /// The customer's session before this one; nil: there was none, or the cluster did not note it
     /// yet when this one opened.
@@ -228,6 +228,8 @@ public struct Session: Hashable, Sendable {
     /// Whether its agent unassigned it, and nobody has taken it by hand or answered as its next
     /// agent. No timer completes it meanwhile (level 6).
     package var awaitsColleague = false
+    /// How long the customer has waited for their agent (level 7).
+    package var timer = ReassignmentTimer()
 
     package init(
         id: SessionID, project: ProjectID, user: TelegramID, name: Text, username: Text,
@@ -274,12 +276,15 @@ public struct Session: Hashable, Sendable {
     }
 
     /// It is completed, or returns to the bot.
-    package mutating func leaveAgents() { (suggestion, awaitsColleague) = (nil, false) }
+    package mutating func leaveAgents() {
+        (suggestion, awaitsColleague, timer) = (nil, false, ReassignmentTimer())
+    }
 
     /// It waits no more: what was noted of its wait is forgotten.
     package mutating func leaveQueue() {
         queuedAt = nil
         isReturning = false
+        timer.needsPresentAgent = false
     }
 
     /// How far apart the numbers of updates of one day are at most. Telegram keeps none for longer,

@@ -83,7 +83,9 @@ extension APICall {
     fileprivate func assignmentQuery(of project: ProjectID) throws(Problem) -> AssignmentQuery {
         let span = try span
         let cause = try choice("cause", of: AssignmentRecord.causes, \.word)
-        let query = AssignmentQuery(of: project, agent: try agentFilter, cause: cause, in: span)
+        let reason = try choice("reason", of: AssignmentRecord.Reason.allCases, \.word)
+        let query = AssignmentQuery(
+            of: project, agent: try agentFilter, cause: cause, reason: reason, in: span)
         return try positionCursor.map(query.continued) ?? query
     }
 

@@ -49,12 +49,7 @@ extension APICall {
                 hint: "Confirm to transfer the session anyway.")
             problem.reasons = views
             return problem
-        case .noCandidate:
-            return Problem(
-                409, "no_candidate", "No agent available",
-                detail: "No other agent is eligible for this session right now. The session was "
-                    + "not transferred.",
-                hint: "Choose a specific agent, or try again later.")
+        case .noCandidate: return state.noCandidate(for: command?.transferred, at: logTime)
         case .invalid where refusal == .sentBeforeRestore:
             return Problem(
                 409, "sent_before_restore", "Possibly sent before a restore",
@@ -105,6 +100,11 @@ extension APICall {
 }
 
 extension Command {
+    /// The session of a transfer.
+    fileprivate var transferred: SessionID? {
+        if case .transfer(let id, _, _, _, _, _) = self { id } else { nil }
+    }
+
     /// Which session it would have given to whom; nil: none by name.
     fileprivate var receiver: (session: SessionID, agent: AgentID)? {
         switch self {

@@ -111,12 +111,17 @@ def test_from_the_printed_link_to_a_message_by_polling(node, visit, standin):
     press(page, "Continue")
 
     page.get_by_role("radio", name="Online first").check()
+    expect(page.get_by_role("checkbox", name="agents who are away")).to_be_checked()
+    first_reply = page.get_by_role("checkbox", name="without a first reply")
+    expect(first_reply).to_be_checked()
+    first_reply.uncheck()
     press(page, "Continue")
     expect_step(page, "Test")
     page.get_by_role("link", name="Back").click()
     expect_step(page, "Mode")
     page.reload()
     expect(page.get_by_role("radio", name="Online first")).to_be_checked()
+    expect(first_reply).not_to_be_checked()
     press(page, "Continue")
 
     expect(page.get_by_role("link", name="Open @acme_bot in Telegram")).to_have_attribute(

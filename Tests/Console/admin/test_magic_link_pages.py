@@ -92,7 +92,7 @@ def test_settings_and_rules_are_saved(office, link):
     rule = page.locator(".link-rules li")
     expect(rule.get_by_label("Parameter")).to_be_focused()
     rule.get_by_label("Value").fill("zh")
-    rule.get_by_label("Language").select_option(label="Chinese")
+    rule.get_by_label("Language", exact=True).select_option(label="Chinese")
     rule.get_by_label("Pool").select_option("Night shift")
     assert accessibility.violations(page) == []
     save(page)
@@ -102,8 +102,9 @@ def test_settings_and_rules_are_saved(office, link):
     stored = office.admin.get(link)
     assert (stored["addresses"], stored["language"]) == ("truncated", "pt-br")
     assert set(stored["prefer"]["tags"]) == {"billing", "lang:de"}
-    assert stored["rules"] == [
-        {"name": "lang", "value": "zh", "project": office.project, "pool": pool, "language": "zh"}]
+    assert stored["rules"] == [{
+        "name": "lang", "value": "zh", "project": office.project, "pool": pool, "language": "zh",
+        "match": "language"}]
 
     # A rule keeps a pool that the form cannot list.
     page.route(f"**{pools}", lambda route: route.fulfill(json={"items": []}))

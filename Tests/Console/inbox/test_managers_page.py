@@ -16,17 +16,17 @@ def test_a_manager_is_told_who_gets_no_first_reply_and_finds_the_session(office)
     # Most tests reduce motion. This toast must be usable after its animation too.
     mia.emulate_media(reduced_motion="no-preference")
     session = office.session_of(office.customer_writes("Marta Kowalska", "Hello?"))["id"]
-    notice = mia.locator(".toast", has_text="No first reply: Marta Kowalska")
+    notice = mia.locator(".toast", has_text="No reply: Marta Kowalska")
     # A toast stays while the pointer is over it.
     notice.hover()
     expect(notice).to_contain_text("Hello?")
     expect(mia.locator(".tabs .alerted .count")).to_have_text("1")
     notice.get_by_role("button", name="View").click()
     expect(mia).to_have_url(f"{office.url}/#/alerted/{session}")
-    expect(mia.locator(".session")).to_contain_text("No first reply")
-    expect(mia.locator(".head")).to_contain_text("No first reply")
+    expect(mia.locator(".session")).to_contain_text("No reply")
+    expect(mia.locator(".head")).to_contain_text("No reply")
     expect(ana.locator(".session")).to_have_count(1)
-    expect(ana.get_by_text("No first reply")).to_have_count(0)
+    expect(ana.get_by_text("No reply")).to_have_count(0)
     for name, count in (("Mia", 1), ("Ana", 0)):
         assert office.api_of(name).get("/api/v1/session-counts")["items"][0]["alerted"] == count
     mia.reload()

@@ -9,7 +9,7 @@ from driver.seeding import administrator
 from driver.waiting import wait_until
 
 # The same as `FeatureLevel.newest`.
-NEWEST = 6
+NEWEST = 7
 
 
 def start_at(level: int, make: Callable[..., Cluster], nodes: int = 1) -> tuple[Cluster, Api]:

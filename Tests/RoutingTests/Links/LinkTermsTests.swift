@@ -44,6 +44,34 @@ import Wire
         #expect(try desk.world.rebuilt() == desk.world.state)
     }
 
+    @Test(
+        arguments: [
+            ("zh", "zh", true), ("zh", "zh-CN", true), ("zh", "ZH_hant_TW", true),
+            ("pt-BR", "pt-br", true),
+            ("zh", "zha", false), ("pt-BR", "pt", false), ("zh", "", false),
+        ] as [(Text, Text, Bool)])
+    func `A rule for a language matches its variants`(value: Text, clicked: Text, matches: Bool) {
+        var rule = LinkTerms.Rule(name: "lang", value: value, project: ProjectID(1))
+        #expect(rule.matches(name: "lang", value: clicked) == (value == clicked))
+        rule.matchesLanguage = true
+        #expect(rule.matches(name: "lang", value: clicked) == matches)
+        #expect(!rule.matches(name: "hl", value: clicked))
+    }
+
+    @Test func `A rule for a language needs level 7, and is stored`() throws {
+        var desk = Desk(at: .sixth)
+        var terms = LinkTerms()
+        terms.rules = [false, true].map {
+            LinkTerms.Rule(name: "lang", value: "zh", project: desk.second, matchesLanguage: $0)
+        }
+        #expect(
+            desk.world.apply(.makeLink(by: nil, desk.settings(), terms))
+                == .refused(.needsLevel(.seventh)))
+        desk.world.done(.raiseLevel(to: .seventh))
+        let link = desk.link(terms)
+        #expect(try desk.world.rebuilt().link(link)?.terms == terms)
+    }
+
     @Test func `A restart keeps a token that came back in an older session`() throws {
         var desk = Desk()
         var terms = LinkTerms()

@@ -8,9 +8,10 @@ import Wire
 /// which nothing is known is nobody's.
 @Suite struct OutageTests {
     private func desk(
-        _ change: (inout Timers) -> Void = { _ in }
+        level: FeatureLevel = .newest, _ change: (inout Timers) -> Void = { _ in }
     ) -> (World, [AgentID], ProjectID) {
-        var world = World.newest
+        var world = World()
+        world.done(.raiseLevel(to: level))
         let agents = (0..<2).map { world.agent(Text("agent\($0)")) }
         let project = world.project(agents) { change(&$0.timers) }
         world.show(agents)
@@ -50,8 +51,9 @@ import Wire
         #expect(world.owners(project, users: 3...4) == [wei, wei])
     }
 
-    @Test func `Without a majority no time for a first reply passes`() throws {
-        var (world, agents, project) = desk { $0.firstReplyMilliseconds = 60_000 }
+    @Test(arguments: timerLevels)
+    func `Without a majority no time for a first reply passes`(level: FeatureLevel) throws {
+        var (world, agents, project) = desk(level: level) { $0.firstReplyMilliseconds = 60_000 }
         let session = world.write(project, user: 1)
         pass(&world, seconds: 10, agents)
         outage(&world, seconds: 600)
@@ -65,8 +67,9 @@ import Wire
         world.state.checkInvariants()
     }
 
-    @Test func `Without a majority nobody's time of being gone passes`() throws {
-        var (world, agents, project) = desk()
+    @Test(arguments: timerLevels)
+    func `Without a majority nobody's time of being gone passes`(level: FeatureLevel) throws {
+        var (world, agents, project) = desk(level: level)
         let session = world.write(project, user: 1)
         world.hide(agents[0])
         pass(&world, seconds: 100, [agents[1]])
@@ -97,8 +100,9 @@ import Wire
         world.state.checkInvariants()
     }
 
-    @Test func `A change of leaders within a lease leaves no time out`() {
-        var (world, agents, project) = desk { $0.firstReplyMilliseconds = 60_000 }
+    @Test(arguments: timerLevels)
+    func `A change of leaders within a lease leaves no time out`(level: FeatureLevel) {
+        var (world, agents, project) = desk(level: level) { $0.firstReplyMilliseconds = 60_000 }
         let session = world.write(project, user: 1)
         pass(&world, seconds: 10, agents)
         outage(&world, seconds: 30)

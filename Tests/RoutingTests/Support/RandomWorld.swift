@@ -191,6 +191,8 @@ struct RandomWorld {
         if isNewest {
             settings.timers = randomTimers()
             settings.replyTargetMilliseconds = [nil, 8000, 50_000][Int(world.index % 3)]
+            settings.reassignWhenAway = world.index % 5 < 3
+            settings.reassignOverdue = world.index % 7 < 4
             settings.optionalFeatures = Array(OptionalFeature.allCases.prefix(Int(world.index % 4)))
             if dice.once(in: 4) { settings.hours = Self.hours }
             if dice.once(in: 3) { settings.messagesPerMinute = UInt32(dice.roll(1...3)) }

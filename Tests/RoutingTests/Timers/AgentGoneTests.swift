@@ -7,9 +7,10 @@ import Wire
 /// Agent gone, beyond the moment at which the time is over.
 @Suite struct AgentGoneTests {
     private func desk(
-        _ count: Int = 2, _ change: (inout Timers) -> Void = { _ in }
+        _ count: Int = 2, level: FeatureLevel, _ change: (inout Timers) -> Void = { _ in }
     ) -> (World, [AgentID], ProjectID) {
-        var world = World.newest
+        var world = World()
+        world.done(.raiseLevel(to: level))
         let agents = (0..<count).map { world.agent(Text("agent\($0)")) }
         let project = world.project(agents) { change(&$0.timers) }
         world.show(agents)
@@ -25,8 +26,8 @@ import Wire
     }
 
     /// An answered session of the first agent, who has been gone for too long.
-    private func abandoned() -> (World, [AgentID], ProjectID, SessionID) {
-        var (world, agents, project) = desk()
+    private func abandoned(level: FeatureLevel) -> (World, [AgentID], ProjectID, SessionID) {
+        var (world, agents, project) = desk(level: level)
         let session = world.write(project, user: 1)
         world.done(.reply(session, by: agents[0], text: "hello"))
         world.hide(agents[0])
@@ -35,8 +36,11 @@ import Wire
         return (world, agents, project, session)
     }
 
-    @Test func `Who writes to an agent who has been gone is routed anew at once`() throws {
-        var (world, agents, project, session) = abandoned()
+    @Test(arguments: timerLevels)
+    func `Who writes to an agent who has been gone is routed anew at once`(level: FeatureLevel)
+        throws
+    {
+        var (world, agents, project, session) = abandoned(level: level)
         #expect(try world.rebuilt() == world.state)
         world.write(project, user: 1, "and another thing")
         #expect(world.owner(session) == agents[1])
@@ -47,8 +51,11 @@ import Wire
         world.state.checkInvariants()
     }
 
-    @Test func `Who writes to an agent who has been gone waits with them for a candidate`() throws {
-        var (world, agents, project, session) = abandoned()
+    @Test(arguments: timerLevels)
+    func `Who writes to an agent who has been gone waits with them for a candidate`(
+        level: FeatureLevel
+    ) throws {
+        var (world, agents, project, session) = abandoned(level: level)
         world.done(.setAway(agents[1], true))
         world.write(project, user: 1, "and another thing")
         pass(&world, seconds: 60, agents[1])
@@ -60,8 +67,9 @@ import Wire
         world.state.checkInvariants()
     }
 
-    @Test func `An agent who has been gone and is back keeps who writes then`() {
-        var (world, agents, project, session) = abandoned()
+    @Test(arguments: timerLevels)
+    func `An agent who has been gone and is back keeps who writes then`(level: FeatureLevel) {
+        var (world, agents, project, session) = abandoned(level: level)
         world.page(agents[0], isVisible: true)
         world.write(project, user: 1, "and another thing")
         pass(&world, seconds: 1000, agents[0], agents[1])
@@ -69,8 +77,11 @@ import Wire
         world.state.checkInvariants()
     }
 
-    @Test func `What a person gave to who was gone stays there when its customer writes again`() {
-        var (world, agents, project) = desk()
+    @Test
+    func
+        `Below level 7, a transfer to an offline agent outlasts further messages`()
+    {
+        var (world, agents, project) = desk(level: .sixth)
         world.hide(agents[0])
         let session = world.write(project, user: 1)
         let version = world.version(session)
@@ -85,8 +96,11 @@ import Wire
         world.state.checkInvariants()
     }
 
-    @Test func `While the project is closed and holds its sessions nobody's time runs`() throws {
-        var (world, agents, project) = desk()
+    @Test(arguments: timerLevels)
+    func `While the project is closed and holds its sessions nobody's time runs`(
+        level: FeatureLevel
+    ) throws {
+        var (world, agents, project) = desk(level: level)
         let hours = Hours(zone: "UTC", week: [.init(day: 1, from: 540, to: 1020)], outside: .hold)
         world.change(project) { $0.hours = hours }
         let from = world.time
@@ -112,8 +126,10 @@ import Wire
         world.state.checkInvariants()
     }
 
-    @Test func `Who unblocks the bot while their agent is gone is routed anew`() throws {
-        var (world, agents, project) = desk()
+    @Test(arguments: timerLevels)
+    func `Who unblocks the bot while their agent is gone is routed anew`(level: FeatureLevel) throws
+    {
+        var (world, agents, project) = desk(level: level)
         let session = world.write(project, user: 1)
         world.hide(agents[0])
         #expect(world.update(project, .blocked(TelegramID(1), true)).isDone)
@@ -125,8 +141,11 @@ import Wire
         world.state.checkInvariants()
     }
 
-    @Test func `Switched on later, the time of who is gone already begins then`() throws {
-        var (world, agents, project) = desk { $0.goneMilliseconds = nil }
+    @Test(arguments: timerLevels)
+    func `Switched on later, the time of who is gone already begins then`(level: FeatureLevel)
+        throws
+    {
+        var (world, agents, project) = desk(level: level) { $0.goneMilliseconds = nil }
         let session = world.write(project, user: 1)
         world.hide(agents[0])
         pass(&world, seconds: 1000, agents[1])
@@ -138,8 +157,9 @@ import Wire
         #expect(world.owner(session) == agents[1])
     }
 
-    @Test func `Manual choices cancel what was pending for an agent who is gone`() {
-        var (world, agents, project) = desk()
+    @Test(arguments: timerLevels)
+    func `Manual choices cancel what was pending for an agent who is gone`(level: FeatureLevel) {
+        var (world, agents, project) = desk(level: level)
         let session = world.write(project, user: 1)
         world.hide(agents[0])
         pass(&world, seconds: 800, agents[1])
@@ -153,8 +173,11 @@ import Wire
         #expect(world.owner(session) == agents[0])
     }
 
-    @Test func `What nobody else has room for waits for who has first, who was gone too`() throws {
-        var (world, agents, project) = desk()
+    @Test(arguments: timerLevels)
+    func `What nobody else has room for waits for who has first, who was gone too`(
+        level: FeatureLevel
+    ) throws {
+        var (world, agents, project) = desk(level: level)
         for agent in agents { world.limit(agent) }
         world.done(.setAway(agents[1], true))
         let sessions = (1...8).map { world.write(project, user: $0) }
@@ -181,8 +204,10 @@ import Wire
         #expect(try GoneWatch(alone: watch.encodedAlone()) == watch)
     }
 
-    @Test func `Who comes back while many sessions are being put back keeps the rest`() {
-        var (world, agents, project) = desk()
+    @Test(arguments: timerLevels)
+    func `Who comes back while many sessions are being put back keeps the rest`(level: FeatureLevel)
+    {
+        var (world, agents, project) = desk(level: level)
         for agent in agents { world.limit(agent) }
         world.done(.setAway(agents[1], true))
         for user in Int64(1)...300 { world.write(project, user: user) }

@@ -4,6 +4,9 @@ import Wire
 @testable import Routing
 @testable import RoutingModel
 
+/// The last level with a timer of its own for each case, and the level with one rule for all.
+let timerLevels: [FeatureLevel] = [.sixth, .newest]
+
 /// What happens by itself: first-reply timer, agent gone, auto-complete.
 @Suite struct TimerTests {
     private func desk(
@@ -31,8 +34,11 @@ import Wire
 
     // MARK: First reply
 
-    @Test func `Without a first reply in time a session goes to another candidate`() throws {
-        var (world, agents, project) = desk { $0.firstReplyMilliseconds = 30_000 }
+    @Test(arguments: timerLevels)
+    func `Without a first reply in time a session goes to another candidate`(level: FeatureLevel)
+        throws
+    {
+        var (world, agents, project) = desk(level: level) { $0.firstReplyMilliseconds = 30_000 }
         let session = world.write(project, user: 1)
         #expect(world.owner(session) == agents[0])
         pass(&world, seconds: 29, receiving(agents))
@@ -47,8 +53,10 @@ import Wire
         world.state.checkInvariants()
     }
 
-    @Test func `The first-reply timer runs only while the owner is receiving`() throws {
-        var (world, agents, project) = desk { $0.firstReplyMilliseconds = 30_000 }
+    @Test func `Below level 7, the first-reply timer runs only while the owner is receiving`()
+        throws
+    {
+        var (world, agents, project) = desk(level: .sixth) { $0.firstReplyMilliseconds = 30_000 }
         let session = world.write(project, user: 1)
         pass(&world, seconds: 20, receiving(agents))
         world.done(.setAway(agents[0], true))
@@ -62,8 +70,8 @@ import Wire
         #expect(world.owner(session) == agents[1])
     }
 
-    @Test func `A hidden page stops the first-reply timer when its grace ends`() {
-        var (world, agents, project) = desk { $0.firstReplyMilliseconds = 90_000 }
+    @Test func `Below level 7, a hidden page stops the first-reply timer when its grace ends`() {
+        var (world, agents, project) = desk(level: .sixth) { $0.firstReplyMilliseconds = 90_000 }
         let session = world.write(project, user: 1)
         var pages = receiving(agents)
         pages[agents[0]] = false
@@ -77,18 +85,22 @@ import Wire
         #expect(world.owner(session) == agents[1])
     }
 
-    @Test func `An answer ends the first-reply timer for good`() {
-        var (world, agents, project) = desk { $0.firstReplyMilliseconds = 30_000 }
+    @Test(arguments: timerLevels)
+    func `An answer ends the first-reply timer for good`(level: FeatureLevel) {
+        var (world, agents, project) = desk(level: level) { $0.firstReplyMilliseconds = 30_000 }
         let session = world.write(project, user: 1)
         world.done(.reply(session, by: agents[0], text: "hello"))
         world.write(project, user: 1)
         pass(&world, seconds: 100, receiving(agents))
         #expect(world.owner(session) == agents[0])
-        #expect(world.state.session(session)?.replyDue == nil)
+        #expect(world.state.session(session)?.awaitsFirstReply == false)
     }
 
-    @Test func `The first-reply timer rests while the customer has blocked the bot`() throws {
-        var (world, agents, project) = desk { $0.firstReplyMilliseconds = 30_000 }
+    @Test(arguments: timerLevels)
+    func `The first-reply timer rests while the customer has blocked the bot`(level: FeatureLevel)
+        throws
+    {
+        var (world, agents, project) = desk(level: level) { $0.firstReplyMilliseconds = 30_000 }
         let session = world.write(project, user: 1)
         pass(&world, seconds: 20, receiving(agents))
         _ = world.update(project, .blocked(TelegramID(1), true))
@@ -105,8 +117,11 @@ import Wire
         world.state.checkInvariants()
     }
 
-    @Test func `The first-reply timer does not begin with a transfer while nobody can answer`() {
-        var (world, agents, project) = desk(2) { $0.firstReplyMilliseconds = 30_000 }
+    @Test(arguments: timerLevels)
+    func `The first-reply timer does not begin with a transfer while nobody can answer`(
+        level: FeatureLevel
+    ) {
+        var (world, agents, project) = desk(2, level: level) { $0.firstReplyMilliseconds = 30_000 }
         let session = world.write(project, user: 1)
         _ = world.update(project, .blocked(TelegramID(1), true))
         let version = world.version(session)
@@ -123,10 +138,13 @@ import Wire
         world.state.checkInvariants()
     }
 
-    @Test func `Sessions of which a manager is alerted are listed until somebody takes care`()
+    @Test(arguments: timerLevels)
+    func `Sessions of which a manager is alerted are listed until somebody takes care`(
+        level: FeatureLevel
+    )
         throws
     {
-        var (world, agents, project) = desk(2) { $0.firstReplyMilliseconds = 10_000 }
+        var (world, agents, project) = desk(2, level: level) { $0.firstReplyMilliseconds = 10_000 }
         world.done(.setAway(agents[1], true))
         let session = world.write(project, user: 1)
         #expect(world.state.alerted(in: project, limit: 9).isEmpty)
@@ -138,8 +156,9 @@ import Wire
         world.state.checkInvariants()
     }
 
-    @Test func `After k moves a manager is alerted, once, and the session stays`() {
-        var (world, agents, project) = desk(4) {
+    @Test(arguments: timerLevels)
+    func `After k moves a manager is alerted, once, and the session stays`(level: FeatureLevel) {
+        var (world, agents, project) = desk(4, level: level) {
             $0.firstReplyMilliseconds = 10_000
             $0.firstReplyMoves = 2
         }
@@ -157,20 +176,25 @@ import Wire
         #expect(world.state.session(session)?.isAlerted == false)
     }
 
-    @Test func `Without another candidate a manager is alerted, and it is tried again`() {
-        var (world, agents, project) = desk(2) { $0.firstReplyMilliseconds = 10_000 }
+    @Test(arguments: timerLevels)
+    func `Without another candidate a manager is alerted, and it is tried again`(
+        level: FeatureLevel
+    ) {
+        var (world, agents, project) = desk(2, level: level) { $0.firstReplyMilliseconds = 10_000 }
         world.done(.setAway(agents[1], true))
         let session = world.write(project, user: 1)
         pass(&world, seconds: 10, receiving(agents))
         #expect(world.owner(session) == agents[0])
         #expect(world.state.session(session)?.isAlerted == true)
         world.done(.setAway(agents[1], false))
-        pass(&world, seconds: 10, receiving(agents))
+        // Below level 7, it moves only at the next deadline.
+        if level == .sixth { pass(&world, seconds: 10, receiving(agents)) }
         #expect(world.owner(session) == agents[1])
     }
 
-    @Test func `Manual choices cancel the first-reply timer`() {
-        var (world, agents, project) = desk { $0.firstReplyMilliseconds = 10_000 }
+    @Test(arguments: timerLevels)
+    func `Manual choices cancel the first-reply timer`(level: FeatureLevel) {
+        var (world, agents, project) = desk(level: level) { $0.firstReplyMilliseconds = 10_000 }
         let session = world.write(project, user: 1)
         var version = world.version(session)
         world.done(
@@ -188,8 +212,8 @@ import Wire
         #expect(world.owner(session) != owner, "the mode chose: the timer runs again")
     }
 
-    @Test func `Who waits in the queue comes before a session that is handed on`() {
-        var (world, agents, project) = desk(2) { $0.firstReplyMilliseconds = 10_000 }
+    @Test func `Below level 7, who waits in the queue comes before a session that is handed on`() {
+        var (world, agents, project) = desk(2, level: .sixth) { $0.firstReplyMilliseconds = 10_000 }
         for agent in agents { world.limit(agent, open: 1) }
         let first = world.write(project, user: 1)
         let second = world.write(project, user: 2)
@@ -202,8 +226,9 @@ import Wire
         #expect(world.owner(first) == agents[0])
     }
 
-    @Test func `Who is given the session of somebody who leaves has the whole time`() {
-        var (world, agents, project) = desk { $0.firstReplyMilliseconds = 30_000 }
+    @Test(arguments: timerLevels)
+    func `Who is given the session of somebody who leaves has the whole time`(level: FeatureLevel) {
+        var (world, agents, project) = desk(level: level) { $0.firstReplyMilliseconds = 30_000 }
         let others = Array(agents[1...])
         for agent in agents { world.limit(agent) }
         for agent in others { world.done(.setAway(agent, true)) }
@@ -225,10 +250,13 @@ import Wire
 
     // MARK: Agent gone
 
-    @Test func `Unanswered sessions of an agent who is gone are routed anew, answered ones stay`()
+    @Test(arguments: timerLevels)
+    func `Unanswered sessions of an agent who is gone are routed anew, answered ones stay`(
+        level: FeatureLevel
+    )
         throws
     {
-        var (world, agents, project) = desk { _ in }
+        var (world, agents, project) = desk(level: level) { _ in }
         let left = world.write(project, user: 1)
         for user in Int64(2)...3 { world.write(project, user: user) }
         let answered = world.write(project, user: 4)
@@ -247,8 +275,9 @@ import Wire
         world.state.checkInvariants()
     }
 
-    @Test func `Gone is counted only while another candidate exists`() {
-        var (world, agents, project) = desk(2) { _ in }
+    @Test(arguments: timerLevels)
+    func `Gone is counted only while another candidate exists`(level: FeatureLevel) {
+        var (world, agents, project) = desk(2, level: level) { _ in }
         let session = world.write(project, user: 1)
         world.hide(agents[0])
         world.done(.setAway(agents[1], true))
@@ -261,8 +290,9 @@ import Wire
         #expect(world.owner(session) == agents[1])
     }
 
-    @Test func `Coming back in time keeps the sessions, and the count begins anew`() {
-        var (world, agents, project) = desk(2) { _ in }
+    @Test(arguments: timerLevels)
+    func `Coming back in time keeps the sessions, and the count begins anew`(level: FeatureLevel) {
+        var (world, agents, project) = desk(2, level: level) { _ in }
         let session = world.write(project, user: 1)
         world.hide(agents[0])
         pass(&world, seconds: 800, receiving([agents[1]]))
@@ -274,8 +304,9 @@ import Wire
         #expect(world.owner(session) == agents[1])
     }
 
-    @Test func `What a person gave to somebody who was gone is left there`() {
-        var (world, agents, project) = desk(2) { _ in }
+    @Test(arguments: timerLevels)
+    func `What a person gave to somebody who was gone is left there`(level: FeatureLevel) {
+        var (world, agents, project) = desk(2, level: level) { _ in }
         world.hide(agents[0])
         let session = world.write(project, user: 1)
         #expect(world.owner(session) == agents[1])
@@ -288,8 +319,11 @@ import Wire
         #expect(world.owner(session) == agents[0])
     }
 
-    @Test func `What a mode gave to somebody offline is routed anew once another is there`() {
-        var (world, agents, project) = desk(2) { _ in }
+    @Test(arguments: timerLevels)
+    func `What a mode gave to somebody offline is routed anew once another is there`(
+        level: FeatureLevel
+    ) {
+        var (world, agents, project) = desk(2, level: level) { _ in }
         world.change(project) { $0.mode = .onlineFirst }
         for agent in agents { world.hide(agent) }
         let session = world.write(project, user: 1)
@@ -301,8 +335,9 @@ import Wire
         #expect(world.owner(session) == agents[1])
     }
 
-    @Test func `Many sessions of an agent who is gone go in bounded steps`() {
-        var (world, agents, project) = desk(2) { _ in }
+    @Test(arguments: timerLevels)
+    func `Many sessions of an agent who is gone go in bounded steps`(level: FeatureLevel) {
+        var (world, agents, project) = desk(2, level: level) { _ in }
         for agent in agents { world.limit(agent) }
         world.done(.setAway(agents[1], true))
         for user in Int64(1)...200 { world.write(project, user: user) }

@@ -6,7 +6,7 @@ import { h, loadStyles } from '../lib/dom.js';
 import { labelled } from '../lib/format.js';
 import { loadTexts, t } from '../lib/i18n.js';
 import { loadingNote, trouble } from '../lib/notice.js';
-import { causeText, reasonTexts } from '../lib/words.js';
+import { reasonTexts } from '../lib/words.js';
 import { project as projectOf } from '../state/store.js';
 import {
     empty, managedProjects, pageHead, parameter, pill, projectFilter, setParameters,
@@ -19,8 +19,13 @@ await Promise.all([
     loadStyles('/assets/admin/records.css'), loadTexts('assignments'), loadTexts('board'),
 ]);
 
-const CAUSES = ['new', 'reopen', 'drain', 'claim', 'transfer', 'giveBack', 'unanswered', 'gone',
-    'unopened', 'leaving', 'reopenByHand', 'handover'];
+/** Why a session needed an agent. The filter finds these also if the session then had to wait. */
+const REASONS = ['new', 'returning', 'reopen', 'handover', 'transfer', 'giveBack', 'unanswered',
+    'overdue', 'gone', 'away', 'unopened', 'leaving', 'reopenByHand'];
+/** The filter's other choices: how a session left the queue. */
+const CAUSES = [...REASONS, 'drain', 'claim'];
+
+const causeName = (cause) => t(`assignments.reason.${cause}`);
 
 /** Shows the records, newest first. */
 export async function openAssignments(page) {
@@ -44,7 +49,7 @@ export async function openAssignments(page) {
     const range = rangeFilter(records.reload);
     const agent = h('select', { onchange: filtered });
     const cause = select(
-        [['', t('assignments.allCauses')], ...CAUSES.map((c) => [c, causeText({ cause: c })])],
+        [['', t('assignments.allCauses')], ...CAUSES.map((c) => [c, causeName(c)])],
         CAUSES.includes(parameter('cause')) ? parameter('cause') : '', { onchange: filtered });
 
     /** Former members have records too, so the other accounts follow the members. */
@@ -69,7 +74,7 @@ export async function openAssignments(page) {
     function source() {
         const query = range.query();
         if (agent.value) query.set('agent', agent.value);
-        if (cause.value) query.set('cause', cause.value);
+        if (cause.value) query.set(REASONS.includes(cause.value) ? 'reason' : 'cause', cause.value);
         return { path: `/projects/${project.id()}/assignments`, query };
     }
 
@@ -84,20 +89,21 @@ export async function openAssignments(page) {
 
 const customerName = ({ customer }) => customer?.name ?? t('assignments.erased');
 
-function method({ mode, actor }) {
+function method({ mode, actor, method: way }) {
+    if (way === 'lastAgent' || way === 'previousAgent') return t('assignments.previousAgent');
     if (!mode) return actor ? t('assignments.by', actor) : t('assignments.handOver');
     const name = t(`assignments.mode.${mode}`);
     return actor ? t('assignments.modeFor', { mode: name, name: actor.name }) : name;
 }
 
 function row(record) {
-    const { at, session, agent, previous, cause } = record;
+    const { at, session, agent, previous, reason, cause } = record;
     return [
         h('time.recordtime', { datetime: at }, zoned(at)),
         h('a', { href: `#/all/${session}` }, customerName(record)),
         [labelled(agent),
             previous && h('p.hint', t('assignments.from', { name: labelled(previous) }))],
-        causeText({ cause }),
+        [causeName(reason), !REASONS.includes(cause) && h('p.hint', causeName(cause))],
         [method(record), ' ', record.override && pill(t('assignments.override'), 'warn'),
             ' ', record.onPhone && pill(t('status.onPhone'))],
         h('span.rowactions', h('button', {
@@ -123,8 +129,8 @@ function explain(record) {
         }
     }
     dialog(t('assignments.why', { name: customerName(record), agent: record.agent.name }),
-        h('p.hint', [zoned(record.at), causeText({ cause: record.cause }), method(record)]
-            .join(' · ')), body);
+        h('p.hint', [zoned(record.at), causeName(record.reason), method(record)].join(' · ')),
+        body);
     load();
 }
 

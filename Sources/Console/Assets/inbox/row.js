@@ -115,6 +115,8 @@ function labels({ each, area, hasAlert, projectName }) {
             t('list.snoozedUntil', { time: dayAndTime(each.snoozedUntil) })),
         each.isUnopened && h('span.alerted', each.openDueAt
             ? t('list.unopenedUntil', { time: clock(each.openDueAt) }) : t('list.unopened')),
+        each.reassignAt
+            && h('span.alerted', t('list.reassignAt', { time: clock(each.reassignAt) })),
         each.wokeAt && h('span.woke', icon('snooze'), t('list.woke')),
         isConnectedChat(each) && h('span', icon(chatKindIcon(each.customer.kind)),
             chatPlace(each.customer.kind, each.chat)),

@@ -54,8 +54,8 @@ export function inform(title, options) {
 }
 
 /** Something that the agent must not miss. It stays until it is dismissed. */
-export function warn(title, detail, subject) {
-    show('lasting', title, { detail, subject });
+export function warn(title, detail, subject, action) {
+    show('lasting', title, { detail, subject, action });
 }
 
 /** A notice's title, after the name of the customer whom it concerns, if there is one. */

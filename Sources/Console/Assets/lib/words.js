@@ -18,6 +18,21 @@ export const modeName = (mode) => textOr(`why.mode.${mode}`, mode);
 /** What triggered a decision. */
 export const causeText = ({ cause }) => textOr(`why.cause.${cause}`, cause);
 
+/** The colleagues that a refused transfer to any agent names. The others are counted. */
+const NAMED_CANDIDATES = 5;
+
+/** The router's reasons for the error `no_candidate`, one line each. */
+export function noCandidateTexts({ body }) {
+    const { pool, candidates = [] } = body ?? {};
+    const others = candidates.length - NAMED_CANDIDATES;
+    return [
+        pool && t('why.pool', { pool: pool.name }),
+        ...candidates.slice(0, NAMED_CANDIDATES).map(({ agent, reasons }) => (
+            t('why.candidate', { name: agent.name, reasons: reasonTexts(reasons).join(' · ') }))),
+        others > 0 && t('why.moreAgents', { count: others }),
+    ].filter(Boolean);
+}
+
 /** Why an agent is not eligible, one text per reason. A reason may be a bare code. */
 export function reasonTexts(reasons) {
     return reasons.map((reason) => {

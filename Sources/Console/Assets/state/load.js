@@ -227,8 +227,10 @@ function received(message) {
         projectChanged(message.project, Number(message.index));
         break;
     case 'agent':
-        // The field is absent once the last mention has been read.
-        absorbAgent({ mentions: undefined, phoneUntil: undefined, ...message.agent });
+        // These fields are absent once they are empty.
+        absorbAgent({
+            mentions: undefined, phoneUntil: undefined, lostSessions: undefined, ...message.agent,
+        });
         if (state.talks.get(state.route.id)?.blockers) refreshBlockers();
         break;
     case 'refresh':
@@ -274,6 +276,7 @@ function sessionChanged(session, index) {
         // While pages of the agent's own list are missing, an unknown session need not be new.
         const isNew = before ? !isMine(before) : !state.lists.mine.next;
         if (isNew) onArrival('assigned', session);
+        else if (session.reassignAt && !before?.reassignAt) onArrival('reassignSoon', session);
         else if (action) onArrival(action, news);
         else if (before?.snoozedUntil && session.wokeAt) onArrival('woke', session);
     }

@@ -7,6 +7,7 @@ import { t } from '../lib/i18n.js';
 import { toast } from '../lib/notice.js';
 import { canPlay, isSoundBlocked, play, watchSound } from '../lib/sound.js';
 import { EVENTS, choice } from '../lib/theme.js';
+import './lostsessions.js';
 import { hidesText } from './push.js';
 import {
     changed, hasEnded, hasTargets, isMine, manages, project, state, watch,
@@ -27,7 +28,7 @@ const READING = 'notifications.reading';
 /** The kinds of notification that share the preference and the sound of another event. */
 const SHARED = {
     edited: 'message', woke: 'message', mentioned: 'message', overdue: 'alerted',
-    ratedPoor: 'alerted', undelivered: 'message',
+    ratedPoor: 'alerted', undelivered: 'message', reassignSoon: 'assigned',
 };
 /** The most missed reply targets that are remembered as announced. */
 const KEPT_MISSES = 5000;

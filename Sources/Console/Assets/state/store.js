@@ -30,6 +30,8 @@ export const state = {
     /** The `WorkHolder` of each session that was opened or has a draft. */
     work: new Map(),
     gone: new Map(),
+    /** The customers' names of the last sessions that were this agent's, and are hidden now. */
+    formerNames: new Map(),
     project: localStorage.getItem('project') ?? '',
     route: { area: 'mine', id: null, part: null, query: new URLSearchParams() },
     link: 'connecting',
@@ -75,8 +77,8 @@ export function beginList(name) {
 /** Forgets everything that belongs to who was signed in. */
 export function reset() {
     state.me = null;
-    const { agents, talks, work, seen } = state;
-    for (const map of [agents, talks, work, seen]) map.clear();
+    const { agents, talks, work, seen, formerNames } = state;
+    for (const map of [agents, talks, work, seen, formerNames]) map.clear();
     clearSessions();
     forgetErasures();
     state.misses = [];
@@ -148,6 +150,7 @@ export function absorbMe(me) {
 
 /** The node reports no erasure in a project that the agent has left, so nothing of it may stay. */
 function leaveProjects(ids) {
+    state.formerNames.clear();
     for (const one of state.talks.values()) {
         if (ids.includes(session(one.id)?.project ?? one.project)) dropMessages(one);
     }
@@ -226,6 +229,7 @@ export function absorbSession(session, index) {
 export function eraseSession(id) {
     const isNews = !wasErased(id);
     state.work.get(id)?.apply(erase);
+    state.formerNames.delete(id);
     markErased(id);
     if (isNews && id === state.route.id) clearAbout('editor');
     const one = state.talks.get(id);
@@ -299,6 +303,10 @@ export function dropBotSessionsBefore(index, { endedOnly = false } = {}) {
 
 /** Sessions of which is remembered when they went. */
 const KEPT_GONE = 2000;
+const KEPT_NAMES = 50;
+
+/** The sessions that timers have lately taken from this agent, each with the reason. */
+export const lostSessions = () => state.me?.agent.lostSessions ?? [];
 
 /** Forgets a session that this agent no longer sees, as of a log index if one is known. */
 export function forgetSession(id, index) {
@@ -308,6 +316,10 @@ export function forgetSession(id, index) {
     outdateCounts(index);
     if (index) state.gone.set(id, index);
     if (state.gone.size > KEPT_GONE) state.gone.delete(state.gone.keys().next().value);
+    if (last && isMine(last)) state.formerNames.set(id, last.customer.name);
+    if (state.formerNames.size > KEPT_NAMES) {
+        state.formerNames.delete(state.formerNames.keys().next().value);
+    }
     const talk = state.talks.get(id);
     if (talk) talk.isGone = true;
     if (talk && last) hideTalk(talk, last);

@@ -76,6 +76,8 @@ public struct Checkup: Hashable, Sendable {
     public let botProgram: Result?
     /// Nil unless the project serves Business accounts or client groups.
     public let chats: Result?
+    /// Whether to recommend `reassignWhenAway`. That is no fault, and does not affect the verdict.
+    public let recommendsReassigning: Bool
     /// The worst of all.
     public var verdict: Verdict {
         (ten + [deliveries, botProgram, chats].compactMap { $0 }).map(\.verdict).max()!
@@ -167,12 +169,15 @@ extension RoutingState {
         let ten = Checkup.Check.allCases.filter {
             ![.deliveries, .botProgram, .chats].contains($0)
         }
-        let hasChats = rooms[slot].project.settings.chats.isOn
+        let settings = rooms[slot].project.settings
+        let hasChats = settings.chats.isOn
+        let reassigns = settings.reassignWhenAway && settings.timers.goneMilliseconds != nil
         return Checkup(
             ten: ten.map { check($0, slot, evidence, at: time) },
             deliveries: check(.deliveries, slot, evidence, at: time),
             botProgram: hasProgram(project) ? check(.botProgram, slot, evidence, at: time) : nil,
-            chats: hasChats ? check(.chats, slot, evidence, at: time) : nil)
+            chats: hasChats ? check(.chats, slot, evidence, at: time) : nil,
+            recommendsReassigning: level >= .seventh && !reassigns)
     }
 
     private func check(

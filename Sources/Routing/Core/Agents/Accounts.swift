@@ -94,6 +94,7 @@ extension RoutingState {
         let id = desks[desk].account.id
         for slot in desks[desk].rooms {
             rooms[slot].updateRules(desks: desks)
+            noteStaffing(slot)
             noteDrain(slot)
         }
         if isActive {

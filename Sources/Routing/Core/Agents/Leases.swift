@@ -68,7 +68,7 @@ extension RoutingState {
         desks[desk].account.isAway = isAway
         if isAway { endPhoneAvailability(of: desk) }
         draft.desks.note(desk)
-        runWatches(of: desk)
+        notePresence(of: desk)
         noteDrain(ofDesk: desk)
         return .done(id: id.rawValue)
     }
@@ -96,6 +96,7 @@ extension RoutingState {
             omitOnlineTime(of: desk, since: end)
             omitReplyTime(of: desk, since: end)
         }
+        guard level < .seventh else { return omitTimerOutage(lastLease: last) }
         omitPhoneOutage(lastLease: last)
         guard let last, last < now.time else { return }
         for slot in rooms.indices { omitGoneTime(in: slot, since: last) }
@@ -127,7 +128,7 @@ extension RoutingState {
             draft.applied.events.append(.agentChanged(desks[desk].account.id))
         }
         scheduleGrace(desk)
-        runWatches(of: desk)
+        notePresence(of: desk)
         if wasOnline != desks[desk].isOnline { watchGone(desk) }
         noteDrain(ofDesk: desk)
     }

@@ -25,6 +25,12 @@ extension RoutingState {
         while let next = nextPlaceable(&openings) {
             guard budget > 0 else { return setDrainPending(true) }
             budget -= decisionCost(in: next.slot)
+            if rooms[next.slot].timers.late.sessions.contains(next.session) {
+                reassignLate(next.session, in: next.slot)
+                // That frees its agent, and may add their other projects to the drain.
+                openings = Array(repeating: nil, count: toDrain.count)
+                continue
+            }
             let agent = give(next.session, in: next.slot)
             // The agent's load changed, which all of their projects see, and nothing else.
             for (index, slot) in toDrain.enumerated() where openings[index] != nil {
@@ -43,17 +49,19 @@ extension RoutingState {
     ) -> (session: SessionID, slot: Int)? {
         var best: QueuePlace?
         var bestSlot = 0
-        for (index, slot) in toDrain.enumerated() where !rooms[slot].queue.isEmpty {
+        for (index, slot) in toDrain.enumerated() where rooms[slot].needsAgents {
             if rooms[slot].project.settings.claimOnly { continue }
             if rooms[slot].project.lifecycle != .active { continue }
             if heldUntil(slot, at: now.time) != nil { continue }
             if known[index] == nil { known[index] = openings(in: slot) }
-            for waiting in rooms[slot].queue.classes {
+            for waiting in rooms[slot].waitingClasses {
                 let head = waiting.places.first!
                 if let best, best < head { continue }
                 if known[index]!.hasAgent(
                     pool: rooms[slot].team.poolMask(waiting.kind.pool),
-                    excluded: waiting.kind.excluded, waitingSince: head.since, at: now.time)
+                    excluded: waiting.kind.excluded,
+                    needsPresentAgent: waiting.kind.needsPresentAgent, waitingSince: head.since,
+                    at: now.time)
                 {
                     best = head
                     bestSlot = slot
@@ -161,7 +169,7 @@ extension RoutingState {
         var budget = Limits.requeuesPerEntry
         while let entry = leaving.first {
             let desk = deskSlots[entry.agent]!
-            guard let id = desks[desk].firstOpen(in: entry.project, after: entry.after) else {
+            guard let id = nextSession(of: entry, desk) else {
                 removeLeaving(at: 0)
                 continue
             }
@@ -179,6 +187,13 @@ extension RoutingState {
             }
             store(session)
         }
+    }
+
+    /// From level 7 on, the customers who have waited longest are first to get a free colleague.
+    private func nextSession(of entry: Leaving, _ desk: Int) -> SessionID? {
+        let unanswered = rooms[roomSlots[entry.project]!].unanswered.byOwner[entry.agent]
+        if level >= .seventh, let first = unanswered?.first { return first.session }
+        return desks[desk].firstOpen(in: entry.project, after: entry.after)
     }
 
     /// Its agent may not answer any more: it goes to the successor who was named, if they can have
@@ -223,6 +238,7 @@ extension RoutingState {
     /// whoever has first. That may be the same agent, who did not leave it unanswered by will.
     mutating func reroute(_ session: inout Session, from agent: AgentID) {
         release(&session)
+        noteLost(session, by: agent, because: .gone)
         let slot = roomSlots[session.project]!
         let decision = arrive(&session, cause: .gone, in: slot)
         record(.rerouted(from: agent, because: .gone), decision, in: &session)

@@ -50,31 +50,45 @@ extension RoutingState {
         changed(slot)
     }
 
+    /// When a session that has waited since a moment is no longer restricted to a pool; nil if
+    /// never. From level 7 on, the time for which the project holds its sessions does not count.
+    func restrictionEnd(of id: PoolID, since start: LogTime, in slot: Int) -> LogTime? {
+        guard let place = rooms[slot].team.poolIndex(id),
+            let limit = rooms[slot].team.pools[place].settings.untilMilliseconds
+        else { return nil }
+        guard level >= .seventh, rooms[slot].project.settings.hours?.outside == .hold,
+            let times = rooms[slot].openTimes
+        else { return start.adding(milliseconds: limit) }
+        return times.moment(openFor: limit, since: start)
+    }
+
     /// When the first session will have waited long enough for a pool to have the whole project.
     mutating func scheduleRestriction(_ id: PoolID, in slot: Int) {
-        var next: LogTime?
-        if let place = rooms[slot].team.poolIndex(id),
-            let patience = rooms[slot].team.pools[place].settings.untilMilliseconds
-        {
-            for waiting in rooms[slot].queue.classes where waiting.kind.pool == id {
-                let due = waiting.places.first!.since.adding(milliseconds: patience)
-                if next == nil || due < next! { next = due }
-            }
-        }
-        expiries.set(.restriction(id), next)
+        let first = firstWaiting(for: id, in: slot)
+        expiries.set(
+            .restriction(id), first.flatMap { restrictionEnd(of: id, since: $0.since, in: slot) })
+    }
+
+    mutating func scheduleRestrictions(in slot: Int) {
+        for pool in rooms[slot].team.pools { scheduleRestriction(pool.id, in: slot) }
     }
 
     /// A session has waited long enough for its pool: it waits on, for the whole project.
     mutating func endRestriction(_ id: PoolID) {
         let slot = poolRooms[id]!
-        let waiting = rooms[slot].queue.classes.filter { $0.kind.pool == id }
-        guard let first = waiting.compactMap(\.places.first).min() else { return }
+        guard let first = firstWaiting(for: id, in: slot) else { return }
         var session = sessions[first.session]!
-        rooms[slot].queue.remove(session)
+        let isQueued = session.state == .unassigned
+        if isQueued { rooms[slot].queue.remove(session) }
         (session.pool, session.routingTag) = (nil, nil)
-        rooms[slot].queue.insert(session)
+        if isQueued { rooms[slot].queue.insert(session) }
         scheduleRestriction(id, in: slot)
         noteDrain(slot)
         store(session)
+    }
+
+    private func firstWaiting(for pool: PoolID, in slot: Int) -> QueuePlace? {
+        rooms[slot].waitingClasses.lazy.compactMap { $0.kind.pool == pool ? $0.places.first : nil }
+            .min()
     }
 }

@@ -15,7 +15,7 @@ extension RoutingState {
             AssignmentRequest(
                 session, cause: cause, at: now, waitingSince: session.place, lastAgent: lastOwner),
             in: slot)
-        if choice.decision.chosen != nil, isBacklogged {
+        if choice.decision.chosen != nil, isBacklogged, mustQueue(cause, in: slot) {
             session.isReturning = choice.decision.way == .lastOwner && level >= .second
             choice.decision.chosen = nil
             choice.decision.way = .behindQueue
@@ -36,6 +36,12 @@ extension RoutingState {
         return decision
     }
 
+    /// The sessions of an agent who leaves are a backlog themselves. From level 7 on, they do not
+    /// queue behind each other.
+    private func mustQueue(_ cause: Decision.Cause, in slot: Int) -> Bool {
+        level < .seventh || cause != .leaving || isDrainPending || !rooms[slot].queue.isEmpty
+    }
+
     /// Gives a session that is in no queue and nobody's to the chosen agent, and moves the turn.
     /// `actor` is the agent who asked for it, if any.
     mutating func carryOut(
@@ -46,11 +52,14 @@ extension RoutingState {
         assign(&session, to: desk, in: slot)
         if decision.chosen != actor { notify(decision.chosen!, of: .assigned, in: session) }
         if decision.way == .named {
-            session.forgetNeglect(byHand: level >= .second)
+            noteChosenByHand(&session, in: slot)
         } else {
             session.isByHand = false
             watch(&session, desk: desk, in: slot)
-            if usesPhones(slot) { awaitOpening(of: session.id, by: desk, in: slot) }
+            session.timer.awaitsFirstReply =
+                level >= .seventh && !session.isAnswered
+                && rooms[slot].project.settings.timers.firstReplyMilliseconds != nil
+            if usesPhones(slot) { awaitOpening(of: &session, by: desk, in: slot) }
             if decision.way == .offline, !desks[desk].isOnline { went(decision.chosen!, in: slot) }
         }
         guard let cursor = choice.cursor else { return }
@@ -69,6 +78,7 @@ extension RoutingState {
         session.assignedAt = now.time
         session.completedAt = nil
         session.leaveQueue()
+        if level >= .seventh { startTimer(of: &session, in: slot) }
         clearExclusions(&session)
         desks[desk].add(session.id, of: session.project)
         if session.isAnswered { rest(session, in: slot) }
@@ -85,6 +95,7 @@ extension RoutingState {
     mutating func release(_ session: inout Session) {
         let desk = deskSlots[session.owner!]!
         unwatch(&session)
+        session.timer.stop()
         forgetUntold(&session)
         if session.isAnswered { wake(session, in: roomSlots[session.project]!) }
         if session.isSnoozed { cancelSnooze(&session) }
@@ -181,6 +192,7 @@ extension RoutingState {
         {
             scheduleTarget(slot)
         }
+        indexTimers(of: session, in: slot)
         if undelivered.update(session) {
             draft.applied.events.append(.undeliveredChanged(session.id))
         }
@@ -194,7 +206,7 @@ extension RoutingState {
     /// The drain must look at a project's queue.
     mutating func noteDrain(_ slot: Int) {
         noteCandidates(slot)
-        guard !rooms[slot].queue.isEmpty else { return }
+        guard rooms[slot].needsAgents else { return }
         let place = toDrain.firstIndex { $0 >= slot } ?? toDrain.count
         if place == toDrain.count || toDrain[place] != slot { toDrain.insert(slot, at: place) }
     }

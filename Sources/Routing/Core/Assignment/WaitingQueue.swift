@@ -10,10 +10,13 @@ struct WaitingQueue: Equatable, Sendable {
         var excluded: [AgentID] = []
         /// The pool that it is for; nil: the whole project.
         var pool: PoolID?
+        /// Whether it must not go to an absent agent.
+        var needsPresentAgent = false
         /// The unexcluded kind for the whole project comes first.
         static func < (a: Kind, b: Kind) -> Bool {
             if a.excluded != b.excluded { return a.excluded.lexicographicallyPrecedes(b.excluded) }
-            return (a.pool?.rawValue ?? 0) < (b.pool?.rawValue ?? 0)
+            if a.pool != b.pool { return (a.pool?.rawValue ?? 0) < (b.pool?.rawValue ?? 0) }
+            return !a.needsPresentAgent && b.needsPresentAgent
         }
     }
     /// Sessions of the same kind.
@@ -43,26 +46,28 @@ struct WaitingQueue: Equatable, Sendable {
     }
 
     /// Lets a session wait.
-    mutating func insert(_ session: Session) {
-        let kind = session.queueKind
+    mutating func insert(_ session: Session) { insert(session.queuePlace, session.queueKind) }
+
+    mutating func insert(_ place: QueuePlace, _ kind: Kind) {
         let index = classIndex(kind)
         if index == classes.count || classes[index].kind != kind {
             classes.insert(Class(kind: kind, places: OrderedSet()), at: index)
         }
-        let isNew = classes[index].places.insert(session.queuePlace)
+        let isNew = classes[index].places.insert(place)
         precondition(isNew, "a session waits twice")
-        sessions.insert(session.id)
+        sessions.insert(place.session)
     }
 
     /// Takes a session out.
-    mutating func remove(_ session: Session) {
-        let kind = session.queueKind
+    mutating func remove(_ session: Session) { remove(session.queuePlace, session.queueKind) }
+
+    mutating func remove(_ place: QueuePlace, _ kind: Kind) {
         let index = classIndex(kind)
         precondition(index < classes.count && classes[index].kind == kind)
-        let wasThere = classes[index].places.remove(session.queuePlace)
+        let wasThere = classes[index].places.remove(place)
         precondition(wasThere, "a session that does not wait leaves the queue")
         if classes[index].places.isEmpty { classes.remove(at: index) }
-        sessions.remove(session.id)
+        sessions.remove(place.session)
     }
 
     /// At most `limit` sessions in order, from the start or from after a place.
@@ -73,7 +78,7 @@ struct WaitingQueue: Equatable, Sendable {
     }
 
     private func classIndex(_ kind: Kind) -> Int {
-        if kind.excluded.isEmpty, kind.pool == nil { return 0 }
+        if kind.excluded.isEmpty, kind.pool == nil, !kind.needsPresentAgent { return 0 }
         return classes.partitionPoint { $0.kind < kind }
     }
 }
@@ -81,8 +86,8 @@ struct WaitingQueue: Equatable, Sendable {
 extension Session {
     /// Whom a waiting session may be given to, for the queue.
     var queueKind: WaitingQueue.Kind {
-        exclusions.isEmpty && pool == nil
-            ? WaitingQueue.Kind()
-            : WaitingQueue.Kind(excluded: exclusions.map(\.agent).sorted(), pool: pool)
+        WaitingQueue.Kind(
+            excluded: exclusions.isEmpty ? [] : exclusions.map(\.agent).sorted(), pool: pool,
+            needsPresentAgent: timer.needsPresentAgent)
     }
 }

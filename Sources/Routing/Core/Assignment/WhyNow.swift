@@ -175,8 +175,8 @@ extension RoutingState {
         if case .after(let patience) = rooms[slot].project.assignOffline {
             moments.append(session.place.adding(milliseconds: patience))
         }
-        if let patience = rooms[slot].team.activePool(session.pool)?.settings.untilMilliseconds {
-            moments.append(session.place.adding(milliseconds: patience))
+        if let pool = rooms[slot].team.activePool(session.pool) {
+            moments.append(restrictionEnd(of: pool.id, since: session.place, in: slot))
         }
         return Set(moments.compactMap { $0 }.filter { time < $0 }).sorted()
     }
@@ -199,8 +199,7 @@ extension RoutingState {
             moment = later
             session.exclusions.removeAll { $0.until <= later }
             if let pool = rooms[slot].team.activePool(session.pool),
-                let patience = pool.settings.untilMilliseconds,
-                session.place.adding(milliseconds: patience) <= later
+                let end = restrictionEnd(of: pool.id, since: session.place, in: slot), end <= later
             {
                 session.pool = nil
             }

@@ -93,6 +93,7 @@ extension RoutingState {
         rooms[slot].project = project
         draft.rooms.note(slot)
         noteDrain(slot)
+        noteStaffing(slot)
         updatePhones()
     }
 
@@ -118,6 +119,7 @@ extension RoutingState {
         deleteTwoFactor(of: account.id)
         didDeleteAccount(account.id)
         removeStaffAccounts(of: account.id)
+        removeLostSessions(of: account.id)
         removeMentions(of: account.id) { _ in true }
         for token in apiTokens where token.agent == account.id {
             tokens[Text(token.tokenHash)] = nil

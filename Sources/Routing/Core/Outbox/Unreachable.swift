@@ -16,6 +16,7 @@ extension RoutingState {
         }
         // Who is back waits for an answer again, as if they had written: their agent may be gone.
         if wasOutOfReach, !session.isOutOfReach, session.state == .assigned, !session.isAnswered {
+            restartTimer(of: &session)
             wrote(&session, in: slot)
         }
     }

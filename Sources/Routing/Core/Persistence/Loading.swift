@@ -75,7 +75,8 @@ extension RoutingState {
             scheduleOpening(slot)
             scheduleRequestExpiry(of: rooms[slot].project.id)
             expiries.set(.gone(rooms[slot].project.id), rooms[slot].gone?.next)
-            for pool in rooms[slot].team.pools { scheduleRestriction(pool.id, in: slot) }
+            scheduleRestrictions(in: slot)
+            scheduleTimers(in: slot)
             if isDrainPending { noteDrain(slot) }
         }
         for desk in desks.indices {
@@ -142,6 +143,7 @@ extension RoutingState {
         if session.state == .bot { return listWithBot(session, in: slot) }
         if session.needsManager { rooms[slot].alerted.insert(session.id) }
         rooms[slot].unanswered.update(session)
+        _ = rooms[slot].timers.update(session)
         if session.isUntold { untold.insert(session.id) }
         if let resting = session.restingPlace { rooms[slot].resting.insert(resting) }
         guard session.state == .assigned else {
@@ -154,7 +156,7 @@ extension RoutingState {
             desks[desk].setSnoozed(true, session.id, of: session.project)
             expiries.set(.snooze(session.id), snooze.until)
         }
-        guard let reading = session.replyDue else { return }
+        guard level < .seventh, let reading = session.replyDue else { return }
         let watch = desks[desk].watches.firstIndex { $0.project == session.project }
         guard let watch else { throw Self.orphan }
         desks[desk].watches[watch].dues.insert(.init(reading: reading, session: session.id))

@@ -116,6 +116,22 @@ extension RowTable {
                 let slot = try state.slot(ofOwner: ProjectID(row.major))
                 state.rooms[slot].gone = try GoneWatch(alone: row.value)
             }
+        case .timerClock:
+            .owned(.major, journal: .copy, customerData: false) { state, row throws(WireError) in
+                let slot = try state.slot(ofOwner: ProjectID(row.major))
+                state.rooms[slot].timers.clock = try TimerClock(alone: row.value)
+            }
+        case .attendance:
+            .owned(.majorAndMinor, journal: .copy, customerData: false) {
+                state, row throws(WireError) in
+                let slot = try state.slot(ofOwner: ProjectID(row.major))
+                state.rooms[slot].timers.attendances[AgentID(row.minor)] = try Attendance(
+                    alone: row.value)
+            }
+        case .lostSessions:
+            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+                state.records.lostSessions[AgentID(row.major)] = try [LostSession](alone: row.value)
+            }
         case .openTimes:
             .owned(.major, journal: .copy, customerData: false) { state, row throws(WireError) in
                 let slot = try state.slot(ofOwner: ProjectID(row.major))

@@ -10,7 +10,8 @@ struct Phone: Equatable, Sendable {
     /// A session that was assigned while the agent had no visible page.
     struct Unopened: Equatable, Sendable {
         var session: SessionID
-        /// When it is routed again; nil if the project sets no deadline.
+        /// When it is routed again; nil if the project sets no deadline. From level 7 on it is
+        /// always nil, because the session has a timer.
         var due: LogTime?
     }
     /// Level 5: a session that was assigned to a visible page, which has not yet confirmed it.
@@ -153,6 +154,9 @@ extension RoutingState {
             precondition(phone.unseen.count <= Phone.maxUnseen)
             precondition(phone.unseen.allSatisfy { sessions[$0.session]?.owner == agent })
             precondition(phone.unopened.allSatisfy { sessions[$0.session]?.owner == agent })
+            for each in phone.unopened where level >= .seventh {
+                precondition(each.due == nil && sessions[each.session]!.timer.openStart != nil)
+            }
             for period in phone.periods where now.time < period.until {
                 precondition(canNotify(agent) && !desk.account.isAway)
                 let slot = roomSlots[period.project]!

@@ -106,7 +106,7 @@ extension RoutingState {
         guard phone.periods != before else { return }
         draft.applied.events.append(.agentChanged(agent))
         if phone.periods.isEmpty { notify(agent, of: ending, about: nil) }
-        runWatches(of: desk)
+        notePresence(of: desk)
         for period in phone.periods {
             stay(agent, period.project, ifGone: true)
             returned(agent, in: roomSlots[period.project]!)
@@ -130,12 +130,12 @@ extension RoutingState {
             }
             updatePeriods(phone, of: deskSlots[agent]!)
         }
-        restartOpenDeadlines()
+        if level < .seventh { restartOpenDeadlines() }
     }
 
-    /// A new leader took office. Phones renew no lease, so the start of an outage is known only
-    /// from `lastLease`, the latest end of a console's lease. Without one, the timers that phones
-    /// keep running leave out the time since their newest countdown began.
+    /// A new leader took office below level 7. Phones renew no lease, so the start of an outage is
+    /// known only from `lastLease`, the latest end of a console's lease. Without one, the timers
+    /// that phones keep running leave out the time since their newest countdown began.
     mutating func omitPhoneOutage(lastLease: LogTime?) {
         guard !phones.isEmpty else { return }
         restartOpenDeadlines()

@@ -8,15 +8,17 @@ extension RoutingState {
         guard unopenedCount > 0, let owner = session.owner,
             let entry = phones[owner]?.unopened.first(where: { $0.session == session.id })
         else { return (false, nil) }
-        return (true, entry.due)
+        let due = session.timer.openStart.flatMap { deadline(of: .unopened, from: $0, in: session) }
+        return (true, due ?? entry.due)
     }
 
     /// The router assigned a session to an agent.
-    mutating func awaitOpening(of id: SessionID, by desk: Int, in slot: Int) {
-        let agent = desks[desk].account.id
+    mutating func awaitOpening(of session: inout Session, by desk: Int, in slot: Int) {
+        let (id, agent) = (session.id, desks[desk].account.id)
         guard hasPhonePeriod(agent, in: slot), var phone = phones[agent] else { return }
         if reliesOnPhone(desk, in: slot, at: now.time) {
             phone.unopened.append(.init(session: id, due: openDeadline(in: slot)))
+            if level >= .seventh { session.timer.openStart = timerReading(in: slot) }
         } else if level >= .fifth, phone.unseen.count < Phone.maxUnseen {
             phone.unseen.append(.init(session: id, entry: PageEntry(now)))
         }
@@ -36,14 +38,28 @@ extension RoutingState {
         for id in phone.unseen.map(\.session) {
             let slot = roomSlots[sessions.project(of: id)!]!
             phone.unopened.append(.init(session: id, due: openDeadline(in: slot)))
-            draft.sessions.note(id)
+            setOpenStart(timerReading(in: slot), of: id)
         }
         phone.unseen = []
         keep(phone, of: agent)
     }
 
     private func openDeadline(in slot: Int) -> LogTime? {
-        rooms[slot].project.settings.phoneOpenMilliseconds.map { now.time.adding(milliseconds: $0) }
+        guard level < .seventh, let limit = rooms[slot].project.settings.phoneOpenMilliseconds
+        else {
+            return nil
+        }
+        return now.time.adding(milliseconds: limit)
+    }
+
+    /// Starts or (nil) stops the timer for opening a session, and tells the consoles.
+    private mutating func setOpenStart(_ reading: Int64?, of id: SessionID) {
+        guard level >= .seventh, var session = sessions[id], session.timer.openStart != reading
+        else {
+            return draft.sessions.note(id)
+        }
+        session.timer.openStart = reading
+        store(session)
     }
 
     /// The unopened session on which a command of its own agent acts.
@@ -60,7 +76,9 @@ extension RoutingState {
         phone.forget(id)
         phone.misses = 0
         keep(phone, of: agent)
-        draft.sessions.note(id)
+        // The command may have given the session to a colleague, who has yet to open it.
+        guard level < .seventh || sessions[id]?.owner == agent else { return }
+        setOpenStart(nil, of: id)
     }
 
     /// A session leaves its agent, who need not open it any more.
@@ -78,8 +96,8 @@ extension RoutingState {
         updatePeriods(phone, of: deskSlots[agent]!, ending: .phoneMissed)
     }
 
-    /// One of an agent's periods or deadlines ended. `rerouteUnopened` follows after the drain, so
-    /// that the sessions cannot overtake the queue.
+    /// One of an agent's periods ended, or below level 7 one of their deadlines. `rerouteUnopened`
+    /// follows after the drain, so that the sessions cannot overtake the queue.
     mutating func endPhoneTimers(of agent: AgentID) {
         var phone = phones[agent]!
         let late = phone.unopened.filter { $0.due.map { $0 <= now.time } ?? false }
@@ -112,8 +130,8 @@ extension RoutingState {
         }
     }
 
-    /// Gives every unopened session its whole time again, because nobody can open one while the
-    /// cluster has no leader.
+    /// Below level 7, gives every unopened session its whole time again, because nobody can open
+    /// one while the cluster has no leader.
     mutating func restartOpenDeadlines() {
         for agent in phones.keys.sorted() {
             var phone = phones[agent]!

@@ -11,6 +11,8 @@ struct DeskRecords: Equatable, Sendable {
     var commandLists: [ProjectID: CommandLists] = [:]
     var signInTrail = AuditTrail()
     var mentions = UnreadMentions()
+    /// Oldest first, for the agents who have some.
+    var lostSessions: [AgentID: [LostSession]] = [:]
     var staff = StaffAccounts()
     /// Descriptions of the stored files, for the projects that have some.
     var files: [ProjectID: [StoredFileID: StoredFile]] = [:]

@@ -23,16 +23,26 @@ struct ProjectRoom: Equatable, Sendable {
     var barred = OrderedSet<TelegramID>()
     /// The agents whose blocks those are. A block without an entry counts as a manager's.
     var blockOwners: [TelegramID: AgentID] = [:]
-    /// Agents who went while they had sessions.
+    /// How long customers have waited for their agents.
+    var timers = ProjectTimers()
+    /// Agents who went while they had sessions, below level 7.
     var gone: GoneWatch?
     /// Every session.
     var sessions = OrderedSet<SessionID>()
-    /// Open sessions that got no first reply or missed the reply target; managers see them.
+    /// Open sessions whose customers have waited too long, or that missed the reply target.
     var alerted = OrderedSet<SessionID>()
     /// Every completed session.
     var completed = OrderedSet<SessionID>()
     /// Update ids seen.
     var seen = SeenIntervals(lifetimeMilliseconds: 48 * 3_600_000, capacity: 512)
+
+    /// Whether a session waits in the queue, or with its agent for a free colleague.
+    var needsAgents: Bool { !queue.isEmpty || !timers.late.isEmpty }
+
+    /// The sessions that need an agent, in classes for which the same agents are eligible.
+    var waitingClasses: [WaitingQueue.Class] {
+        timers.late.isEmpty ? queue.classes : queue.classes + timers.late.classes
+    }
 
     /// Rebuilds the team after a change of the settings, members or pools.
     mutating func seat(desks: [AgentDesk], slots: [AgentID: Int]) {

@@ -10,6 +10,7 @@ extension RoutingState {
         let id = ProjectID(now.index)
         roomSlots[id] = rooms.count
         draft.rooms.note(rooms.count)
+        noteStaffing(rooms.count)
         rooms.append(
             ProjectRoom(
                 project: Project(
@@ -51,8 +52,10 @@ extension RoutingState {
         for place in rooms[slot].team.members {
             scheduleWindow(place.agentIndex)
             scheduleGrace(place.agentIndex)
-            runWatches(of: place.agentIndex)
+            notePresence(of: place.agentIndex)
         }
+        updateTimers(in: slot, after: before)
+        if level >= .seventh { scheduleRestrictions(in: slot) }
         if before.timers.goneMilliseconds == nil { beginGone(slot) }
         schedulePatience(slot)
         scheduleRest(slot)
@@ -94,6 +97,7 @@ extension RoutingState {
         for place in before where rooms[slot].team.positions[place.agent] == nil {
             desks[place.agentIndex].rooms.removeAll { $0 == slot }
             leave(place.agent, id, as: .left, to: handOver)
+            updateAttendance(of: place.agentIndex, in: slot)
             scheduleWindow(place.agentIndex)
             scheduleGrace(place.agentIndex)
         }
@@ -105,6 +109,7 @@ extension RoutingState {
             }
             scheduleWindow(place.agentIndex)
             scheduleGrace(place.agentIndex)
+            updateAttendance(of: place.agentIndex, in: slot)
             if rooms[slot].mayReply(place.agent) {
                 stay(place.agent, id)
             } else {
@@ -121,6 +126,7 @@ extension RoutingState {
         rooms[slot].seat(desks: desks, slots: deskSlots)
         draft.rooms.note(slot)
         noteDrain(slot)
+        noteStaffing(slot)
     }
 }
 

@@ -315,6 +315,7 @@ extension RoutingState {
             if session.language != message.language, level >= .second { session.fixLanguage() }
             session.language = message.language
         }
+        if session.isOutOfReach { restartTimer(of: &session) }
         session.unreachable = nil
         let slot = roomSlots[session.project]!
         resumeReply(&session, in: slot)

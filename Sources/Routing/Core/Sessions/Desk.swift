@@ -112,6 +112,7 @@ extension RoutingState {
     /// Stops the timers of an unanswered session. The caller starts the auto-complete timer.
     mutating func markAnswered(_ session: inout Session, in slot: Int) {
         unwatch(&session)
+        session.timer.endWait()
         forgetUntold(&session)
         wake(session, in: slot)
         session.restsFrom = nil
@@ -223,7 +224,7 @@ extension RoutingState {
         }
         willReopen(session, by: agent)
         assign(&session, to: deskSlots[agent]!, in: slot)
-        session.forgetNeglect(byHand: level >= .second)
+        noteChosenByHand(&session, in: slot)
         record(.reopened(by: agent), decision, in: &session)
         store(session)
         return .done(id: id.rawValue)
@@ -300,7 +301,7 @@ extension RoutingState {
             ? nil : byHand(.claim, agent, for: session, isOverride: isOverride, in: slot)
         detach(&session, by: agent, in: slot)
         assign(&session, to: deskSlots[agent]!, in: slot)
-        session.forgetNeglect(byHand: level >= .second)
+        noteChosenByHand(&session, in: slot)
         record(.claimed(agent, isOverride: isOverride), decision, in: &session)
     }
 }

@@ -42,7 +42,7 @@ extension RoutingState {
     /// Notes that the customer wrote or edited a message in this log entry.
     func noteWriting(in session: inout Session) {
         if level >= .fifth { session.writtenIndex = now.index }
-        session.isSilentSinceHandover = false
+        (session.isSilentSinceHandover, session.timer.isOnHold) = (false, false)
     }
 }
 

@@ -33,6 +33,7 @@ extension RoutingState {
         if level == .fourth { beginTotals() }
         if level == .fifth { for project in projects { didChangeFeatureUse(in: project.id) } }
         if level == .sixth { restartChangeTimes() }
+        if level == .seventh { beginReassignmentTimers() }
         guard level == .second else { return }
         beginOnlineTime()
         beginTimers()

@@ -27,6 +27,8 @@ struct Draft: Sendable {
     var withoutBot: [Int] = []
     /// Rooms with a `GoneWatch` whose candidates may have changed.
     var candidates: [Int] = []
+    /// Projects whose timer clocks may have to start or stop.
+    var staffing: [Int] = []
     var links: [Int] = []
     var connections = Touched<Connection.Key>()
     var messages: [OutboxID] = []

@@ -29,7 +29,7 @@ extension RoutingState {
         case .grace(let agent):
             let desk = deskSlots[agent]!
             scheduleGrace(desk)
-            runWatches(of: desk)
+            notePresence(of: desk)
             noteDrain(ofDesk: desk)
             draft.applied.events.append(.agentChanged(agent))
         case .window(let agent):
@@ -43,6 +43,7 @@ extension RoutingState {
         case .opening(let project):
             let slot = roomSlots[project]!
             scheduleOpening(slot)
+            noteStaffing(slot)
             noteDrain(slot)
         }
     }

@@ -52,6 +52,7 @@ extension RoutingState {
             ofBots == botSessions.values.reduce(0) { $0 + $1.open.count + $1.completed.count })
         precondition(owned == desks.reduce(0) { $0 + $1.open.count })
         for room in rooms { check(room) }
+        for slot in rooms.indices { checkTimers(in: slot) }
         for desk in desks { check(desk) }
         precondition(signIns.count == desks.reduce(0) { $0 + $1.signIns.count })
         precondition(tokens.values.allSatisfy { deskSlots[$0.agent] != nil })
@@ -97,7 +98,11 @@ extension RoutingState {
         precondition(!session.isErased || session.state == .completed)
         precondition(session.isUntold == untold.contains(session.id))
         precondition(!session.isUntold || session.state != .completed)
-        if let reading = session.replyDue {
+        precondition(rooms[slot].timers.isCurrent(for: session))
+        precondition(session.timer.isEmpty || (level >= .seventh && !session.hasEnded))
+        precondition(!session.timer.needsPresentAgent || session.state == .unassigned)
+        precondition(session.timer.openStart == nil || opening(of: session).isAwaited)
+        if level < .seventh, let reading = session.replyDue {
             precondition(!session.isAnswered)
             let watches = desks[deskSlots[session.owner!]!].watches
             let watch = watches.first { $0.project == session.project }!
@@ -191,7 +196,12 @@ extension RoutingState {
     package func overlooked() -> [SessionID] {
         guard !isBacklogged, now.index > 0 else { return [] }
         var found: [SessionID] = []
-        for slot in rooms.indices where !rooms[slot].queue.isEmpty && hasTaker(slot) {
+        for slot in rooms.indices where rooms[slot].needsAgents && hasTaker(slot) {
+            for place in rooms[slot].timers.late.ascending()
+            where heldUntil(slot, at: now.time) == nil {
+                let way = question(place.session, at: now.time)!.way
+                if way != .none, way != .offline { found.append(place.session) }
+            }
             for place in rooms[slot].queue.ascending() {
                 let decision = question(place.session, at: now.time)!
                 if decision.chosen != nil { found.append(place.session) }

@@ -10,7 +10,7 @@ public struct RoutingState: Sendable {
     enum Limits {
         /// Sessions given by the drain; the rest follows in the next entry.
         static let drainPerEntry = 64
-        /// Sessions taken from agents who left.
+        /// Sessions taken from agents who left, and likewise reassignment timers that run out.
         static let requeuesPerEntry = 64
         /// Leases, sign-ins and exclusions that end.
         static let expiriesPerEntry = 256
@@ -67,6 +67,8 @@ public struct RoutingState: Sendable {
     var expiries = Deadlines<Expiry>()
     /// Moments at which a decision may turn out otherwise; firing one too many does no harm.
     var triggers = Deadlines<Trigger>()
+    /// When the next reassignment timer of each agent runs out.
+    var timerDeadlines = Deadlines<Membership>()
     /// What everything here is a function of; see `FeatureLevel`.
     public internal(set) var level = FeatureLevel.first
     /// The argument of the last `beginEpoch`.
@@ -106,19 +108,20 @@ public struct RoutingState: Sendable {
         swap(&draft.applied, &applied)
         // A new leader expires nothing before one full lease in office.
         if case .beginEpoch(let epoch) = command, epoch > self.epoch { extendLeases() }
-        var budget = Limits.drainPerEntry
+        var (budget, timerBudget) = (Limits.drainPerEntry, Limits.requeuesPerEntry)
         if case .resetTime = command, level >= .fifth {
             // Nothing may run before the state's times are reset. A node that has just loaded its
             // rows has additional triggers, which are harmless only while time moves forward.
         } else {
             fireDue()
             settle(&budget)
-        }
-        if !draft.overdue.isEmpty { moveOverdue() }
-        if !draft.woken.isEmpty { rerouteWoken() }
-        if !draft.unopened.isEmpty {
-            rerouteUnopened()
-            settle(&budget)
+            if !draft.overdue.isEmpty { moveOverdue() }
+            if !draft.woken.isEmpty { rerouteWoken() }
+            if !draft.unopened.isEmpty {
+                rerouteUnopened()
+                settle(&budget)
+            }
+            if hasTimerWork { runTimers(&timerBudget, drainBudget: &budget) }
         }
         willPerformCommand()
         if !draft.withoutBot.isEmpty { handOverFromDisabledBots() }
@@ -131,6 +134,7 @@ public struct RoutingState: Sendable {
         if !draft.replayedAnswers.isEmpty { replayAnswers() }
         didPerformCommand()
         settle(&budget)
+        if hasTimerWork { runTimers(&timerBudget, drainBudget: &budget) }
         if !cleanups.isEmpty { forgetFinishedCleanups() }
         // Messages are numbered within their entry, by its command; `advance` has none of its own.
         if case .advance = command, isTellingDue { tellUntold() }
@@ -147,7 +151,12 @@ public struct RoutingState: Sendable {
         if isDrainPending || !leaving.isEmpty || isTellingDue { return now.time }
         if !cleanups.isEmpty { return now.time }
         func earlier(_ a: LogTime?, _ b: LogTime?) -> LogTime? { a.map { min($0, b ?? $0) } ?? b }
-        return earlier(earlier(expiries.first, triggers.first), nextFeatureDeadline)
+        let next = earlier(earlier(expiries.first, triggers.first), timerDeadlines.first)
+        return earlier(next, nextFeatureDeadline)
+    }
+
+    private var hasTimerWork: Bool {
+        !draft.staffing.isEmpty || timerDeadlines.first.map { $0 <= now.time } ?? false
     }
 
     /// Whether customers wait who came behind others, and nothing is left to be given. They are
@@ -257,6 +266,7 @@ extension RoutingState: Equatable {
             && a.features == b.features && a.settingVersions == b.settingVersions
             && a.erasures == b.erasures && a.retention == b.retention
             && a.expiries == b.expiries && a.botSessions == b.botSessions
+            && a.timerDeadlines == b.timerDeadlines
             && a.phones == b.phones && a.undelivered == b.undelivered
             && a.epoch == b.epoch && a.level == b.level
             && a.isDrainPending == b.isDrainPending && a.leaving == b.leaving
@@ -311,6 +321,6 @@ enum Trigger: Hashable, Comparable, Sendable {
     case window(AgentID)
     /// The head of a queue has waited long enough to go to somebody who is offline.
     case patience(ProjectID)
-    /// A project that holds sessions opens or closes.
+    /// A project opens or closes.
     case opening(ProjectID)
 }

@@ -6,6 +6,7 @@ import Assignment
 extension RoutingState {
     /// Applies `Command.resetTime`; the entry's time is the new log time.
     mutating func resetTime() -> Outcome {
+        resetTimerClocks()
         resetSessions()
         restartChangeTimes()
         resetConnections()
@@ -56,6 +57,7 @@ extension RoutingState {
             }
             session.snooze = before.snooze?.restarted(at: now.time)
             session.wokeAt = capped(before.wokeAt)
+            session.timer.cap(at: timerReading(in: roomSlots[session.project]!), now.time)
             if let last = before.last { session.last?.at = min(last.at, now.time) }
             session.exclusions = before.exclusions.map {
                 Session.Exclusion(agent: $0.agent, until: min($0.until, latestExclusion))
@@ -72,6 +74,7 @@ extension RoutingState {
             }
             sessions.put(session)
             rooms[slot].unanswered.update(session)
+            indexTimers(of: session, in: slot)
             // Not `store`, whose search for duplicates would take quadratic time.
             draft.sessions.append(id)
         }
@@ -134,7 +137,7 @@ extension RoutingState {
         forgetHours(slot, wasHeld: true)
         scheduleTarget(slot)
         resetBotSessions(slot)
-        for pool in rooms[slot].team.pools { scheduleRestriction(pool.id, in: slot) }
+        scheduleRestrictions(in: slot)
         schedulePatience(slot)
         noteDrain(slot)
     }

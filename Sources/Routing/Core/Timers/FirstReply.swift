@@ -32,13 +32,15 @@ struct ReplyWatch: Equatable, Sendable {
     }
 }
 
+// Levels 2 to 6 only; from level 7 on, the timers are in the folder `Reassignment`.
+//
 // The first-reply timer: it runs while the owner is receiving and the session unanswered. At its
 // end the session goes to another candidate, a few times; then, or without one, a manager is
 // alerted.
 extension RoutingState {
     /// A mode gave an unanswered session to an agent: its time for a first reply begins.
     mutating func watch(_ session: inout Session, desk: Int, in slot: Int) {
-        guard level >= .second, !session.isAnswered,
+        guard level >= .second, level < .seventh, !session.isAnswered,
             let patience = rooms[slot].project.settings.timers.firstReplyMilliseconds
         else { return }
         // Nobody can answer; it begins when the customer is back.
@@ -66,6 +68,7 @@ extension RoutingState {
         session.isReplyPaused = false
         guard let reading = session.replyDue, let owner = session.owner else { return }
         session.replyDue = nil
+        guard level < .seventh else { return }
         let desk = deskSlots[owner]!
         let place = desks[desk].watches.firstIndex { $0.project == session.project }!
         desks[desk].watches[place].dues.remove(.init(reading: reading, session: session.id))
@@ -81,14 +84,15 @@ extension RoutingState {
 
     /// The customer can't be reached: nobody is to answer for now.
     mutating func pauseReply(_ session: inout Session) {
-        guard session.replyDue != nil else { return }
+        guard session.replyDue != nil, level < .seventh else { return }
         unwatch(&session)
         session.isReplyPaused = true
     }
 
     /// The customer is there again: the time for a first reply begins anew.
     mutating func resumeReply(_ session: inout Session, in slot: Int) {
-        guard session.isReplyPaused, !session.isSnoozed, let owner = session.owner else { return }
+        guard session.isReplyPaused, level < .seventh, !session.isSnoozed, let owner = session.owner
+        else { return }
         session.isReplyPaused = false
         watch(&session, desk: deskSlots[owner]!, in: slot)
     }

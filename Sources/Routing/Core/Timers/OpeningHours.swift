@@ -11,8 +11,18 @@ extension RoutingState {
         guard times.spans.count <= OpenTimes.limit, times.isAscending else {
             return .refused(.invalid("hours"))
         }
-        keep(times, in: slot)
+        keep(level >= .seventh ? addingPast(to: times, in: slot) : times, in: slot)
         return .done(id: id.rawValue)
+    }
+
+    /// New times begin about a day ago. Sessions may have waited for their pools since earlier.
+    private func addingPast(to times: OpenTimes, in slot: Int) -> OpenTimes {
+        let maxPastSpans = 64
+        let end = min(times.spans.first?.from ?? times.end, now.time)
+        let past = rooms[slot].openTimes?.spans.filter { $0.to < end } ?? []
+        var times = times
+        times.spans.insert(contentsOf: past.suffix(maxPastSpans), at: 0)
+        return times
     }
 
     /// The hours are others, and no node has resolved them yet. A project that was closed stays so
@@ -31,6 +41,8 @@ extension RoutingState {
         draft.openTimes.note(slot)
         scheduleOpening(slot)
         noteDrain(slot)
+        noteStaffing(slot)
+        if level >= .seventh { scheduleRestrictions(in: slot) }
     }
 
     /// Until when the sessions of a project are held; nil: they are not.
@@ -39,11 +51,13 @@ extension RoutingState {
         return rooms[slot].openTimes?.opens(after: time)
     }
 
-    /// When a project that holds sessions will open or close next.
+    /// When a project will open or close next. Below level 7, that matters only if it holds
+    /// sessions.
     mutating func scheduleOpening(_ slot: Int) {
         guard rooms[slot].openTimes != nil || triggers.count > 0 else { return }
         let holds = rooms[slot].project.settings.hours?.outside == .hold
-        let next = holds ? rooms[slot].openTimes?.nextTurn(after: now.time) : nil
+        let next =
+            holds || level >= .seventh ? rooms[slot].openTimes?.nextTurn(after: now.time) : nil
         triggers.set(.opening(rooms[slot].project.id), next)
     }
 

@@ -121,6 +121,7 @@ extension RoutingState {
         if waker != .agent(owner), waker != .customer { notify(owner, of: .woke, in: session) }
         rest(session, in: slot)
         resumeReply(&session, in: slot)
+        restartTimer(of: &session)
         for room in desks[deskSlots[owner]!].rooms { noteCandidates(room) }
         record(.woke(waker), in: &session)
     }
@@ -141,6 +142,7 @@ extension RoutingState {
         guard let owner = session.owner else { return precondition(!session.isSnoozed) }
         let key = AgentDesk.OpenSession(project: session.project, session: session.id)
         precondition(desks[deskSlots[owner]!].snoozed.contains(key) == session.isSnoozed)
-        precondition(!session.isSnoozed || (level >= .fourth && session.replyDue == nil))
+        precondition(!session.isSnoozed || level >= .fourth)
+        precondition(!session.isSnoozed || session.replyDue == nil || level >= .seventh)
     }
 }

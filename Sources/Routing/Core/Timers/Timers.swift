@@ -6,6 +6,26 @@ extension RoutingState {
         for slot in rooms.indices { scheduleRest(slot) }
         for desk in desks.indices where !desks[desk].isOnline { watchGone(desk) }
     }
+
+    /// Level 7 was just reached. Sessions keep their `replyDue`, which only marks them from now on.
+    mutating func endLegacyTimers() {
+        for desk in desks.indices {
+            for watch in desks[desk].watches {
+                let key = ReplyWatch.Key(agent: desks[desk].account.id, project: watch.project)
+                expiries.set(.firstReply(key), nil)
+                draft.watches.note(key)
+            }
+            desks[desk].watches = []
+        }
+        for slot in rooms.indices where rooms[slot].gone != nil {
+            rooms[slot].gone = nil
+            expiries.set(.gone(rooms[slot].project.id), nil)
+            draft.gone.note(slot)
+        }
+        for entry in leaving where entry.way == .gone {
+            stay(entry.agent, entry.project, ifGone: true)
+        }
+    }
 }
 
 /// A clock that stands still at times: its reading is how long something was so, in milliseconds.

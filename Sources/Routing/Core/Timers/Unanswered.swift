@@ -104,6 +104,7 @@ extension RoutingState {
         guard level >= .fourth else { return }
         session.laterWaitStart = session.place == now.time ? nil : now.time
         session.targetTimer = nil
+        restartTimer(of: &session)
     }
 
     /// A customer edited a message. An answer to the old words does not answer the new ones, so the
@@ -133,6 +134,7 @@ extension RoutingState {
         wake(session, in: slot)
         session.isAnswered = false
         session.unread = unread
+        restartTimer(of: &session)
         if session.state == .assigned { wrote(&session, in: slot) }
     }
 }

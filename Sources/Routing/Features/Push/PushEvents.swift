@@ -21,7 +21,7 @@ extension RoutingState {
         }
     }
 
-    /// Notifies a project's managers that a session missed its reply target or first reply.
+    /// Notifies a project's managers that a session missed its reply target, or waits too long.
     mutating func pushToManagers(overdue session: Session) {
         guard sendsPush(session.project) else { return }
         for agent in features.push.ofAgent.keys.filter({ isManager($0, of: session.project) })
@@ -100,6 +100,7 @@ extension RoutingState {
         case .assigned, .message: session.owner == agent
         case .edited: session.decidingAgent == agent && session.editedAt != nil
         case .woke: session.owner == agent && session.wokeAt != nil
+        case .reassignSoon: session.owner == agent && session.timer.warnedAt != nil
         case .mention, .ratedPoor: records.mentions.bySession[id]?.contains(agent) == true
         case .undelivered:
             session.undelivered.map { $0.author == agent || session.decidingAgent == agent } == true

@@ -24,10 +24,10 @@ extension Notice {
     /// Whether a waiting notification of this kind says more than a later one in its session.
     func outranks(_ later: Self) -> Bool {
         switch later {
-        case .message: self == .assigned || self == .mention
+        case .message: self == .assigned || self == .mention || self == .reassignSoon
         case .edited, .woke: self != .edited && self != .woke
         case .assigned, .mention, .overdue, .test, .ratedPoor, .phoneExpired, .phoneMissed,
-            .phoneDisallowed, .phoneStopped, .undelivered:
+            .phoneDisallowed, .phoneStopped, .undelivered, .reassignSoon:
             false
         }
     }

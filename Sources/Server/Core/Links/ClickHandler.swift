@@ -39,12 +39,12 @@ struct PreparedLink {
         if repaired != query { items += URLEncoding.items(repaired) }
         // Punctuation after the link is ignored unless a rule names the value with it.
         if let last = items.last, ForwardedQuery.mayBeAltered(query),
-            !rules.contains(where: { $0.rule.name == last.name && $0.rule.value == last.value })
+            !rules.contains(where: { $0.rule.matches(name: last.name, value: last.value) })
         {
             items.append((last.name, Text(ForwardedQuery.withoutTrailer(last.value.string))))
         }
         return rules.first { each in
-            items.contains { $0.name == each.rule.name && $0.value == each.rule.value }
+            items.contains { each.rule.matches(name: $0.name, value: $0.value) }
         }
     }
 }

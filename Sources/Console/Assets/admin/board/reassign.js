@@ -5,7 +5,7 @@ import { field, formDialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { inform, tell } from '../../lib/notice.js';
-import { isAssignable, reasonTexts } from '../../lib/words.js';
+import { isAssignable, noCandidateTexts, reasonTexts } from '../../lib/words.js';
 import { loadText, statusPill } from './status.js';
 
 /** The refusals that mean that the session changed while the dialog was open. */
@@ -38,7 +38,8 @@ export function reassign(session, members, done) {
             tell(t('board.assigned', { name, agent: data.owner?.name }), { subject });
         } catch (problem) {
             if (problem.code === 'no_candidate') {
-                said.textContent = t('board.noCandidate');
+                said.replaceChildren(t('board.noCandidate'),
+                    ...noCandidateTexts(problem).map((text) => h('span.cause', text)));
                 return false;
             }
             if (problem.code === 'needs_confirmation') {

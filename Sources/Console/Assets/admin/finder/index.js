@@ -41,8 +41,8 @@ export const TAB_CONTENTS = {
     automation: {
         cards: ['projects.section.replyTarget', 'projects.section.reassignment',
             'projects.section.completion'],
-        rows: ['replyTargetSeconds', 'firstReplySeconds', 'firstReplyMoves', 'goneSeconds',
-            'autoCompleteSeconds', 'reopenSeconds'],
+        rows: ['replyTargetSeconds', 'firstReplySeconds', 'reassignOverdue', 'firstReplyMoves',
+            'goneSeconds', 'reassignWhenAway', 'autoCompleteSeconds', 'reopenSeconds'],
     },
     messages: {
         cards: ['projects.messages.automatic', 'projects.messages.replies',

@@ -19,7 +19,7 @@ export function rulesField(link, projects, poolsOf) {
     const add = h('button', {
         type: 'button',
         onclick: () => {
-            append({ name: 'lang', value: '', project: link.project });
+            append({ name: 'lang', value: '', project: link.project, match: 'language' });
             list.lastElementChild.querySelector('input').focus();
         },
     }, icon('plus'), t('link.rule.add'));
@@ -47,9 +47,14 @@ function row(rule, names, poolsOf) {
     if (rule.pool) pool.append(h('option', { value: rule.pool }, t('common.loading')));
     pool.value = rule.pool ?? '';
     fill(rule.pool ?? '');
+    const variants = h('label.link-variants',
+        { hidden: rule.name !== 'lang' && rule.match !== 'language' },
+        h('input', { type: 'checkbox', name: 'variants', checked: rule.match === 'language' }),
+        t('link.rule.variants'));
     const node = h('li',
         field(t('link.rule.name'), h('input', {
             name: 'name', value: rule.name, required: true, maxlength: 100, spellcheck: 'false',
+            oninput: ({ target }) => { variants.hidden = target.value.trim() !== 'lang'; },
         })),
         field(t('link.rule.value'), h('input', {
             name: 'value', value: rule.value, maxlength: 100, spellcheck: 'false',
@@ -59,7 +64,7 @@ function row(rule, names, poolsOf) {
             languagePicker(rule.language, { name: 'language', none: t('link.rule.sameLanguage') })),
         h('button.bare', {
             type: 'button', 'aria-label': t('link.rule.remove'), onclick: () => node.remove(),
-        }, icon('close')));
+        }, icon('close')), variants);
     return node;
 }
 
@@ -68,6 +73,7 @@ function ruleOf(node) {
     const rule = { name: of('name'), value: of('value'), project: of('project') };
     if (of('pool')) rule.pool = of('pool');
     if (of('language')) rule.language = of('language');
+    if (node.querySelector('.link-variants:not([hidden]) :checked')) rule.match = 'language';
     return rule;
 }
 

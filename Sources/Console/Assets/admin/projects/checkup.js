@@ -30,6 +30,7 @@ const FINDING_TABS = {
 export function openCheckup(id) {
     const said = h('p.hint', { role: 'status' });
     const list = h('ul.checkup-list', { 'aria-label': t('checkup.checks') });
+    const advice = h('div.checkup-advice');
     const again = h('button', { type: 'button', onclick: run }, icon('reopen'), t('checkup.again'));
 
     async function run() {
@@ -45,6 +46,10 @@ export function openCheckup(id) {
                 .sort((a, b) => rank(a) - rank(b));
             list.replaceChildren(...drawEach(checks, (check) => row(check, id, register),
                 list.tagName));
+            advice.replaceChildren(...(data.recommendations ?? []).map(({ setting, text }) => h('p',
+                icon('info'), h('span', textOr(`checkup.recommend.${setting}`, text), ' ',
+                    h('a', { href: `#/admin/projects/${id}/automation` },
+                        t('checkup.open.automation'))))));
             said.textContent = t('checkup.summary', {
                 count: checks.filter(({ verdict }) => verdict === 'ok').length,
                 total: checks.length, time: full(data.at),
@@ -67,7 +72,7 @@ export function openCheckup(id) {
 
     run();
     return h('section.card', { 'aria-label': t('checkup.title') },
-        h('div.checkup-head', h('div', h('h2', t('checkup.title')), said), again), list);
+        h('div.checkup-head', h('div', h('h2', t('checkup.title')), said), again), advice, list);
 }
 
 function row(check, project, register) {

@@ -1,6 +1,8 @@
 // Step 1: check a bot token with Telegram, then create the project.
 
-import { SLOW, addressOf, continueButton, stepForm, stepHead } from './step.js';
+import {
+    FIRST_REPLY_SECONDS, SLOW, addressOf, continueButton, stepForm, stepHead,
+} from './step.js';
 import { ALL_PERMISSIONS, setMember } from '../agents/accounts.js';
 import { pill } from '../page.js';
 import { call, post } from '../../lib/api.js';
@@ -68,11 +70,18 @@ function tokenForm() {
     }
 
     async function create(said) {
+        const settings = {
+            name: name.value.trim(), botUsername: bot.username, token: token.value,
+            firstReplySeconds: FIRST_REPLY_SECONDS,
+        };
         let project;
         try {
-            project = (await post('/projects', {
-                name: name.value.trim(), botUsername: bot.username, token: token.value,
-            })).data;
+            project = (await post('/projects', { ...settings, reassignWhenAway: true })
+                // During an upgrade, the cluster may not know that setting yet.
+                .catch((problem) => {
+                    if (problem.code !== 'needs_level') throw problem;
+                    return post('/projects', settings);
+                })).data;
         } catch (problem) {
             await readMe();
             if (sayTaken(bot, said)) return;

@@ -5,7 +5,7 @@ import { loadTexts, t } from '../../lib/i18n.js';
 import { explain } from '../../lib/notice.js';
 import { absorbSession, state } from '../../state/store.js';
 import { afterSending } from '../../state/unsent.js';
-import { reasonTexts } from '../../lib/words.js';
+import { noCandidateTexts, reasonTexts } from '../../lib/words.js';
 
 await loadTexts('bulk');
 
@@ -68,7 +68,9 @@ function describe(problem) {
     if (code === 'wrong_state') return t('bulk.failure.wrongState');
     if (code === 'not_found') return t('bulk.failure.gone');
     if (code === 'forbidden' || code === 'owned') return t('bulk.failure.forbidden');
-    if (code === 'no_candidate') return t('bulk.failure.noCandidate');
+    if (code === 'no_candidate') {
+        return `${t('bulk.failure.noCandidate')} ${noCandidateTexts(problem).join(' / ')}`.trim();
+    }
     if (field === 'add' && body.rule === 'reference') return t('bulk.failure.unknownTag');
     if (!body?.reasons) return explain(problem);
     return t('bulk.failure.agent', { reasons: reasonTexts(body.reasons).join(' · ') });

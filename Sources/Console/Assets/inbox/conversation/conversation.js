@@ -10,7 +10,7 @@ import { makeOneTabStop } from '../../lib/tabstop.js';
 import './strayfiles.js';
 import { face, h, icon, iconButton, reconcile, setText } from '../../lib/dom.js';
 import { parts, t } from '../../lib/i18n.js';
-import { dayAndTime, labelled, since } from '../../lib/format.js';
+import { clock, dayAndTime, labelled, since } from '../../lib/format.js';
 import { earlierRows, hasEarlier, loadEarlier, showEarlier } from './earlier.js';
 import { nameOf } from './events.js';
 import { releaseFiles } from './files.js';
@@ -26,7 +26,7 @@ import { markRead } from './readmarks.js';
 import { openScroller } from './scroller.js';
 import {
     changed, dropOldItems, hasBot, isAlerted, isConnectedChat, isMine, isProfileOnly, isWritable,
-    newsOf, project, session, state, talk, translates, workOn,
+    lostSessions, newsOf, project, session, state, talk, translates, workOn,
 } from '../../state/store.js';
 import { targetMark } from '../target.js';
 import { loadBotMessages, timelineRow, timelineRows } from './timeline.js';
@@ -234,7 +234,8 @@ export function openConversation(togglePanel) {
 
     function drawNote(one, each, isWaiting) {
         const row = { key: 'note', one, each, isWaiting };
-        row.stamp = JSON.stringify([one.isGone, one.problem?.title, isWaiting, one.isLoading]);
+        row.stamp = JSON.stringify(
+            [one.isGone, lossOf(one), one.problem?.title, isWaiting, one.isLoading]);
         reconcile(note, [row], noteFor);
     }
 
@@ -298,6 +299,8 @@ function standing(each) {
         isConnectedChat(each) && [h('bdi', chatPlace(each.customer.kind, each.chat)), ' · '],
         statusOf(each),
         isAlerted(each) && [' · ', h('strong.waits', t('talk.status.noFirstReply'))],
+        each.reassignAt && [' · ',
+            h('strong.waits', t('list.reassignAt', { time: clock(each.reassignAt) }))],
         state.me.projects.length > 1 && [' · ', labelled(project(each.project))],
     ];
 }
@@ -333,7 +336,14 @@ function actionButton(each, action) {
     }, icon(action.icon), h('span', action.name));
 }
 
+/** Why a timer took a conversation from this agent, if one did. */
+const lossOf = ({ id }) => lostSessions().find((each) => each.session === id)?.reason;
+
 function noteFor({ one, each, isWaiting }) {
+    if (one.isGone && lossOf(one)) {
+        return h('div.trouble', icon('info'), h('p.title', t('lost.heading')),
+            h('p', t(`lost.reason.${lossOf(one)}`), ' ', t('lost.noMessages')));
+    }
     if (one.isGone) {
         return h('div.trouble', icon('info'), h('p.title', t('talk.gone.title')),
             h('p', t(one.lastState === 'bot' ? 'talk.gone.bot' : 'talk.gone.text')));

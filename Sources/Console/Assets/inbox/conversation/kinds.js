@@ -61,8 +61,10 @@ const RENDERERS = {
     reopened: line('reopen', (item) => item.agent && 'reopenedBy'),
     replyTarget: line('clock'),
     requeued: line('back'),
-    rerouted: line('transfer',
-        (item) => ({ gone: 'reroutedOffline', unopened: 'reroutedUnopened' })[item.text]),
+    rerouted: line('transfer', (item) => ({
+        gone: 'reroutedOffline', away: 'reroutedAway', overdue: 'reroutedOverdue',
+        unopened: 'reroutedUnopened',
+    })[item.text]),
     returnedToBot: line('bot', (item) => item.agent && 'returnedToBotBy'),
     revised: line('reopen'),
     snoozed: line('snooze'),

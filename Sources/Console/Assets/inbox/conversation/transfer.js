@@ -5,7 +5,7 @@ import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { tell } from '../../lib/notice.js';
 import { project, state } from '../../state/store.js';
-import { presenceName, reasonTexts } from '../../lib/words.js';
+import { noCandidateTexts, presenceName, reasonTexts } from '../../lib/words.js';
 
 /**
  * Asks for the receiving agent and a note. `send` takes the fields and the dialog, and returns its
@@ -40,8 +40,10 @@ export function openTransfer(session, verb, send, late) {
                 return true;
             } catch (problem) {
                 if (!node.open) throw problem;
-                if (problem.code === 'no_candidate') said.textContent = t('transfer.noCandidate');
-                else if (problem.code === 'needs_confirmation') {
+                if (problem.code === 'no_candidate') {
+                    said.replaceChildren(t('transfer.noCandidate'),
+                        ...noCandidateTexts(problem).map((text) => h('span.cause', text)));
+                } else if (problem.code === 'needs_confirmation') {
                     warning = confirmation(agent, problem.body.reasons ?? []);
                     said.before(warning);
                     button.textContent = isWaiting

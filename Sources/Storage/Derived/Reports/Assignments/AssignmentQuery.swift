@@ -5,17 +5,20 @@ package struct AssignmentQuery: Sendable {
     let project: ProjectID
     let agent: AgentID?
     let cause: Decision.Cause?
+    let reason: AssignmentRecord.Reason?
     /// In milliseconds since 1970, inclusive.
     let from: Int64
     /// The exclusive end: at first that of the time range, later that of the previous page.
     private(set) var before: AssignmentRecord.Position
 
     package init(
-        of project: ProjectID, agent: AgentID?, cause: Decision.Cause?, in span: Range<Int64>
+        of project: ProjectID, agent: AgentID?, cause: Decision.Cause?,
+        reason: AssignmentRecord.Reason?, in span: Range<Int64>
     ) {
         self.project = project
         self.agent = agent
         self.cause = cause
+        self.reason = reason
         from = span.lowerBound
         before = .init(at: span.upperBound, session: .min, ordinal: .min)
     }
@@ -34,7 +37,9 @@ package struct AssignmentQuery: Sendable {
         try store.read(AssignmentTable.self) { (table) throws(StorageError) in
             var found: [AssignmentRecord] = []
             for cause in cause.map({ [$0] }) ?? AssignmentRecord.causes {
-                found += try table.records(self, cause: cause, limit: limit)
+                for reason in reason.map({ [$0] }) ?? AssignmentRecord.Reason.allCases {
+                    found += try table.records(self, cause: cause, reason: reason, limit: limit)
+                }
             }
             return Array(found.sorted { $0.position > $1.position }.prefix(limit))
         }

@@ -1,16 +1,18 @@
 import Routing
 
-/// Every assignment in reports.db, ordered by time within each cause. A query for all causes merges
+/// Every assignment in reports.db, ordered by time within each cause and reason. A query merges
 /// their ranges, so two orders serve every combination of filters without skipping rows.
 struct AssignmentTable: ReportAggregate {
-    static let version = 3
+    static let version = 4
     static let schema = [
         "CREATE TABLE assignments(session INTEGER, ordinal INTEGER, at INTEGER, project INTEGER,"
             + " agent INTEGER, cause INTEGER, mode INTEGER, previous INTEGER, actor INTEGER,"
-            + " override INTEGER, phone INTEGER, PRIMARY KEY(session, ordinal)) WITHOUT ROWID",
-        "CREATE INDEX assignments_by_time ON assignments(project, cause, at, session, ordinal)",
+            + " override INTEGER, phone INTEGER, reason INTEGER, method INTEGER,"
+            + " PRIMARY KEY(session, ordinal)) WITHOUT ROWID",
+        "CREATE INDEX assignments_by_time"
+            + " ON assignments(project, cause, reason, at, session, ordinal)",
         "CREATE INDEX assignments_by_agent"
-            + " ON assignments(project, cause, agent, at, session, ordinal)",
+            + " ON assignments(project, cause, reason, agent, at, session, ordinal)",
     ]
     /// Stored in place of an absent mode or agent.
     private static let absent: Int64 = -1
@@ -22,11 +24,11 @@ struct AssignmentTable: ReportAggregate {
     private let sql: StatementCache
     private let added: RowBatch
     /// How far long histories were read. An assignment never changes, even through erasure.
-    private var itemsRead: [SessionID: (count: Int64, undos: UndoTracker)] = [:]
+    private var itemsRead: [SessionID: (count: Int64, recorder: AssignmentRecorder)] = [:]
 
     init(_ database: Database) throws(StorageError) {
         sql = StatementCache(database)
-        added = try RowBatch(database, "INSERT OR FAIL INTO assignments", numbers: 11)
+        added = try RowBatch(database, "INSERT OR FAIL INTO assignments", numbers: 13)
     }
 
     func flush() throws(StorageError) { try added.flush() }
@@ -34,15 +36,13 @@ struct AssignmentTable: ReportAggregate {
     mutating func take(_ change: ReportChange, _ source: inout ReportSource) throws(StorageError) {
         guard case .session(let change) = change else { return }
         let (id, history) = (change.id, change.history)
-        var (start, undos) = itemsRead.removeValue(forKey: id) ?? (0, UndoTracker())
-        if start > history.count { (start, undos) = (0, UndoTracker()) }
+        var (start, recorder) = itemsRead.removeValue(forKey: id) ?? (0, AssignmentRecorder())
+        if start > history.count { (start, recorder) = (0, AssignmentRecorder()) }
         var records: [AssignmentRecord] = []
         if let project = change.project {
             var ordinal = start
             try history.forEach(from: start) { item in
-                if undos.take(item) != .withoutAssignment,
-                    let record = AssignmentRecord(item, ordinal: ordinal, of: id, in: project)
-                {
+                if let record = recorder.take(item, ordinal: ordinal, of: id, in: project) {
                     records.append(record)
                 }
                 ordinal += 1
@@ -59,12 +59,12 @@ struct AssignmentTable: ReportAggregate {
         for record in records[kept...] { try insert(record) }
         guard history.count >= Self.longHistory else { return }
         if itemsRead.count >= Self.maxLongHistories { itemsRead.removeAll() }
-        itemsRead[id] = (history.count, undos)
+        itemsRead[id] = (history.count, recorder)
     }
 
-    /// The newest records of one cause that match a query.
+    /// The newest records of one cause and reason that match a query.
     func records(
-        _ query: AssignmentQuery, cause: Decision.Cause, limit: Int
+        _ query: AssignmentQuery, cause: Decision.Cause, reason: AssignmentRecord.Reason, limit: Int
     ) throws(StorageError) -> [AssignmentRecord] {
         let source =
             query.agent == nil
@@ -72,11 +72,12 @@ struct AssignmentTable: ReportAggregate {
             : "assignments INDEXED BY assignments_by_agent WHERE agent = ? AND"
         let end = query.before
         let numbers: [Int64] = [
-            query.project.rawValue, Int64(cause.rawValue), query.from, end.at, end.session,
+            query.project.rawValue, Int64(cause.rawValue), Int64(reason.rawValue), query.from,
+            end.at, end.session,
             end.ordinal, Int64(limit),
         ]
         return try select(
-            "SELECT * FROM \(source) project = ? AND cause = ? AND at >= ?"
+            "SELECT * FROM \(source) project = ? AND cause = ? AND reason = ? AND at >= ?"
                 + " AND (at, session, ordinal) < (?, ?, ?)"
                 + " ORDER BY at DESC, session DESC, ordinal DESC LIMIT ?",
             (query.agent.map { [$0.rawValue] } ?? []) + numbers)
@@ -89,7 +90,8 @@ struct AssignmentTable: ReportAggregate {
         try added.add(
             record.position.session, record.position.ordinal, record.position.at,
             record.project.rawValue, record.agent.rawValue, Int64(record.cause.rawValue), mode,
-            previous, actor, record.isOverride ? 1 : 0, record.isOnPhone ? 1 : 0)
+            previous, actor, record.isOverride ? 1 : 0, record.isOnPhone ? 1 : 0,
+            Int64(record.reason.rawValue), Int64(record.method.rawValue))
     }
 
     private func select(
@@ -100,17 +102,20 @@ struct AssignmentTable: ReportAggregate {
             func agent(_ column: Int32) -> AgentID? {
                 row.integer(column) == Self.absent ? nil : AgentID(row.integer(column))
             }
-            guard let cause = UInt8(exactly: row.integer(5)).flatMap(Decision.Cause.init(rawValue:))
+            func choice<Choice: RawRepresentable<UInt8>>(_ column: Int32) -> Choice? {
+                UInt8(exactly: row.integer(column)).flatMap(Choice.init(rawValue:))
+            }
+            guard let cause: Decision.Cause = choice(5),
+                let reason: AssignmentRecord.Reason = choice(11),
+                let method: Decision.Way = choice(12)
             else { return }
-            records.append(
-                AssignmentRecord(
-                    position: .init(
-                        at: row.integer(2), session: row.integer(0), ordinal: row.integer(1)),
-                    project: ProjectID(row.integer(3)), agent: AgentID(row.integer(4)),
-                    cause: cause,
-                    mode: UInt8(exactly: row.integer(6)).flatMap(Mode.init(rawValue:)),
-                    previous: agent(7), actor: agent(8), isOverride: row.integer(9) != 0,
-                    isOnPhone: row.integer(10) != 0))
+            var record = AssignmentRecord(
+                .init(at: row.integer(2), session: row.integer(0), ordinal: row.integer(1)),
+                in: ProjectID(row.integer(3)), to: AgentID(row.integer(4)), cause: cause,
+                reason: reason, method: method)
+            (record.mode, record.previous, record.actor) = (choice(6), agent(7), agent(8))
+            (record.isOverride, record.isOnPhone) = (row.integer(9) != 0, row.integer(10) != 0)
+            records.append(record)
         }
         return records
     }

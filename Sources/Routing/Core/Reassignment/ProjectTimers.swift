@@ -1,0 +1,178 @@
+import Assignment
+import Wire
+
+/// The reassignment timers of one project. The clock and the attendances have rows of their own,
+/// and the rest is an index of the sessions.
+///
+/// A timer stores only its start. A change of presence or of the settings therefore moves the
+/// deadlines of any number of sessions without visiting them.
+struct ProjectTimers: Equatable, Sendable {
+    /// The next thing that is due among one agent's sessions.
+    struct Step {
+        var time: LogTime
+        var action: TimerPolicy.Action
+        var session: SessionID
+    }
+
+    /// One timer of one session. Those of the same `group` run out in their order.
+    private struct Running: Comparable, Sendable {
+        var timer: TimerPolicy.Timer
+        var isAlerted: Bool
+        var start: Int64
+        /// `ReassignmentTimer.pausedStart`, or 0.
+        var pausedStart: LogTime
+        var session: SessionID
+
+        var group: UInt8 { timer.rawValue * 2 + (isAlerted ? 1 : 0) }
+
+        /// Sorts after every timer of this one's group, and before the next group.
+        var groupEnd: Running {
+            var end = self
+            end.start = .max
+            return end
+        }
+
+        static func < (a: Running, b: Running) -> Bool {
+            if a.group != b.group { return a.group < b.group }
+            if a.start != b.start { return a.start < b.start }
+            if a.pausedStart != b.pausedStart { return a.pausedStart < b.pausedStart }
+            return a.session < b.session
+        }
+    }
+
+    /// What the index knows about a session.
+    private struct Entry: Equatable, Sendable {
+        var agent: AgentID
+        /// Nil unless the customer waits. The timers for a reply are copies of it.
+        var absence: Running?
+        var hasFirstReply = false
+        var hasOverdue = false
+        var opening: Running?
+        /// The start of the timers for a reply.
+        var start: Int64
+        /// Its place in `late`.
+        var place: QueuePlace?
+        var pool: PoolID?
+    }
+
+    var clock = TimerClock()
+    /// A member without an entry is `Attendance.unseen`.
+    var attendances: [AgentID: Attendance] = [:]
+    /// The assigned sessions whose time is up, and which move as soon as a colleague is free.
+    private(set) var late = WaitingQueue()
+    private var entries = ShardedDictionary<SessionID, Entry>()
+    /// No set is empty.
+    private var running: [AgentID: OrderedSet<Running>] = [:]
+
+    func attendance(of agent: AgentID) -> Attendance { attendances[agent] ?? .unseen }
+
+    /// The agents who have timers, in no order.
+    var agents: [AgentID] { Array(running.keys) }
+
+    /// The latest reading at which a timer, an absence or the clock itself began.
+    var newestReading: Int64 {
+        var newest = max(clock.time.elapsed, clock.absenceStart)
+        for each in attendances.values {
+            newest = max(newest, each.absentSince ?? 0, each.offlineSince ?? 0)
+        }
+        for timers in running.values {
+            var next = timers.first
+            while let end = next?.groupEnd {
+                newest = max(newest, timers.descending(before: end, limit: 1)[0].start)
+                next = timers.firstNotBefore(end)
+            }
+        }
+        return newest
+    }
+
+    /// Indexes a session that has changed. Returns nil if its timers are the same, and otherwise
+    /// the agents whose timers they were and are.
+    mutating func update(_ session: borrowing Session) -> (old: AgentID?, new: AgentID?)? {
+        let (old, new) = (entries[session.id], Self.entry(of: session))
+        guard old != new else { return nil }
+        if let old {
+            Self.forEachTimer(of: old) { running[old.agent]!.remove($0) }
+            if running[old.agent]!.isEmpty { running[old.agent] = nil }
+            if let place = old.place { late.remove(place, Self.kind(of: old)) }
+        }
+        entries[session.id] = new
+        if let new {
+            Self.forEachTimer(of: new) { running[new.agent, default: OrderedSet()].insert($0) }
+            if let place = new.place { late.insert(place, Self.kind(of: new)) }
+        }
+        return (old?.agent, new?.agent)
+    }
+
+    /// Whether the index agrees with a session. For tests.
+    func isCurrent(for session: Session) -> Bool { entries[session.id] == Self.entry(of: session) }
+
+    /// The step that is due first among an agent's sessions if nothing changes.
+    func nextStep(of agent: AgentID, _ policy: TimerPolicy) -> Step? {
+        guard let timers = running[agent] else { return nil }
+        let attendance = attendance(of: agent)
+        var first: Step?
+        var next = timers.first
+        while let timer = next {
+            if let step = step(of: timer, attendance, policy),
+                first.map({ step.time < $0.time }) ?? true
+            {
+                first = step
+            }
+            next = timers.firstNotBefore(timer.groupEnd)
+        }
+        return first
+    }
+
+    private func step(of timer: Running, _ attendance: Attendance, _ policy: TimerPolicy) -> Step? {
+        guard let countdown = policy.countdown(of: timer.timer, from: timer.start, attendance)
+        else {
+            return nil
+        }
+        var action = countdown.action
+        var time =
+            action == .resume ? LogTime(milliseconds: 0) : clock.time.moment(of: countdown.due)
+        // With nobody present nothing can move, but managers must still learn of it in time.
+        if time == nil {
+            (action, time) = (
+                .alert, clock.unstaffedEnd(of: countdown, pausedStart: timer.pausedStart)
+            )
+        }
+        guard let time, action != .alert || !timer.isAlerted else { return nil }
+        return Step(time: time, action: action, session: timer.session)
+    }
+
+    private static func entry(of session: borrowing Session) -> Entry? {
+        let waits = session.waitsForAgent
+        guard let agent = session.owner, waits || session.timer.openStart != nil else { return nil }
+        var timer = Running(
+            timer: .unopened, isAlerted: session.isAlerted, start: session.timer.openStart ?? 0,
+            pausedStart: session.timer.pausedStart ?? LogTime(milliseconds: 0), session: session.id)
+        var entry = Entry(agent: agent, start: session.timer.start)
+        if session.timer.openStart != nil { entry.opening = timer }
+        guard waits else { return entry }
+        timer.start = session.timer.warnedAt ?? session.timer.start
+        timer.timer =
+            session.timer.isOnHold ? .onHold : session.timer.warnedAt == nil ? .absence : .warned
+        entry.absence = timer
+        if session.timer.expired != nil {
+            (entry.place, entry.pool) = (session.queuePlace, session.pool)
+        } else if !session.timer.isOnHold, !session.timer.isOutOfMoves {
+            (entry.hasFirstReply, entry.hasOverdue) = (session.awaitsFirstReply, session.isOverdue)
+        }
+        return entry
+    }
+
+    private static func forEachTimer(of entry: Entry, _ body: (Running) -> Void) {
+        if let opening = entry.opening { body(opening) }
+        guard var timer = entry.absence else { return }
+        body(timer)
+        (timer.timer, timer.start) = (.firstReply, entry.start)
+        if entry.hasFirstReply { body(timer) }
+        timer.timer = .overdue
+        if entry.hasOverdue { body(timer) }
+    }
+
+    private static func kind(of entry: Entry) -> WaitingQueue.Kind {
+        WaitingQueue.Kind(excluded: [entry.agent], pool: entry.pool, needsPresentAgent: true)
+    }
+}

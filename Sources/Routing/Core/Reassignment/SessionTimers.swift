@@ -1,0 +1,134 @@
+import Assignment
+import Wire
+
+// Starts and schedules the timers of single sessions (level 7). `Reassignment.swift` has what
+// happens when one runs out.
+extension RoutingState {
+    /// When a session moves to a colleague unless its agent returns; nil unless they were warned,
+    /// or while the project's clock stands.
+    public func reassignmentTime(of session: Session) -> LogTime? {
+        guard session.waitsForAgent else { return nil }
+        return session.timer.warnedAt.flatMap { deadline(of: .warned, from: $0, in: session) }
+    }
+
+    /// When one of an assigned session's timers moves it if nothing changes.
+    func deadline(of timer: TimerPolicy.Timer, from start: Int64, in session: Session) -> LogTime? {
+        guard let slot = roomSlots[session.project], let agent = session.owner,
+            let countdown = timerPolicy(in: slot).countdown(
+                of: timer, from: start, rooms[slot].timers.attendance(of: agent)),
+            case .move = countdown.action
+        else { return nil }
+        return rooms[slot].timers.clock.time.moment(of: countdown.due)
+    }
+
+    func timerPolicy(in slot: Int) -> TimerPolicy {
+        TimerPolicy(
+            rooms[slot].project.settings, absenceStart: rooms[slot].timers.clock.absenceStart)
+    }
+
+    /// A person has chosen a session's agent. If that agent is absent, the choice stands until the
+    /// customer writes again.
+    func noteChosenByHand(_ session: inout Session, in slot: Int) {
+        session.forgetNeglect(byHand: level >= .second)
+        guard level >= .seventh else { return }
+        session.timer.isOnHold =
+            rooms[slot].timers.attendance(of: session.owner!).absentSince != nil
+    }
+
+    /// The time of a session's agent begins now.
+    func startTimer(of session: inout Session, in slot: Int) {
+        let clock = rooms[slot].timers.clock.time
+        session.timer.start = clock.reading(at: now.time)
+        session.timer.pausedStart = clock.since == nil ? now.time : nil
+    }
+
+    /// The customer begins to wait for their agent, who gets the full time. An agent who went
+    /// offline while they had the session has been using that time since then.
+    func restartTimer(of session: inout Session) {
+        guard level >= .seventh, let agent = session.owner else { return }
+        let slot = roomSlots[session.project]!
+        startTimer(of: &session, in: slot)
+        (session.timer.warnedAt, session.timer.expired) = (nil, nil)
+        session.timer.isOutOfMoves = false
+        guard let offline = rooms[slot].timers.attendance(of: agent).offlineSince,
+            let left = desks[deskSlots[agent]!].account.offlineSince, session.assignedAt! <= left,
+            !session.timer.isOnHold, !session.awaitsFirstReply
+        else { return }
+        (session.timer.start, session.timer.pausedStart) = (offline, nil)
+    }
+
+    /// Brings the index up to date with a session that is being stored.
+    mutating func indexTimers(of session: borrowing Session, in slot: Int) {
+        let lateCount = rooms[slot].timers.late.count
+        guard let (old, new) = rooms[slot].timers.update(session) else { return }
+        if let old, old != new { scheduleTimers(of: old, in: slot) }
+        if let new { scheduleTimers(of: new, in: slot) }
+        if lateCount > 0 || !rooms[slot].timers.late.isEmpty { scheduleRestrictions(in: slot) }
+    }
+
+    mutating func scheduleTimers(of agent: AgentID, in slot: Int) {
+        guard level >= .seventh else { return }
+        timerDeadlines.set(
+            Membership(agent: agent, project: rooms[slot].project.id),
+            rooms[slot].timers.nextStep(of: agent, timerPolicy(in: slot))?.time)
+    }
+
+    mutating func scheduleTimers(in slot: Int) {
+        for agent in rooms[slot].timers.agents { scheduleTimers(of: agent, in: slot) }
+    }
+
+    /// Level 7 was reached. The countdowns of the earlier levels end, and every timer starts now.
+    mutating func beginReassignmentTimers() {
+        endLegacyTimers()
+        for slot in rooms.indices {
+            for member in rooms[slot].team.members {
+                updateAttendance(of: member.agentIndex, in: slot)
+            }
+            scheduleOpening(slot)
+            scheduleRestrictions(in: slot)
+            noteStaffing(slot)
+        }
+        for agent in phones.keys.sorted() {
+            var phone = phones[agent]!
+            for place in phone.unopened.indices {
+                phone.unopened[place].due = nil
+                var session = sessions[phone.unopened[place].session]!
+                session.timer.openStart = 0
+                store(session)
+            }
+            keep(phone, of: agent)
+        }
+    }
+
+    /// Traps if a project's timers disagree with its members' presence. For tests.
+    func checkTimers(in slot: Int) {
+        let timers = rooms[slot].timers
+        guard level >= .seventh else { return precondition(timers.clock == TimerClock()) }
+        for agent in timers.agents {
+            let key = Membership(agent: agent, project: rooms[slot].project.id)
+            precondition(
+                timerDeadlines[key] == timers.nextStep(of: agent, timerPolicy(in: slot))?.time)
+        }
+        precondition(timers.attendances.keys.allSatisfy { rooms[slot].team.member($0) != nil })
+        // A state that was loaded and has applied nothing yet knows no time.
+        guard now.index > 0 else { return }
+        for member in rooms[slot].team.members {
+            var attendance = timers.attendance(of: member.agent)
+            attendance.update(absence(of: member.agentIndex, in: slot), at: timerReading(in: slot))
+            precondition(attendance == timers.attendance(of: member.agent), "outdated attendance")
+        }
+        var clock = timers.clock
+        clock.update(staffing(of: slot), at: now.time)
+        precondition(clock == timers.clock, "a timer clock that should have started or stopped")
+    }
+}
+
+/// An agent in one project.
+struct Membership: Hashable, Comparable, Sendable {
+    var agent: AgentID
+    var project: ProjectID
+
+    static func < (a: Membership, b: Membership) -> Bool {
+        a.agent != b.agent ? a.agent < b.agent : a.project < b.project
+    }
+}

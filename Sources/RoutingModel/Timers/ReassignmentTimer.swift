@@ -1,0 +1,141 @@
+import Wire
+
+/// What a session stores for the rule that moves a customer who has waited too long for one agent
+/// (level 7). Times are readings of the project's timer clock, in milliseconds.
+package struct ReassignmentTimer: Hashable, Sendable {
+    /// The most agents in `missedBy`. A further one replaces the first.
+    package static let maxMisses = 128
+
+    /// When the present agent's time began.
+    package var start: Int64 = 0
+    /// The log time of `start`, if the clock stood then.
+    package var pausedStart: LogTime?
+    /// When the time to open the session on a phone began; nil unless it is unopened.
+    package var openStart: Int64?
+    /// When the absent agent was warned that the session will move.
+    package var warnedAt: Int64?
+    /// The agents who lost the session during the present wait, in order.
+    package var missedBy: [AgentID] = []
+    /// The limit that has run out, while the session stays for lack of an eligible colleague.
+    package var expired: HistoryItem.Neglect?
+    /// Whether the router chose the agent while the first-reply timer was on, and no reply came.
+    package var awaitsFirstReply = false
+    /// Whether a person chose an agent who was absent, and the customer has not written since.
+    package var isOnHold = false
+    /// Whether a limit ran out after the last permitted move.
+    package var isOutOfMoves = false
+    /// Whether a timer put the session into the queue, from which no absent agent may get it.
+    package var needsPresentAgent = false
+
+    package init() {}
+
+    /// Whether there is nothing to store.
+    package var isEmpty: Bool { start == 0 && flags.isEmpty }
+
+    /// The session leaves its agent. Its wait goes on.
+    package mutating func stop() {
+        (start, pausedStart, openStart, warnedAt, expired) = (0, nil, nil, nil, nil)
+        (awaitsFirstReply, isOnHold, isOutOfMoves) = (false, false, false)
+    }
+
+    /// The customer has an answer. That neither opens the session nor takes it out of the queue.
+    package mutating func endWait() {
+        let opening = openStart
+        stop()
+        openStart = opening
+        if !missedBy.isEmpty { missedBy = [] }
+    }
+
+    /// An agent loses the session.
+    package mutating func noteMiss(by agent: AgentID) {
+        missedBy.removeAll { $0 == agent }
+        if missedBy.count == Self.maxMisses { missedBy.removeFirst() }
+        missedBy.append(agent)
+    }
+
+    /// Moves every time that lies after a reading, or its log time, back to it.
+    package mutating func cap(at reading: Int64, _ time: LogTime) {
+        pausedStart = pausedStart.map { min($0, time) }
+        start = min(start, reading)
+        openStart = openStart.map { min($0, reading) }
+        warnedAt = warnedAt.map { min($0, reading) }
+    }
+}
+
+extension ReassignmentTimer: Coded {
+    private struct Flags: OptionSet {
+        let rawValue: UInt64
+        static let openStart = Flags(rawValue: 1)
+        static let warnedAt = Flags(rawValue: 2)
+        static let missedBy = Flags(rawValue: 4)
+        static let expired = Flags(rawValue: 8)
+        static let awaitsFirstReply = Flags(rawValue: 16)
+        static let onHold = Flags(rawValue: 32)
+        static let outOfMoves = Flags(rawValue: 64)
+        static let needsPresentAgent = Flags(rawValue: 128)
+        static let pausedStart = Flags(rawValue: 256)
+    }
+
+    private var flags: Flags {
+        var flags: Flags = []
+        if openStart != nil { flags.insert(.openStart) }
+        if warnedAt != nil { flags.insert(.warnedAt) }
+        if !missedBy.isEmpty { flags.insert(.missedBy) }
+        if expired != nil { flags.insert(.expired) }
+        if awaitsFirstReply { flags.insert(.awaitsFirstReply) }
+        if isOnHold { flags.insert(.onHold) }
+        if isOutOfMoves { flags.insert(.outOfMoves) }
+        if needsPresentAgent { flags.insert(.needsPresentAgent) }
+        if pausedStart != nil { flags.insert(.pausedStart) }
+        return flags
+    }
+
+    package func encode(into writer: inout ByteWriter) {
+        writer.varint(flags.rawValue)
+        writer.zigzag(start)
+        if let openStart { writer.zigzag(openStart) }
+        if let warnedAt { writer.zigzag(warnedAt) }
+        if !missedBy.isEmpty { writer.put(missedBy) }
+        if let expired { writer.put(expired) }
+        if let pausedStart { writer.put(pausedStart) }
+    }
+
+    package init(from reader: inout ByteReader) throws(WireError) {
+        let offset = reader.offset
+        let found = Flags(rawValue: try reader.varint())
+        start = try reader.zigzag()
+        if found.contains(.openStart) { openStart = try reader.zigzag() }
+        if found.contains(.warnedAt) { warnedAt = try reader.zigzag() }
+        if found.contains(.missedBy) { missedBy = try reader.take() }
+        if found.contains(.expired) { expired = try reader.takeCase() as HistoryItem.Neglect }
+        if found.contains(.pausedStart) { pausedStart = try LogTime(from: &reader) }
+        awaitsFirstReply = found.contains(.awaitsFirstReply)
+        isOnHold = found.contains(.onHold)
+        isOutOfMoves = found.contains(.outOfMoves)
+        needsPresentAgent = found.contains(.needsPresentAgent)
+        guard found == flags else { throw WireError(.badValue("timer"), offset: offset) }
+    }
+}
+
+extension Session {
+    /// Whether its customer waits for its agent, and the agent could answer them.
+    package var waitsForAgent: Bool {
+        state == .assigned && (!isAnswered || awaitsColleague) && !isSnoozed && !isOutOfReach
+    }
+
+    /// Whether the first-reply timer applies. The other two fields say so in rows of level 6.
+    package var awaitsFirstReply: Bool {
+        timer.awaitsFirstReply || replyDue != nil || isReplyPaused
+    }
+}
+
+extension HistoryItem.Neglect {
+    /// The cause of the decision that follows. Causes are a released list, so limits share them.
+    package var cause: Decision.Cause {
+        switch self {
+        case .unanswered, .overdue: .unanswered
+        case .gone, .away: .gone
+        case .unopened: .unopened
+        }
+    }
+}

@@ -1,0 +1,110 @@
+"""Checks that a customer of `absence_bot` who waited too long for one agent moved to another.
+
+The histories give the order and the log times. Faults only ever lengthen a wait, so each move has
+an exact earliest time. The latest time is checked once, after the faults, when one agent remains.
+"""
+
+import collections
+import dataclasses
+import datetime
+from typing import Any
+
+Json = dict[str, Any]
+
+FIRST_REPLY_SECONDS, ABSENCE_SECONDS, MAX_MOVES = 2, 3, 2
+LIMITS = {"unanswered": FIRST_REPLY_SECONDS, "gone": ABSENCE_SECONDS, "away": ABSENCE_SECONDS}
+ABSENT = {"away", "offline", "notReceiving"}
+
+
+@dataclasses.dataclass
+class Findings:
+    """The violations, and how many sessions moved for each reason."""
+
+    problems: list[str] = dataclasses.field(default_factory=list)
+    counts: dict[str, int] = dataclasses.field(default_factory=collections.Counter)
+
+
+@dataclasses.dataclass
+class Wait:
+    """What happened since a customer's oldest unanswered message."""
+
+    since: float
+    missed_by: set[str] = dataclasses.field(default_factory=set)
+    moves: int = 0
+
+
+class Conversation:
+    """Follows one session's history."""
+
+    def __init__(self, name: str, findings: Findings) -> None:
+        self.name = name
+        self.findings = findings
+        self.owner: str | None = None
+        self.assigned_at = 0.0
+        self.wait: Wait | None = None
+        self.is_requeued = False
+
+    def take(self, item: Json) -> None:
+        at = datetime.datetime.fromisoformat(item["at"]).timestamp()
+        if item["from"] == "customer":
+            self.wait = self.wait or Wait(at)
+        elif item["from"] == "agent" and item["kind"] == "message":
+            self.wait = None
+        elif item["kind"] == "rerouted":
+            self._move(item, at)
+        decision = item.get("decision")
+        if decision and decision["chosen"]:
+            self._assign(decision, at)
+
+    def _report(self, problem: str) -> None:
+        self.findings.problems.append(f"session {self.name} {problem}")
+
+    def _move(self, item: Json, at: float) -> None:
+        reason, agent = item["text"], item["agent"]["id"]
+        self.findings.counts[reason] += 1
+        self.owner, self.is_requeued = None, True
+        if not self.wait:
+            return self._report("moved although it was answered")
+        [reasons] = [_reasons(each) for each in item["decision"]["candidates"]
+                     if each["agent"]["id"] == agent]
+        # An agent who was offline has been using their time since they left, even if their console
+        # has reconnected since.
+        start = max(self.assigned_at, self.wait.since if reason == "unanswered" else 0)
+        if at - start < LIMITS[reason] - 0.0005:
+            self._report(f"moved as {reason} after only {at - start:.3f} s")
+        if reason != "unanswered" and not reasons & ABSENT:
+            self._report(f"moved as {reason} from agent {agent}, who was present")
+        self.wait.missed_by.add(agent)
+        self.wait.moves += reason == "unanswered"
+        if self.wait.moves > MAX_MOVES:
+            self._report(f"moved {self.wait.moves} times for a missed reply")
+        return None
+
+    def _assign(self, decision: Json, at: float) -> None:
+        chosen, method = decision["chosen"]["id"], decision["method"]
+        missed = self.wait.missed_by if self.wait else set()
+        free = {each["agent"]["id"] for each in decision["candidates"] if not _reasons(each)}
+        if method == "manual" and self.wait:
+            self.wait.moves = 0
+        elif self.is_requeued and method == "offline":
+            self._report(f"went from one absent agent to another, {chosen}")
+        elif chosen in missed and free - missed:
+            self._report(f"returned to agent {chosen}, although {min(free - missed)} was free")
+        self.owner, self.assigned_at, self.is_requeued = chosen, at, False
+
+
+def _reasons(candidate: Json) -> set[str]:
+    return {reason["code"] for reason in candidate["reasons"]}
+
+
+def replay(histories: dict[str, list[Json]], remaining: str | None) -> Findings:
+    """Follows the project's sessions. `remaining` is the agent who was present at the end."""
+    findings = Findings()
+    for name, items in histories.items():
+        conversation = Conversation(name, findings)
+        for item in items:
+            conversation.take(item)
+        if conversation.wait and conversation.owner not in (None, remaining):
+            findings.problems.append(
+                f"session {name} still waits for agent {conversation.owner}, who is away")
+    return findings
