@@ -21,8 +21,8 @@ package struct AssignmentRequest {
 
     /// The agents who recently unassigned the session.
     package var exclusions: [Session.Exclusion] = []
-    /// The agents who lost the session during the present wait. Their colleagues come first.
-    package var missedBy: [AgentID] = []
+    /// The agents whose time ran out during the present wait. Their colleagues come first.
+    @UsuallyEmpty package var missedBy: [AgentID] = []
     /// Whether the session must not go to an absent agent, because it was taken from an agent.
     package var needsPresentAgent = false
     /// The agent that the session is being moved away from.
@@ -41,14 +41,15 @@ package struct AssignmentRequest {
         _ session: borrowing Session, cause: Decision.Cause, at moment: Moment,
         waitingSince: LogTime? = nil, currentAgent: AgentID? = nil, lastAgent: AgentID? = nil
     ) {
-        self.init(session: session.id, cause: cause, at: moment)
+        (self.session, self.cause, self.moment) = (session.id, cause, moment)
         self.waitingSince = waitingSince
         (pool, preferred, language) = (session.pool, session.prefer, session.spokenLanguage)
         if let number = session.routingTag {
             customerTag = RoutingTag(project: session.project, number: number)
         }
         exclusions = session.exclusions
-        (missedBy, needsPresentAgent) = (session.timer.missedBy, session.timer.needsPresentAgent)
+        if !session.timer.$missedBy.isEmpty { missedBy = session.timer.missedBy }
+        needsPresentAgent = session.timer.needsPresentAgent
         (self.currentAgent, self.lastAgent) = (currentAgent, lastAgent)
         previousAgent = session.lastOwner == nil ? session.previousAgent : nil
     }

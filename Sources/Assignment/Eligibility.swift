@@ -22,7 +22,7 @@ package struct Eligibility {
             if candidate.agent == request.currentAgent { candidate.reasons.insert(.excluded) }
             candidates.append(candidate)
         }
-        if !request.missedBy.isEmpty { exclude(request.missedBy, from: &candidates) }
+        if !request.$missedBy.isEmpty { exclude(request.missedBy, from: &candidates) }
         return candidates
     }
 

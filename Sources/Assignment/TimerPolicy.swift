@@ -52,13 +52,14 @@ package struct TimerPolicy {
     /// When the limit for absent agents was turned on.
     private let absenceStart: Int64
 
-    @inline(__always) package init(_ settings: borrowing ProjectSettings, absenceStart: Int64) {
-        firstReply = settings.timers.firstReplyMilliseconds
-        overdue = settings.reassignOverdue ? settings.replyTargetMilliseconds : nil
-        unopened = settings.phoneOpenMilliseconds
-        absence = settings.timers.goneMilliseconds
-        movesWhenAway = settings.reassignWhenAway
-        self.absenceStart = absenceStart
+    /// `overdue` is the reply target if missing it moves a session.
+    package init(
+        _ timers: Timers, movesWhenAway: Bool, overdue: Int64?, unopened: Int64?,
+        absenceStart: Int64
+    ) {
+        (firstReply, absence) = (timers.firstReplyMilliseconds, timers.goneMilliseconds)
+        (self.overdue, self.unopened) = (overdue, unopened)
+        (self.movesWhenAway, self.absenceStart) = (movesWhenAway, absenceStart)
     }
 
     /// The countdown of a timer that began at `start`; nil if it does not run.

@@ -184,6 +184,9 @@ struct WaitWatch {
         if session.isAnswered { tenure.needsFirstReply = false }
         if session.isAnswered, !session.timer.isOnHold { tenure.isOnHold = false }
         if session.isAnswered, !session.awaitsColleague { waits[id] = nil }
+        if session.timer.expired != nil || session.timer.isOutOfMoves {
+            waits[id, default: Wait()].missedBy.insert(agent)
+        }
         let isWaiting =
             (session.unansweredSince != nil || session.awaitsColleague) && !session.isSnoozed
             && !session.isOutOfReach

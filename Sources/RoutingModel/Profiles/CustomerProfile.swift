@@ -70,7 +70,7 @@ extension CustomerProfile: Coded {
 
 extension Session {
     /// Whether the session carries a profile. Only a customer's latest session does.
-    public var hasProfile: Bool { !packedProfile.isEmpty }
+    public var hasProfile: Bool { !$packedProfile.isEmpty }
 
     /// The customer's profile if this is their latest session, and otherwise an empty one. Each
     /// access decodes it.

@@ -177,7 +177,7 @@ extension CustomerOutcome: Coded {
 
 extension Session {
     /// Whether `outcomes` has any, without decoding them.
-    public var hasOutcomes: Bool { !packedOutcomes.isEmpty }
+    public var hasOutcomes: Bool { !$packedOutcomes.isEmpty }
 
     /// The outcomes that were recorded in this session, oldest first. Each access decodes them.
     public package(set) var outcomes: [CustomerOutcome] {

@@ -32,7 +32,8 @@ extension Session {
     /// place of `changedAt`, which saves the caller a copy of the session.
     package func encoded(changedAt newTime: LogTime? = nil) -> [UInt8] {
         let texts = name.utf8.count + username.utf8.count + (last?.text.utf8.count ?? 0)
-        var writer = ByteWriter(capacity: 72 + texts + packedProfile.count + 40 * touches.count)
+        let profileBytes = hasProfile ? packedProfile.count : 0
+        var writer = ByteWriter(capacity: 72 + texts + profileBytes + 40 * touches.count)
         let fields = fields
         writer.u8(fields.rawValue)
         let more = more
@@ -153,10 +154,10 @@ extension Session {
         if hasOutcomes { extras.insert(.outcomes) }
         if translatedThrough != 0 { extras.insert(.translated) }
         if case .some = replyLanguage { extras.insert(.replyLanguage) }
-        if !refusedCalls.isEmpty { extras.insert(.refusedCalls) }
+        if !$refusedCalls.isEmpty { extras.insert(.refusedCalls) }
         if !deletedMessages.isEmpty { extras.insert(.deletedMessages) }
         if !recentBotMessages.isEmpty { extras.insert(.recentBotMessages) }
-        if !packedUnshared.isEmpty { extras.insert(.unsharedMessages) }
+        if !$packedUnshared.isEmpty { extras.insert(.unsharedMessages) }
         if isSilentSinceHandover { extras.insert(.silentSinceHandover) }
         if hasMessageUnseenByProgram { extras.insert(.messageUnseenByProgram) }
         if case .some = undelivered { extras.insert(.undelivered) }
@@ -167,7 +168,7 @@ extension Session {
         if changedAt != nil { extras.insert(.changedAt) }
         if case .some = suggestion { extras.insert(.suggestion) }
         if awaitsColleague { extras.insert(.awaitsColleague) }
-        if !packedAgents.isEmpty { extras.insert(.agentTrail) }
+        if !$packedAgents.isEmpty { extras.insert(.agentTrail) }
         if !timer.isEmpty { extras.insert(.timer) }
         return extras
     }
@@ -194,18 +195,18 @@ extension Session {
         if hasOutcomes { writer.text(Text(packedOutcomes)) }
         if translatedThrough != 0 { writer.put(translatedThrough) }
         if let replyLanguage { writer.put(replyLanguage) }
-        if !refusedCalls.isEmpty { writer.put(refusedCalls) }
+        if !$refusedCalls.isEmpty { writer.put(refusedCalls) }
         if let undelivered { writer.put(undelivered) }
         if writtenIndex != 0 { writer.put(writtenIndex) }
         if !deletedMessages.isEmpty { writer.put(deletedMessages) }
         if !recentBotMessages.isEmpty { writer.put(recentBotMessages) }
-        if !packedUnshared.isEmpty { writer.text(Text(packedUnshared)) }
+        if !$packedUnshared.isEmpty { writer.text(Text(packedUnshared)) }
         if !chosenLanguage.isEmpty { writer.text(chosenLanguage) }
         if chatKind != .bot { encodeConnectedChat(into: &writer) }
         if noteChangedIndex != 0 { writer.put(noteChangedIndex) }
         if let suggestion { writer.put(suggestion) }
         if extras.contains(.fallbackTouches), let earlier { writer.put(earlier.fallbacks) }
-        if !packedAgents.isEmpty { writer.text(Text(packedAgents)) }
+        if !$packedAgents.isEmpty { writer.text(Text(packedAgents)) }
         if let importedActiveAt { writer.put(importedActiveAt) }
         if extras.contains(.timer) { timer.encode(into: &writer) }
     }

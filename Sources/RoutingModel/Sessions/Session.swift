@@ -171,7 +171,7 @@ public struct Session: Hashable, Sendable {
     /// The log index at which one of its notes was last edited or deleted; 0 if none was.
     package var noteChangedIndex: Int64 = 0
     /// The checksums of the program's refused calls since the handover or the last purchase.
-    package var refusedCalls: [UInt32] = []
+    @UsuallyEmpty package var refusedCalls: [UInt32] = []
     /// The messages that the program has deleted (level 5).
     package var deletedMessages = DeletedMessages()
     /// The program's messages whose items an edit can replace (level 5).
@@ -193,13 +193,13 @@ public struct Session: Hashable, Sendable {
     /// When the customer was last active according to an imported list (level 6).
     public package(set) var importedActiveAt: LogTime?
     /// The encoded `profile`, which most messages only copy; empty if there is none.
-    package var packedProfile: [UInt8] = []
+    @UsuallyEmpty package var packedProfile: [UInt8] = []
     /// The encoded `outcomes`, likewise.
-    var packedOutcomes: [UInt8] = []
+    @UsuallyEmpty var packedOutcomes: [UInt8] = []
     /// The encoded `agentTrail`, likewise (level 6).
-    var packedAgents: [UInt8] = []
+    @UsuallyEmpty var packedAgents: [UInt8] = []
     /// The encoded `unsharedMessages`, likewise (level 6).
-    package var packedUnshared: [UInt8] = []
+    @UsuallyEmpty package var packedUnshared: [UInt8] = []
     /// The number of the customer tag that `pool` and `prefer` come from.
     public package(set) var routingTag: UInt32?
     /// The storage of `rating`.
@@ -277,7 +277,9 @@ public struct Session: Hashable, Sendable {
 
     /// It is completed, or returns to the bot.
     package mutating func leaveAgents() {
+        let isReplyOwed = timer.awaitsFirstReply && !isAnswered
         (suggestion, awaitsColleague, timer) = (nil, false, ReassignmentTimer())
+        timer.awaitsFirstReply = isReplyOwed
     }
 
     /// It waits no more: what was noted of its wait is forgotten.

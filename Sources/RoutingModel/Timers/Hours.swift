@@ -125,19 +125,6 @@ public struct OpenTimes: Hashable, Sendable {
         return index < spans.count ? spans[index].from : end
     }
 
-    /// The moment at which it will have been open for some time since `start`. If it is closed at
-    /// `start`, that moment lies after the opening even for a time of 0.
-    package func moment(openFor milliseconds: Int64, since start: LogTime) -> LogTime {
-        var left = isOpen(at: start) ? milliseconds : max(1, milliseconds)
-        for span in spans[firstIndex(endingAfter: start)...] {
-            let from = max(span.from, start)
-            let length = max(0, min(span.to, end).milliseconds - from.milliseconds)
-            if left <= length { return from.adding(milliseconds: left) }
-            left -= length
-        }
-        return max(end, start).adding(milliseconds: left)
-    }
-
     /// The first moment after another at which it opens or closes; nil: it is not known to.
     package func nextTurn(after time: LogTime) -> LogTime? {
         let next = firstIndex(endingAfter: time)

@@ -14,11 +14,13 @@ package struct ReassignmentTimer: Hashable, Sendable {
     package var openStart: Int64?
     /// When the absent agent was warned that the session will move.
     package var warnedAt: Int64?
-    /// The agents who lost the session during the present wait, in order.
-    package var missedBy: [AgentID] = []
+    /// The agents whose time ran out during the present wait, in order.
+    @UsuallyEmpty package var missedBy: [AgentID] = []
     /// The limit that has run out, while the session stays for lack of an eligible colleague.
     package var expired: HistoryItem.Neglect?
-    /// Whether the router chose the agent while the first-reply timer was on, and no reply came.
+    /// Whether the router chose the session's last agent during its latest wait, while the
+    /// first-reply timer was on. It outlasts their answer, and their completing or unassigning it,
+    /// so that they cannot escape the timer by taking that back.
     package var awaitsFirstReply = false
     /// Whether a person chose an agent who was absent, and the customer has not written since.
     package var isOnHold = false
@@ -35,7 +37,7 @@ package struct ReassignmentTimer: Hashable, Sendable {
     /// The session leaves its agent. Its wait goes on.
     package mutating func stop() {
         (start, pausedStart, openStart, warnedAt, expired) = (0, nil, nil, nil, nil)
-        (awaitsFirstReply, isOnHold, isOutOfMoves) = (false, false, false)
+        (isOnHold, isOutOfMoves) = (false, false)
     }
 
     /// The customer has an answer. That neither opens the session nor takes it out of the queue.
@@ -43,10 +45,10 @@ package struct ReassignmentTimer: Hashable, Sendable {
         let opening = openStart
         stop()
         openStart = opening
-        if !missedBy.isEmpty { missedBy = [] }
+        if !$missedBy.isEmpty { missedBy = [] }
     }
 
-    /// An agent loses the session.
+    /// An agent's time has run out.
     package mutating func noteMiss(by agent: AgentID) {
         missedBy.removeAll { $0 == agent }
         if missedBy.count == Self.maxMisses { missedBy.removeFirst() }
@@ -80,7 +82,7 @@ extension ReassignmentTimer: Coded {
         var flags: Flags = []
         if openStart != nil { flags.insert(.openStart) }
         if warnedAt != nil { flags.insert(.warnedAt) }
-        if !missedBy.isEmpty { flags.insert(.missedBy) }
+        if !$missedBy.isEmpty { flags.insert(.missedBy) }
         if expired != nil { flags.insert(.expired) }
         if awaitsFirstReply { flags.insert(.awaitsFirstReply) }
         if isOnHold { flags.insert(.onHold) }
@@ -91,11 +93,13 @@ extension ReassignmentTimer: Coded {
     }
 
     package func encode(into writer: inout ByteWriter) {
+        let flags = flags
         writer.varint(flags.rawValue)
         writer.zigzag(start)
+        guard !flags.isEmpty else { return }
         if let openStart { writer.zigzag(openStart) }
         if let warnedAt { writer.zigzag(warnedAt) }
-        if !missedBy.isEmpty { writer.put(missedBy) }
+        if !$missedBy.isEmpty { writer.put(missedBy) }
         if let expired { writer.put(expired) }
         if let pausedStart { writer.put(pausedStart) }
     }

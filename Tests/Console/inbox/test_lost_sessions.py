@@ -39,6 +39,20 @@ def test_an_agent_who_is_away_is_warned_and_then_told_why_and_keeps_the_draft(of
     expect(notice).to_have_count(0)
 
 
+def test_the_warning_shows_in_an_open_conversation_on_a_phone(office):
+    office.add_agent("Ana")
+    office.add_agent("Wei")
+    configure(office, reassignWhenAway=True, goneSeconds=60, replyTargetSeconds=3600)
+    phone = office.desk_of("Ana", width=390, height=844)
+    office.customer_writes("Marta Kowalska", "Hello?")
+    office.desk_of("Wei")
+    open_session(phone, "Marta Kowalska")
+    office.api_of("Ana").put("/api/v1/me/presence", {"away": True})
+    office.cluster.advance(30)
+    warning = phone.locator("strong.waits", has_text="Will be reassigned at")
+    expect(warning).to_be_in_viewport(ratio=0.9)
+
+
 def test_an_agent_who_was_offline_is_told_on_their_return(office):
     office.add_agent("Ana")
     office.add_agent("Wei")

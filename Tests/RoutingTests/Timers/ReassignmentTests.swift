@@ -94,6 +94,54 @@ import Wire
         #expect([kept, freed].map(day.owner) == [0, 1])
     }
 
+    @Test(arguments: ["complete", "unassign", "withdraw"])
+    func `Taking an action back does not stop the first-reply timer`(action: String) throws {
+        var day = Workday(2) { $0.timers.firstReplyMilliseconds = 120_000 }
+        day.setAway(1)
+        let session = day.write()
+        switch action {
+        case "complete":
+            day.complete(session)
+            day.world.done(.reopen(session, by: day[0], version: day.world.version(session)))
+        case "unassign":
+            day.world.done(.giveBack(session, by: day[0], version: day.world.version(session)))
+            day.world.done(.claim(session, by: day[0], version: day.world.version(session)))
+        default:
+            let message = day.world.done(.reply(session, by: day[0], text: "."))
+            day.world.done(.reviseQueued(OutboxID(message), by: day[0], .deletion, nil))
+        }
+        day.setAway(1, false)
+        day.pass(seconds: 119)
+        #expect(day.owner(session) == 0)
+        try day.check()
+        day.pass(seconds: 1)
+        #expect(day.owner(session) == 1 && day.moves(session) == [.unanswered])
+    }
+
+    @Test func `A later message and a colleague's claim have no first-reply timer`() {
+        var day = Workday(3) { $0.timers.firstReplyMilliseconds = 120_000 }
+        for place in 1...2 { day.setAway(place) }
+        let (later, claimed) = (day.answered(1), day.write(2))
+        day.write(1)
+        day.world.done(.giveBack(claimed, by: day[0], version: day.world.version(claimed)))
+        day.world.done(.claim(claimed, by: day[1], version: day.world.version(claimed)))
+        day.setAway(2, false)
+        day.pass(seconds: 600)
+        #expect([later, claimed].map(day.owner) == [0, 1])
+    }
+
+    @Test func `A miss counts although the session could not move`() {
+        var day = Workday(3) { ($0.replyTargetMilliseconds, $0.reassignOverdue) = (60_000, true) }
+        for place in 1...2 { day.setAway(place) }
+        let session = day.write()
+        day.pass(seconds: 60)
+        day.transfer(session, to: 1)
+        for place in 1...2 { day.setAway(place, false) }
+        for user in 2...3 { _ = day.answered(Int64(user)) }
+        day.pass(seconds: 60)
+        #expect(day.owner(session) == 2)
+    }
+
     // MARK: Absent agents
 
     @Test(arguments: [true, false])
@@ -316,6 +364,25 @@ import Wire
         day.open(1800..<7200)
         day.pass(seconds: 1800 + 199)
         #expect(day.owner(session) == nil)
+        day.pass(seconds: 1)
+        #expect(day.owner(session) == 0)
+    }
+
+    @Test(arguments: ["open early", "route", "remove"])
+    func `A change of the hours does not change the time that was held`(change: String) throws {
+        var day = Workday(2)
+        day.setAway(1)
+        day.open(7200..<9000)
+        let session = day.write(1, pool: [1], until: 300_000)
+        day.pass(seconds: 1800)
+        switch change {
+        case "open early": day.open(-7200..<9000)
+        case "route": day.open(7200..<9000, outside: .route)
+        default: day.world.change(day.project) { $0.hours = nil }
+        }
+        day.pass(seconds: 299)
+        #expect(day.owner(session) == nil)
+        try day.check()
         day.pass(seconds: 1)
         #expect(day.owner(session) == 0)
     }

@@ -13,9 +13,9 @@ function announceOne({ session: id, reason }) {
     const name = session(id)?.customer.name ?? state.formerNames.get(id);
     const hasDraft = Boolean(unsentIn(id).reply.text || unsentIn(id).note);
     const showDraft = { name: t('lost.showDraft'), run: () => openSession(`#/mine/${id}`) };
+    const why = t(`lost.reason.${reason}`);
     warn(name ? t('lost.title', { name }) : t('lost.titleUnnamed', { id }),
-        [t(`lost.reason.${reason}`), hasDraft && t('lost.draftKept')].filter(Boolean).join(' '),
-        id, hasDraft ? showDraft : null);
+        hasDraft ? t('lost.draftKept', { why }) : why, id, hasDraft ? showDraft : null);
 }
 
 /** Announces each lost session once per browser, when the agent can see the page. */

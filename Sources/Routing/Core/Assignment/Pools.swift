@@ -51,15 +51,12 @@ extension RoutingState {
     }
 
     /// When a session that has waited since a moment is no longer restricted to a pool; nil if
-    /// never. From level 7 on, the time for which the project holds its sessions does not count.
+    /// never or not yet known. The time for which the project holds its sessions does not count.
     func restrictionEnd(of id: PoolID, since start: LogTime, in slot: Int) -> LogTime? {
         guard let place = rooms[slot].team.poolIndex(id),
             let limit = rooms[slot].team.pools[place].settings.untilMilliseconds
         else { return nil }
-        guard level >= .seventh, rooms[slot].project.settings.hours?.outside == .hold,
-            let times = rooms[slot].openTimes
-        else { return start.adding(milliseconds: limit) }
-        return times.moment(openFor: limit, since: start)
+        return rooms[slot].timers.clock.holds.moment(after: limit, since: start)
     }
 
     /// When the first session will have waited long enough for a pool to have the whole project.

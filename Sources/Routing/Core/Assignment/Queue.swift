@@ -73,6 +73,7 @@ extension RoutingState {
         willAssign(&session, to: agent)
         session.state = .assigned
         session.owner = agent
+        if session.lastOwner != agent { session.timer.awaitsFirstReply = false }
         session.lastOwner = agent
         session.version += 1
         session.assignedAt = now.time

@@ -55,7 +55,6 @@ extension RoutingState {
             notePresence(of: place.agentIndex)
         }
         updateTimers(in: slot, after: before)
-        if level >= .seventh { scheduleRestrictions(in: slot) }
         if before.timers.goneMilliseconds == nil { beginGone(slot) }
         schedulePatience(slot)
         scheduleRest(slot)

@@ -85,11 +85,11 @@ struct ProjectTimers: Equatable, Sendable {
         return newest
     }
 
-    /// Indexes a session that has changed. Returns nil if its timers are the same, and otherwise
-    /// the agents whose timers they were and are.
-    mutating func update(_ session: borrowing Session) -> (old: AgentID?, new: AgentID?)? {
+    /// Indexes a session that has changed. Returns the agents whose timers it had and has, if that
+    /// may change their next steps.
+    mutating func update(_ session: borrowing Session) -> (old: AgentID?, new: AgentID?) {
         let (old, new) = (entries[session.id], Self.entry(of: session))
-        guard old != new else { return nil }
+        guard old != new else { return (nil, nil) }
         if let old {
             Self.forEachTimer(of: old) { running[old.agent]!.remove($0) }
             if running[old.agent]!.isEmpty { running[old.agent] = nil }
@@ -100,7 +100,15 @@ struct ProjectTimers: Equatable, Sendable {
             Self.forEachTimer(of: new) { running[new.agent, default: OrderedSet()].insert($0) }
             if let place = new.place { late.insert(place, Self.kind(of: new)) }
         }
-        return (old?.agent, new?.agent)
+        return (old.flatMap(agentIfDue), new.flatMap(agentIfDue))
+    }
+
+    /// Nil in the usual case of a present agent with no limit for replies, for whom nothing is due.
+    private func agentIfDue(_ entry: Entry) -> AgentID? {
+        let isPlain =
+            entry.absence?.timer == .absence && !entry.hasFirstReply && !entry.hasOverdue
+            && entry.opening == nil
+        return isPlain && attendance(of: entry.agent).absentSince == nil ? nil : entry.agent
     }
 
     /// Whether the index agrees with a session. For tests.

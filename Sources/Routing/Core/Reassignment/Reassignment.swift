@@ -58,6 +58,7 @@ extension RoutingState {
         _ session: inout Session, because reason: HistoryItem.Neglect, in slot: Int
     ) {
         let agent = session.owner!
+        session.timer.noteMiss(by: agent)
         if reason.isMissedReply,
             session.moves >= rooms[slot].project.settings.timers.firstReplyMoves
         {
@@ -75,7 +76,6 @@ extension RoutingState {
         release(&session)
         if wasUnopened { countMiss(of: agent) }
         if reason.isMissedReply { session.moves += 1 }
-        session.timer.noteMiss(by: agent)
         noteLost(session, by: agent, because: reason)
         if choice.decision.chosen != nil {
             carryOut(choice, &session, in: slot)

@@ -22,8 +22,14 @@ extension RoutingState {
     }
 
     func timerPolicy(in slot: Int) -> TimerPolicy {
+        // Passing the settings as a whole would copy them for every timed session.
         TimerPolicy(
-            rooms[slot].project.settings, absenceStart: rooms[slot].timers.clock.absenceStart)
+            rooms[slot].project.settings.timers,
+            movesWhenAway: rooms[slot].project.settings.reassignWhenAway,
+            overdue: rooms[slot].project.settings.reassignOverdue
+                ? rooms[slot].project.settings.replyTargetMilliseconds : nil,
+            unopened: rooms[slot].project.settings.phoneOpenMilliseconds,
+            absenceStart: rooms[slot].timers.clock.absenceStart)
     }
 
     /// A person has chosen a session's agent. If that agent is absent, the choice stands until the
@@ -60,10 +66,12 @@ extension RoutingState {
     /// Brings the index up to date with a session that is being stored.
     mutating func indexTimers(of session: borrowing Session, in slot: Int) {
         let lateCount = rooms[slot].timers.late.count
-        guard let (old, new) = rooms[slot].timers.update(session) else { return }
+        let (old, new) = rooms[slot].timers.update(session)
         if let old, old != new { scheduleTimers(of: old, in: slot) }
         if let new { scheduleTimers(of: new, in: slot) }
-        if lateCount > 0 || !rooms[slot].timers.late.isEmpty { scheduleRestrictions(in: slot) }
+        if lateCount != rooms[slot].timers.late.count || session.timer.expired != nil {
+            scheduleRestrictions(in: slot)
+        }
     }
 
     mutating func scheduleTimers(of agent: AgentID, in slot: Int) {
@@ -85,7 +93,6 @@ extension RoutingState {
                 updateAttendance(of: member.agentIndex, in: slot)
             }
             scheduleOpening(slot)
-            scheduleRestrictions(in: slot)
             noteStaffing(slot)
         }
         for agent in phones.keys.sorted() {
@@ -119,6 +126,7 @@ extension RoutingState {
         }
         var clock = timers.clock
         clock.update(staffing(of: slot), at: now.time)
+        clock.holds.update(isHeld: heldUntil(slot, at: now.time) != nil, at: now.time)
         precondition(clock == timers.clock, "a timer clock that should have started or stopped")
     }
 }

@@ -19,6 +19,7 @@ struct TimerClock: Equatable, Sendable {
     var unstaffedSince: LogTime?
     /// The reading at which the limit for absent agents was turned on.
     var absenceStart: Int64 = 0
+    var holds = HoldHistory()
 
     mutating func update(_ staffing: Staffing, at now: LogTime) {
         _ = time.run(staffing == .staffed, at: now)
@@ -39,12 +40,13 @@ extension TimerClock: Coded {
         writer.put(time)
         writer.put(unstaffedSince)
         writer.put(absenceStart)
+        writer.put(holds)
     }
 
     init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             time: try reader.take(), unstaffedSince: try reader.take(),
-            absenceStart: try reader.take())
+            absenceStart: try reader.take(), holds: try reader.take())
     }
 }
 
@@ -107,6 +109,7 @@ extension RoutingState {
         while let slot = draft.staffing.popLast() {
             var clock = rooms[slot].timers.clock
             clock.update(staffing(of: slot), at: now.time)
+            clock.holds.update(isHeld: heldUntil(slot, at: now.time) != nil, at: now.time)
             keep(clock, in: slot)
         }
     }
@@ -127,6 +130,7 @@ extension RoutingState {
         rooms[slot].timers.clock = clock
         draft.applied.write(.timerClock, rooms[slot].project.id.rawValue, as: clock.encodedAlone())
         scheduleTimers(in: slot)
+        scheduleRestrictions(in: slot)
     }
 
     /// A project's settings have changed. New limits apply to the running timers.
@@ -160,6 +164,7 @@ extension RoutingState {
         for slot in rooms.indices {
             var clock = rooms[slot].timers.clock
             clock.time.cap(at: now.time)
+            clock.holds.cap(at: now.time)
             let reading = clock.time.reading(at: now.time)
             clock.unstaffedSince = clock.unstaffedSince.map { min($0, now.time) }
             clock.absenceStart = min(clock.absenceStart, reading)

@@ -99,7 +99,9 @@ extension RoutingState {
         precondition(session.isUntold == untold.contains(session.id))
         precondition(!session.isUntold || session.state != .completed)
         precondition(rooms[slot].timers.isCurrent(for: session))
-        precondition(session.timer.isEmpty || (level >= .seventh && !session.hasEnded))
+        precondition(session.timer.isEmpty || level >= .seventh)
+        precondition(
+            !session.hasEnded || (session.timer.start == 0 && session.timer.missedBy.isEmpty))
         precondition(!session.timer.needsPresentAgent || session.state == .unassigned)
         precondition(session.timer.openStart == nil || opening(of: session).isAwaited)
         if level < .seventh, let reading = session.replyDue {

@@ -11,18 +11,8 @@ extension RoutingState {
         guard times.spans.count <= OpenTimes.limit, times.isAscending else {
             return .refused(.invalid("hours"))
         }
-        keep(level >= .seventh ? addingPast(to: times, in: slot) : times, in: slot)
+        keep(times, in: slot)
         return .done(id: id.rawValue)
-    }
-
-    /// New times begin about a day ago. Sessions may have waited for their pools since earlier.
-    private func addingPast(to times: OpenTimes, in slot: Int) -> OpenTimes {
-        let maxPastSpans = 64
-        let end = min(times.spans.first?.from ?? times.end, now.time)
-        let past = rooms[slot].openTimes?.spans.filter { $0.to < end } ?? []
-        var times = times
-        times.spans.insert(contentsOf: past.suffix(maxPastSpans), at: 0)
-        return times
     }
 
     /// The hours are others, and no node has resolved them yet. A project that was closed stays so
@@ -42,7 +32,6 @@ extension RoutingState {
         scheduleOpening(slot)
         noteDrain(slot)
         noteStaffing(slot)
-        if level >= .seventh { scheduleRestrictions(in: slot) }
     }
 
     /// Until when the sessions of a project are held; nil: they are not.

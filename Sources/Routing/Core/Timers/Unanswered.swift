@@ -104,6 +104,7 @@ extension RoutingState {
         guard level >= .fourth else { return }
         session.laterWaitStart = session.place == now.time ? nil : now.time
         session.targetTimer = nil
+        if session.isAnswered { session.timer.awaitsFirstReply = false }
         restartTimer(of: &session)
     }
 

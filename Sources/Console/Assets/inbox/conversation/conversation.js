@@ -295,12 +295,12 @@ function heading({ customer: { name }, chat }) {
 /** The most urgent part comes first, because a narrow header cuts off the end. */
 function standing(each) {
     return [
+        each.reassignAt
+            && [h('strong.waits', t('list.reassignAt', { time: clock(each.reassignAt) })), ' · '],
         (each.replyDueAt || each.isOverdue) && [targetMark(each), ' · '],
         isConnectedChat(each) && [h('bdi', chatPlace(each.customer.kind, each.chat)), ' · '],
         statusOf(each),
         isAlerted(each) && [' · ', h('strong.waits', t('talk.status.noFirstReply'))],
-        each.reassignAt && [' · ',
-            h('strong.waits', t('list.reassignAt', { time: clock(each.reassignAt) }))],
         state.me.projects.length > 1 && [' · ', labelled(project(each.project))],
     ];
 }

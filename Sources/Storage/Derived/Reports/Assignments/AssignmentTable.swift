@@ -6,15 +6,13 @@ struct AssignmentTable: ReportAggregate {
     static let version = 4
     static let schema = [
         "CREATE TABLE assignments(session INTEGER, ordinal INTEGER, at INTEGER, project INTEGER,"
-            + " agent INTEGER, cause INTEGER, mode INTEGER, previous INTEGER, actor INTEGER,"
-            + " override INTEGER, phone INTEGER, reason INTEGER, method INTEGER,"
+            + " agent INTEGER, kind INTEGER, details INTEGER, previous INTEGER, actor INTEGER,"
             + " PRIMARY KEY(session, ordinal)) WITHOUT ROWID",
-        "CREATE INDEX assignments_by_time"
-            + " ON assignments(project, cause, reason, at, session, ordinal)",
+        "CREATE INDEX assignments_by_time ON assignments(project, kind, at, session, ordinal)",
         "CREATE INDEX assignments_by_agent"
-            + " ON assignments(project, cause, reason, agent, at, session, ordinal)",
+            + " ON assignments(project, kind, agent, at, session, ordinal)",
     ]
-    /// Stored in place of an absent mode or agent.
+    /// Stored in place of an absent agent.
     private static let absent: Int64 = -1
     /// Shorter histories are cheap to read again.
     private static let longHistory: Int64 = 200
@@ -28,7 +26,7 @@ struct AssignmentTable: ReportAggregate {
 
     init(_ database: Database) throws(StorageError) {
         sql = StatementCache(database)
-        added = try RowBatch(database, "INSERT OR FAIL INTO assignments", numbers: 13)
+        added = try RowBatch(database, "INSERT OR FAIL INTO assignments", numbers: 9)
     }
 
     func flush() throws(StorageError) { try added.flush() }
@@ -72,26 +70,23 @@ struct AssignmentTable: ReportAggregate {
             : "assignments INDEXED BY assignments_by_agent WHERE agent = ? AND"
         let end = query.before
         let numbers: [Int64] = [
-            query.project.rawValue, Int64(cause.rawValue), Int64(reason.rawValue), query.from,
+            query.project.rawValue, AssignmentRecord.kind(cause, reason), query.from,
             end.at, end.session,
             end.ordinal, Int64(limit),
         ]
         return try select(
-            "SELECT * FROM \(source) project = ? AND cause = ? AND reason = ? AND at >= ?"
+            "SELECT * FROM \(source) project = ? AND kind = ? AND at >= ?"
                 + " AND (at, session, ordinal) < (?, ?, ?)"
                 + " ORDER BY at DESC, session DESC, ordinal DESC LIMIT ?",
             (query.agent.map { [$0.rawValue] } ?? []) + numbers)
     }
 
     private func insert(_ record: AssignmentRecord) throws(StorageError) {
-        let mode = record.mode.map { Int64($0.rawValue) } ?? Self.absent
-        let previous = record.previous?.rawValue ?? Self.absent
-        let actor = record.actor?.rawValue ?? Self.absent
         try added.add(
             record.position.session, record.position.ordinal, record.position.at,
-            record.project.rawValue, record.agent.rawValue, Int64(record.cause.rawValue), mode,
-            previous, actor, record.isOverride ? 1 : 0, record.isOnPhone ? 1 : 0,
-            Int64(record.reason.rawValue), Int64(record.method.rawValue))
+            record.project.rawValue, record.agent.rawValue,
+            AssignmentRecord.kind(record.cause, record.reason), record.details,
+            record.previous?.rawValue ?? Self.absent, record.actor?.rawValue ?? Self.absent)
     }
 
     private func select(
@@ -102,19 +97,13 @@ struct AssignmentTable: ReportAggregate {
             func agent(_ column: Int32) -> AgentID? {
                 row.integer(column) == Self.absent ? nil : AgentID(row.integer(column))
             }
-            func choice<Choice: RawRepresentable<UInt8>>(_ column: Int32) -> Choice? {
-                UInt8(exactly: row.integer(column)).flatMap(Choice.init(rawValue:))
-            }
-            guard let cause: Decision.Cause = choice(5),
-                let reason: AssignmentRecord.Reason = choice(11),
-                let method: Decision.Way = choice(12)
+            guard
+                var record = AssignmentRecord(
+                    .init(at: row.integer(2), session: row.integer(0), ordinal: row.integer(1)),
+                    in: ProjectID(row.integer(3)), to: AgentID(row.integer(4)),
+                    kind: row.integer(5), details: row.integer(6))
             else { return }
-            var record = AssignmentRecord(
-                .init(at: row.integer(2), session: row.integer(0), ordinal: row.integer(1)),
-                in: ProjectID(row.integer(3)), to: AgentID(row.integer(4)), cause: cause,
-                reason: reason, method: method)
-            (record.mode, record.previous, record.actor) = (choice(6), agent(7), agent(8))
-            (record.isOverride, record.isOnPhone) = (row.integer(9) != 0, row.integer(10) != 0)
+            (record.previous, record.actor) = (agent(7), agent(8))
             records.append(record)
         }
         return records
