@@ -245,7 +245,7 @@ struct ConfigurationExport {
                             $0.member("name"), $0.member("value"),
                             .init("project", bot($0["project"])),
                             .init("pool", .text(Text(poolName($0["pool"])))),
-                            $0.member("language", none: ""),
+                            $0.member("language", none: ""), $0.member("match", none: "exact"),
                         ])
                     })),
             link.member("addresses"), link.member("programStart", none: ""),

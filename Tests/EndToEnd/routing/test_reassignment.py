@@ -1,8 +1,10 @@
 """Customers who wait too long for one agent, through the API."""
 
 import csv
+import json
 
 import pytest
+from command import admin_json
 from desk import Desk, new_user
 from driver.waiting import wait_until
 from held_levels import outcome, start_at
@@ -98,6 +100,18 @@ def test_a_rule_matches_the_variants_of_a_language_only_if_asked(new_desk):
         problem = desk.admin.attempt(
             "POST", "/api/v1/links", {"name": "ad", "project": desk.id, "rules": [rule | wrong]})
         assert (problem.status, problem.json()["field"]) == (422, f"rules[0].{field}")
+
+
+def test_an_exported_rule_keeps_its_match(new_cluster, tmp_path):
+    desk = Desk(new_cluster(nodes=1), None, ["Ana"])
+    rule = {"name": "lang", "value": "zh", "project": desk.id}
+    link = desk.admin.post("/api/v1/links", {
+        "name": "ad", "project": desk.id, "rules": [rule | {"match": "language"}]})
+    path = f"/api/v1/links/{link['id']}"
+    (tmp_path / "export.json").write_text(json.dumps(admin_json(desk.cluster, "export")))
+    desk.admin.put(path, {"rules": [rule]})
+    admin_json(desk.cluster, "import", tmp_path / "export.json")
+    assert desk.admin.get(path)["rules"] == link["rules"]
 
 
 def test_the_new_settings_need_level_7(new_cluster):

@@ -78,9 +78,7 @@ import Wire
     }
 
     @Test
-    func
-        `Below level 7, a transfer to an offline agent outlasts further messages`()
-    {
+    func `Below level 7, a transfer to an offline agent outlasts further messages`() {
         var (world, agents, project) = desk(level: .sixth)
         world.hide(agents[0])
         let session = world.write(project, user: 1)
