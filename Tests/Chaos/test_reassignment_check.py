@@ -6,6 +6,7 @@ from dataclasses import replace
 import pytest
 from little_cluster import a_day
 from storm.checks import judge
+from storm.reassignment import replay
 
 AGENTS = "abc"
 
@@ -42,6 +43,12 @@ def problems_in(steps):
     "0 ask b, 1 reply, 9 ask, 12 move b away a b"])
 def test_a_timely_move_is_accepted(steps):
     assert problems_in(steps) == []
+
+
+def test_a_reply_in_doubt_does_not_end_the_wait():
+    items = [item_of(step) for step in ("0 ask b", "1 reply", "3 move b unanswered a")]
+    items[1]["delivery"] = "uncertain"
+    assert replay({"absence": items}, "a").problems == []
 
 
 @pytest.mark.parametrize(("steps", "problem"), [

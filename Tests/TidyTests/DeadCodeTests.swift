@@ -10,6 +10,8 @@ import Testing
     private static let exempt: Set<Substring> = [
         // Requirements of the toolchain's protocols
         "createBuildCommands",
+        // The compiler calls it for `$name`
+        "projectedValue",
         // A request field that is accepted and ignored
         "expirationTime",
         // A test cannot fill a partition of the real size

@@ -49,12 +49,17 @@ class Conversation:
         if item["from"] == "customer":
             self.wait = self.wait or Wait(at)
         elif item["from"] == "agent" and item["kind"] == "message":
-            self.wait = None
+            self._answer(item)
         elif item["kind"] == "rerouted":
             self._move(item, at)
         decision = item.get("decision")
         if decision and decision["chosen"]:
             self._assign(decision, at)
+
+    def _answer(self, item: Json) -> None:
+        """The wait resumes if the reply may not have arrived, but its misses are forgotten."""
+        is_lost = item.get("delivery") in ("failed", "uncertain")
+        self.wait = Wait(self.wait.since) if self.wait and is_lost else None
 
     def _report(self, problem: str) -> None:
         self.findings.problems.append(f"session {self.name} {problem}")

@@ -79,7 +79,7 @@ def test_transfers_to_nobody_to_an_absent_agent_and_with_a_note(inbox):
     action(page, "Transfer").click()
     dialog = page.get_by_role("dialog")
     dialog.get_by_role("button", name="Transfer").click()
-    expect(dialog.locator(".said")).to_contain_text("No other agent is available")
+    expect(dialog.locator(".said")).to_contain_text("No other agent is eligible")
     dialog.get_by_role("radio", name="Wei").check()
     dialog.get_by_role("button", name="Transfer").click()
     expect(dialog.locator(".confirm")).to_contain_text("Wei is not available")

@@ -242,6 +242,8 @@ import Wire
         for _ in 0..<80 {
             random.step()
             let world = random.world
+            // A session whose time is up waits too, although it still has its agent.
+            guard world.state.rooms.allSatisfy(\.timers.late.isEmpty) else { continue }
             let waiting = random.projects.filter { world.state.waitingCount(in: $0) > 0 }
             for project in waiting
             where waiting.count == 1 && world.state.waitingCount(in: project) == 1 {

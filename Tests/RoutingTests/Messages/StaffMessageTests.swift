@@ -109,7 +109,7 @@ import Wire
         #expect(team.session.awaitsFirstReply && team.session.unread == 1)
         team.world.pass(milliseconds: 2_000)
         team.staff(2, Staff(.agent, agent: team.ana))
-        #expect(team.session.unansweredSince == nil && !team.session.awaitsFirstReply)
+        #expect(team.session.unansweredSince == nil && !team.session.waitsForAgent)
         #expect(team.session.unread == 0 && team.session.last?.authorName == "Maria")
         for kind in [Fact.Kind.firstReply, .agentFirstReply] {
             #expect(team.facts.filter { $0.kind == kind }.map(\.milliseconds) == [2_000])

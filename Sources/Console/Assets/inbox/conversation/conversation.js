@@ -198,7 +198,7 @@ export function openConversation(togglePanel) {
         const stamp = each ? JSON.stringify([
             each.customer, each.state, each.owner, project(each.project).name, each.waitingSince,
             isMine(each), isAlerted(each), state.me.projects.length, state.route.area,
-            each.replyDueAt, each.isOverdue, each.snoozedUntil, each.chat,
+            each.replyDueAt, each.isOverdue, each.snoozedUntil, each.chat, each.reassignAt,
         ]) : 'unknown';
         const actions = each ? actionsFor(each) : [];
         reconcile(head, [

@@ -44,6 +44,12 @@ function isDeleted(item, times) {
 /** Why each hidden item of a history is hidden, by ordinal: 'rule' or 'deletion'. */
 export function hiddenIn(history, times = deletionTimes(history)) {
     const causes = new Map();
+    // A rule's mark arrives after its message, but the session's preview before it.
+    const preview = session(history.id)?.lastMessage;
+    const newest = itemsOf(history).at(-1);
+    if (preview?.kind === 'withheld' && newest?.from === 'customer' && newest.at === preview.at) {
+        causes.set(newest.ordinal, 'rule');
+    }
     for (const item of itemsOf(history)) {
         if (isDeleted(item, times)) causes.set(item.ordinal, 'deletion');
         if (item.moderation?.action !== 'confirm' || item.agent) continue;
