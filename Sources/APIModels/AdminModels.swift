@@ -12,6 +12,7 @@ extension API {
             var permissions: [String]
             var inScope: Bool
             var tags: [String]
+            var weight: Int
             /// Since when their page has not shown what they were given.
             @Null var staleSince: String?
         }
@@ -52,7 +53,7 @@ extension API {
             members = project.members.map {
                 MemberView(
                     agent: state.named($0.agent), permissions: $0.permissions.words,
-                    inScope: $0.isInScope, tags: $0.tags.map(\.string),
+                    inScope: $0.isInScope, tags: $0.tags.map(\.string), weight: Int($0.weight),
                     staleSince: stale[$0.agent]?.text)
             }
             webhookPath = "/telegram/\(project.id)"
@@ -162,6 +163,8 @@ extension API {
         var inScope: Bool?
         /// Absent: those that the member has.
         var tags: [String]?
+        /// Absent: the one that the member has.
+        var weight: Int?
 
         func member(before: Project) throws(Problem) -> Member {
             let id: AgentID = try API.checkedID(agent, "agent", "must be an agent ID.")
@@ -170,9 +173,15 @@ extension API {
                     "permissions", .choice,
                     "can contain only view, reply, transfer, manage and broadcast.")
             }
+            if let weight, UInt32(exactly: weight).map(Member.weights.contains) != true {
+                throw .invalidField(
+                    "weight", .range, "must be from 1 to \(Member.weights.upperBound).")
+            }
             return Member(
                 agent: id, permissions: permissions, isInScope: inScope ?? true,
-                tags: try tags.map(checkedTags) ?? before.member(id)?.tags ?? [])
+                tags: try tags.map(checkedTags) ?? before.member(id)?.tags ?? [],
+                weight: weight.map(UInt32.init) ?? before.member(id)?.weight ?? Member.defaultWeight
+            )
         }
     }
 
@@ -230,6 +239,7 @@ extension API {
         var rules: [LinkTermsBody.Rule]
         var addresses: String
         var programStart: String?
+        var headStartSeconds: Int?
         var etag: String?
 
         package init(_ link: Link, base: String, in state: RoutingState) {
@@ -258,6 +268,7 @@ extension API {
             rules = link.terms.rules.map(LinkTermsBody.Rule.init)
             addresses = link.terms.addresses.word
             programStart = link.terms.programStart.unlessEmpty
+            headStartSeconds = API.shown(headStart: link.terms.headStartSeconds)
             etag = state.etag(of: Setting(.link, of: link.id))
         }
     }
@@ -277,12 +288,16 @@ extension API {
         var rules: [LinkTermsBody.Rule]?
         var addresses: String?
         var programStart: String?
+        var headStartSeconds: Int?
         /// An edit's: the version that was seen.
         package var version: UInt64?
 
         package func apply(to terms: inout LinkTerms) throws(Problem) {
             if let utm { terms.utm = try utm.values(before: terms.utm) }
             if let rules { terms.rules = try LinkTermsBody.checked(rules) }
+            if let seconds = try API.checked(headStart: headStartSeconds) {
+                terms.headStartSeconds = seconds
+            }
             if let programStart {
                 guard programStart.isEmpty || StartLink.isValidPayload(Text(programStart)) else {
                     throw .invalidField(

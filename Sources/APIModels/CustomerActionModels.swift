@@ -7,6 +7,7 @@ extension API {
     package struct CustomerActionBody: Decodable {
         var action: String?
         var tag: String?
+        var agent: String?
         package var filter: FilterBody?
         package var segment: String?
         package var text: String?
@@ -16,11 +17,18 @@ extension API {
         package func change(in schema: CustomerSchema) throws(Problem) -> CustomerAction.Change {
             guard let action else { throw .invalidField("action", .required, "is missing.") }
             let kind = try API.choice(action, "action", CustomerAction.Kind.allCases, \.word)
+            if agent == nil, kind == .setDedicatedAgent {
+                throw .invalidField("agent", .required, "is missing.")
+            } else if agent != nil, kind != .setDedicatedAgent {
+                throw .invalidField("agent", .conflict, "is only for setDedicatedAgent.")
+            }
             guard kind.takesTag else {
                 guard tag == nil else {
                     throw .invalidField("tag", .conflict, "is only for addTag and removeTag.")
                 }
-                return CustomerAction.Change(kind)
+                guard let agent else { return CustomerAction.Change(kind) }
+                let id: AgentID = try API.checkedID(agent, "agent", "must be an agent ID.")
+                return CustomerAction.Change(kind, agent: id)
             }
             guard let tag else { throw .invalidField("tag", .required, "is missing.") }
             guard let known = schema.tag(Text(tag)) else {
@@ -35,6 +43,7 @@ extension API {
         var id: String
         var action: String
         @Null var tag: String?
+        var agent: Named?
         var state: String
         var total: Int64
         var examined: Int64
@@ -46,6 +55,7 @@ extension API {
             id = "\(action.id)"
             self.action = action.change.kind.word
             tag = state.tagName(of: action.change, in: action.project)?.string
+            agent = action.change.agent.map(state.named)
             self.state = action.state.word
             (total, examined, changed) = (action.total, action.examined, action.changed)
             by = state.named(action.by)

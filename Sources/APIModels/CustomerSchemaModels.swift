@@ -42,6 +42,7 @@ extension API {
             var name: String
             @Null var pool: String?
             var prefer: MemberRuleBody
+            var headStartSeconds: Int?
         }
         var fields: [CustomerFieldBody]
         var tags: [Tag]
@@ -53,7 +54,8 @@ extension API {
             tags = schema.tags.map { tag in
                 Tag(
                     name: tag.name.string, pool: tag.pool.flatMap(state.pool).map { "\($0.id)" },
-                    prefer: MemberRuleBody(tag.prefer))
+                    prefer: MemberRuleBody(tag.prefer),
+                    headStartSeconds: API.shown(headStart: tag.headStartSeconds))
             }
             etag = state.etag(of: Setting(.customerSchema, of: project))
         }
@@ -66,6 +68,8 @@ extension API {
             var previousName: String?
             var pool: String?
             var prefer: MemberRuleBody?
+            /// Absent: the one that the tag has, which older clients do not know.
+            var headStartSeconds: Int?
         }
         var fields: [CustomerFieldBody]?
         var tags: [Tag]?
@@ -131,6 +135,9 @@ extension API.CustomerSchemaBody.Tag {
         var tag = CustomerTag(name: try API.profileName(name, "name"))
         // An unknown previous name is no error, so that a repeated request succeeds.
         tag.number = previousName.flatMap { old.tag(Text($0)) }?.number ?? 0
+        let known = old.tags.first { $0.number == tag.number } ?? old.tag(tag.name)
+        tag.headStartSeconds =
+            try API.checked(headStart: headStartSeconds) ?? known?.headStartSeconds ?? 0
         if let pool, !pool.isEmpty {
             tag.pool = pools.first { "\($0)" == pool }
             guard tag.pool != nil else {

@@ -62,6 +62,9 @@ package struct HookPost: Encodable {
         var rating: API.RatingDetails?
         var outcome: API.OutcomeView?
         var changedFields: [String]?
+        /// Both are absent unless the dedicated agent has changed.
+        var dedicatedAgent: API.Named??
+        var previousDedicatedAgent: API.Named??
         /// The current values; only for a webhook that includes content.
         var fields: API.FieldValues?
     }
@@ -114,6 +117,10 @@ package struct HookPost: Encodable {
             data.outcome?.transactionId = content?.transactionID.unlessEmpty
             data.outcome?.refundId = content?.refundID.unlessEmpty
             if event.kind == .tagged { data.tags = content.map(Data.Tags.init) }
+            if let new = event.dedicatedAgent {
+                data.dedicatedAgent = .some(new.id.map(state.named))
+                data.previousDedicatedAgent = .some(event.previousDedicatedAgent.map(state.named))
+            }
             if event.kind == .customerUpdated, let content {
                 data.tags = Data.Tags(content)
                 data.changedFields = content.changedFields.map(\.string)

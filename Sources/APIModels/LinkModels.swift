@@ -44,6 +44,8 @@ extension API {
             var language: String?
             /// `exact` or `language`. Responses leave out `exact`, which is the default.
             var match: String?
+            /// 0 or absent: as without the rule.
+            var headStartSeconds: Int?
 
             init(_ rule: LinkTerms.Rule) {
                 name = rule.name.string
@@ -52,6 +54,7 @@ extension API {
                 pool = rule.pool.map { "\($0)" }
                 language = rule.language.unlessEmpty
                 match = rule.matchesLanguage ? "language" : nil
+                headStartSeconds = API.shown(headStart: rule.headStartSeconds)
             }
         }
 
@@ -68,7 +71,9 @@ extension API {
                     name: try API.checked(rule.name, "rules.name", 1...LinkTerms.maxBytes),
                     value: try API.checked(rule.value, "rules.value", 0...LinkTerms.maxBytes),
                     project: project, pool: try checkedPool(rule.pool), language: language,
-                    matchesLanguage: try matchesLanguage(rule))
+                    matchesLanguage: try matchesLanguage(rule),
+                    headStartSeconds: try API.checked(
+                        headStart: rule.headStartSeconds, "rules.headStartSeconds") ?? 0)
             }
         }
 

@@ -49,6 +49,7 @@ extension API {
             var retry, contactLabel, skipLabel: LocalizedText?
             var allowBack, allowSkip: Bool?
             var poolId, language, whenClosed: String?
+            var headStartSeconds: Int?
             var tags: [String]?
         }
 
@@ -119,7 +120,7 @@ extension API {
 extension API.MenuBody.Step: Codable {
     private enum CodingKeys: CodingKey {
         case id, type, text, picture, buttons, answer, field, next, retry, contactLabel
-        case poolId, tags, language, whenClosed
+        case poolId, tags, language, whenClosed, headStartSeconds
         case name, keywords, allowBack, allowSkip, skipLabel, formatting, retryFormatting
     }
 
@@ -146,6 +147,7 @@ extension API.MenuBody.Step: Codable {
                 to.pool.map { "\($0)" }, to.tags.isEmpty ? nil : to.tags.map(\.string)
             )
             (language, whenClosed) = (to.language.unlessEmpty, to.whenClosed.unlessEmpty)
+            headStartSeconds = API.shown(headStart: to.headStartSeconds)
         case .end: break
         }
     }
@@ -173,6 +175,7 @@ extension API.MenuBody.Step: Codable {
         case .handover:
             (poolId, tags) = (try read(.poolId), try read(.tags))
             (language, whenClosed) = (try read(.language), try read(.whenClosed))
+            headStartSeconds = try read(.headStartSeconds)
         case .end: break
         case nil:
             // The wrong type is the cause to report, so no step's field may count as unknown.
@@ -203,6 +206,7 @@ extension API.MenuBody.Step: Codable {
         try fields.encodeIfPresent(tags, forKey: .tags)
         try fields.encodeIfPresent(language, forKey: .language)
         try fields.encodeIfPresent(whenClosed, forKey: .whenClosed)
+        try fields.encodeIfPresent(headStartSeconds, forKey: .headStartSeconds)
     }
 
     fileprivate func checked(_ path: String) throws(Problem) -> Menu.Step {
@@ -239,7 +243,9 @@ extension API.MenuBody.Step: Codable {
                 Menu.Destination(
                     pool: try optionalIdentifier(poolId, "\(path).poolId"),
                     tags: (tags ?? []).map { Text($0) }, language: Text(language ?? "").lowercased,
-                    whenClosed: Text(whenClosed ?? "")))
+                    whenClosed: Text(whenClosed ?? ""),
+                    headStartSeconds: try API.checked(
+                        headStart: headStartSeconds, "\(path).headStartSeconds") ?? 0))
         case .end: return .end
         }
     }

@@ -246,6 +246,8 @@ package enum API {
         var isAlerted: Bool
         /// The pool that it is for, by its link.
         var pool: Named?
+        /// Absent unless the session is queued as if it had waited longer.
+        var headStartSeconds: Int?
         /// The language to be spoken with the customer.
         var spokenLanguage: String
         /// Absent until a language for translated replies is detected or chosen.
@@ -314,6 +316,7 @@ package enum API {
             json.field("canClaim", canClaim)
             json.field("isAlerted", isAlerted)
             json.field("pool", orNull: pool)
+            json.field("headStartSeconds", ifAny: headStartSeconds)
             json.field("spokenLanguage", spokenLanguage)
             json.field("replyLanguage", encoding: replyLanguage)
             json.field("tags", texts: tags)
@@ -400,6 +403,8 @@ package enum API {
         /// Given by a person's word although load or presence spoke against it.
         var override: Bool
         var candidates: [Candidate]
+        /// Absent unless the session counted as a lead.
+        var fairShare: FairShareDetails?
 
         package func writeFields(to json: inout JSONWriter) {
             json.field("index", index)
@@ -413,6 +418,7 @@ package enum API {
             json.field("chosen", orNull: chosen)
             json.field("override", override)
             json.field("candidates", objects: candidates)
+            json.field("fairShare", encoding: fairShare)
         }
     }
     /// Whether a wait was answered within the reply target.
@@ -501,6 +507,8 @@ package enum API {
         /// True where a person gave or took the session although load or presence spoke against it.
         var override: Bool?
         var remark: String?
+        /// The pool that the session was transferred to.
+        var pool: Named?
         /// The colleagues that a team note mentions.
         var mentions: [Named]?
         var snooze: SnoozeDetails?
@@ -567,6 +575,7 @@ package enum API {
             json.field("deleted", ifAny: deleted)
             json.field("override", ifAny: override)
             json.field("remark", ifAny: remark)
+            json.field("pool", object: pool)
             json.field("mentions", objects: mentions)
             json.field("snooze", encoding: snooze)
             json.field("handover", encoding: handover)
@@ -639,7 +648,9 @@ package enum API {
     /// `POST .../transfer`.
     package struct Transfer: Decodable {
         package var version: Int64?
-        package var to: String
+        package var to: String?
+        package var pool: String?
+        package var passCustomer: Bool?
         package var remark: String?
         package var confirm: Bool?
     }

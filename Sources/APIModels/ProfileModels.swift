@@ -98,6 +98,8 @@ extension API {
         var chatTags: [String]?
         package var tags: [String]
         package var fields: FieldValues
+        /// Absent unless the project has dedicated agents.
+        package var dedicatedAgent: Named??
         @Null var updatedAt: String?
         @Null var revision: String?
 
@@ -110,6 +112,8 @@ extension API {
             chatTags = inherited.isEmpty ? nil : inherited.map(\.name.string)
             tags = schema.tags(of: profile).map(\.name.string)
             fields = FieldValues(profile, schema)
+            dedicatedAgent = state.view(
+                dedicatedAgent: profile.dedicatedAgent, in: customer.project)
             updatedAt = profile.changedAt?.text
             revision = profile.isEmpty ? nil : "\(profile.revision)"
         }
@@ -121,6 +125,8 @@ extension API {
         var tags: [String]?
         var addTags: [String]?
         var removeTags: [String]?
+        /// An agent's ID; empty clears it.
+        var dedicatedAgent: String?
 
         /// The change in terms of a schema's numbers.
         package func change(in schema: CustomerSchema) throws(Problem) -> ProfileChange {
@@ -129,6 +135,11 @@ extension API {
                     "tags", .conflict, "cannot be combined with addTags or removeTags.")
             }
             var change = ProfileChange()
+            if let id = dedicatedAgent {
+                let predicate = "must be an agent ID or an empty string."
+                change.dedicatedAgent =
+                    id.isEmpty ? .nobody : .agent(try checkedID(id, "dedicatedAgent", predicate))
+            }
             change.replacesTags = tags != nil
             change.addTags = try Self.numbers(
                 of: tags ?? addTags, tags == nil ? "addTags" : "tags", in: schema)
@@ -169,6 +180,13 @@ extension API {
             }
             return numbers
         }
+    }
+}
+
+extension RoutingState {
+    /// A customer's dedicated agent or null, and no field in a project that has none.
+    package func view(dedicatedAgent agent: AgentID?, in project: ProjectID) -> API.Named?? {
+        self.project(project)?.settings.dedicatedAgents == true ? .some(agent.map(named)) : nil
     }
 }
 

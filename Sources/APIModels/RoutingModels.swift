@@ -29,6 +29,7 @@ extension API {
         var name: String
         var only: MemberRuleBody
         @Null var untilSeconds: Int?
+        var acceptsTransfers: Bool
         /// Whether an active member is in it; while not, it is as if the project were named.
         var manned: Bool
         var members: [Named]
@@ -40,6 +41,7 @@ extension API {
             name = pool.settings.name.string
             only = MemberRuleBody(pool.settings.only)
             untilSeconds = pool.settings.untilMilliseconds.map { Int($0 / 1000) }
+            acceptsTransfers = pool.settings.acceptsTransfers
             manned = pool.isManned
             self.members = members
             etag = state.etag(of: Setting(.pool, of: pool.id))
@@ -51,10 +53,12 @@ extension API {
         package var name: String?
         package var only: MemberRuleBody?
         var untilSeconds: Int?
+        var acceptsTransfers: Bool?
 
         package func apply(to settings: inout PoolSettings) throws(Problem) {
             if name != nil { settings.name = try checked(name, "name", 1...100) }
             if let only { settings.only = try within("only", only.rule()) }
+            if let acceptsTransfers { settings.acceptsTransfers = acceptsTransfers }
             guard let untilSeconds else { return }
             guard untilSeconds <= API.longestWaitSeconds else {
                 throw .invalidField(
@@ -66,6 +70,20 @@ extension API {
 
     /// The longest wait that a rule may name: a week.
     static let longestWaitSeconds = 604_800
+
+    /// The field `headStartSeconds` of a request.
+    static func checked(headStart seconds: Int?, _ field: String = "headStartSeconds")
+        throws(Problem) -> UInt32?
+    {
+        guard let seconds else { return nil }
+        guard let checked = UInt32(exactly: seconds), checked <= HeadStart.maxSeconds else {
+            throw .invalidField(field, .range, "must be from 0 to \(HeadStart.maxSeconds).")
+        }
+        return checked
+    }
+
+    /// The same field of a response, which leaves out 0.
+    static func shown(headStart seconds: UInt32) -> Int? { seconds == 0 ? nil : Int(seconds) }
 
     /// The most members of a project, and so the most agents in a list.
     package static let maxMembers = 1000
@@ -112,7 +130,7 @@ extension API {
 }
 
 extension [API.MemberBody] {
-    /// The checked members; those without `tags` keep the tags that they have in the project.
+    /// The checked members; those without `tags` or a `weight` keep what they have.
     package func members(before project: Project) throws(Problem) -> [Member] {
         do {
             try API.checkCount(self, "members", most: API.maxMembers)

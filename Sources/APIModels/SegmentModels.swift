@@ -13,7 +13,7 @@ extension API {
 
         enum CodingKeys: String, CodingKey {
             case tags, withoutTags, fields, outcomes, language, link
-            case activeWithinDays, inactiveForDays
+            case activeWithinDays, inactiveForDays, dedicatedAgent
         }
 
         var tags: [String]?
@@ -24,6 +24,8 @@ extension API {
         var link: String?
         var activeWithinDays: Int?
         var inactiveForDays: Int?
+        /// An agent's ID, or `none`.
+        var dedicatedAgent: String?
     }
 
     /// A new segment, or the changes to one.
@@ -80,6 +82,7 @@ extension API.FilterBody {
         link = filter.link.map { "\($0)" }
         activeWithinDays = filter.activeWithinDays.map { Int($0) }
         inactiveForDays = filter.inactiveForDays.map { Int($0) }
+        dedicatedAgent = filter.dedicatedAgent.map { $0.id.map { "\($0)" } ?? "none" }
     }
 
     /// The filter, checked for its form and limits but not against a project.
@@ -93,6 +96,11 @@ extension API.FilterBody {
         filter.language = try API.checkedLanguage(language ?? "")
         if let link, !link.isEmpty {
             filter.link = try API.checkedID(link, "link", "must be a link ID.") as LinkID
+        }
+        if let id = dedicatedAgent {
+            let predicate = "must be an agent ID or none."
+            filter.dedicatedAgent =
+                id == "none" ? .nobody : .agent(try API.checkedID(id, "dedicatedAgent", predicate))
         }
         filter.activeWithinDays = try Self.days(activeWithinDays, "activeWithinDays")
         filter.inactiveForDays = try Self.days(inactiveForDays, "inactiveForDays")

@@ -31,6 +31,12 @@ package struct AssignmentRequest {
     package var lastAgent: AgentID?
     /// The agent of the customer's previous session, until this session has had one of its own.
     package var previousAgent: AgentID?
+    /// The agents whom a returning customer knows, until the session has an agent.
+    package var ownAgents = OwnAgents()
+    /// The agents for whom the session has already counted as a lead.
+    @UsuallyEmpty package var countedFor: [AgentID] = []
+    /// The `Backlog` that the session waits in; 0 if there is none.
+    package var backlog: Int64 = 0
 
     /// A request for a session without a pool, a preference or a history.
     package init(session: SessionID, cause: Decision.Cause, at moment: Moment) {
@@ -52,5 +58,22 @@ package struct AssignmentRequest {
         needsPresentAgent = session.timer.needsPresentAgent
         (self.currentAgent, self.lastAgent) = (currentAgent, lastAgent)
         previousAgent = session.lastOwner == nil ? session.previousAgent : nil
+        guard session.hasLead else { return }
+        let lead = session.lead
+        (ownAgents, countedFor, backlog) = (OwnAgents(lead), lead.countedFor, lead.backlog)
     }
+}
+
+/// A returning customer's own agents. For them the session is no new lead.
+package struct OwnAgents: Hashable, Sendable {
+    /// Gets the session whenever they are eligible, whatever their `newPerMinute`.
+    package var dedicated: AgentID?
+    /// The agent who served the customer last.
+    package var former: AgentID?
+
+    package init() {}
+
+    package init(_ lead: Lead) { (dedicated, former) = (lead.dedicatedAgent, lead.formerAgent) }
+
+    package func contains(_ agent: AgentID) -> Bool { agent == dedicated || agent == former }
 }

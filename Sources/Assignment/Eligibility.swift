@@ -7,14 +7,24 @@ package struct Eligibility {
     package init(_ settings: RoutingSettings) { self.settings = settings }
 
     /// Assesses every member for one session, in the team's order.
-    func assess(_ team: Team, _ statuses: [AgentStatus], for request: AssignmentRequest)
-        -> [Candidate]
-    {
+    func assess(
+        _ team: Team, _ statuses: [AgentStatus], for request: AssignmentRequest,
+        _ backlogLimit: Backlog.Limit?
+    ) -> [Candidate] {
         let pool = team.poolMask(request.pool)
+        let dedicated = settings.dedicatedAgents ? request.ownAgents.dedicated : nil
         var candidates: [Candidate] = []
         candidates.reserveCapacity(statuses.count)
         for position in statuses.indices {
-            var candidate = assess(team.members[position], statuses[position], pool: pool)
+            let member = team.members[position]
+            var status = statuses[position]
+            if member.agent == dedicated { status.rateLimit = nil }
+            var candidate = assess(member, status, pool: pool)
+            if backlogLimit != nil, candidate.reasons.isDisjoint(with: .rules),
+                !request.ownAgents.contains(member.agent), backlogLimit!.isReached(by: member)
+            {
+                candidate.reasons.insert(.backlogShare)
+            }
             for exclusion in request.exclusions where exclusion.agent == candidate.agent {
                 candidate.reasons.insert(.excluded)
                 candidate.excludedUntil = exclusion.until

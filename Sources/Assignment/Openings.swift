@@ -5,27 +5,27 @@ import RoutingModel
 /// It tells whether the `Router` would find an agent for a waiting session. The queue asks this
 /// first, because a full decision for each waiting session would be too slow.
 package struct Openings {
-    private struct Opening {
-        var agent: AgentID
-        var pools: UInt64
-    }
-
-    private let assignOffline: AssignOffline
+    private let settings: RoutingSettings
     /// The members who are eligible at a console or on a phone.
-    private var present: [Opening] = []
+    private var present: [Team.Member] = []
     /// The members who are eligible once a session may go to an agent who is offline.
-    private var offline: [Opening] = []
+    private var offline: [Team.Member] = []
+    /// The members who have reached `newPerMinute`, with the other reasons against them. They can
+    /// still get their dedicated customers.
+    private var rateLimited: [AgentID: (member: Team.Member, reasons: Reasons)] = [:]
     /// The pools whose sessions wait for a busy member instead.
     private var blockedPools: UInt64 = 0
 
-    package init(assignOffline: AssignOffline) { self.assignOffline = assignOffline }
+    package init(_ settings: RoutingSettings) { self.settings = settings }
 
     /// Adds a member with the reasons against them in any pool.
     package mutating func add(_ member: Team.Member, _ reasons: Reasons) {
-        let opening = Opening(agent: member.agent, pools: member.pools)
-        if reasons.isFree { present.append(opening) }
-        if AgentGroup.offline.includes(reasons) { offline.append(opening) }
+        if reasons.isFree { present.append(member) }
+        if AgentGroup.offline.includes(reasons) { offline.append(member) }
         if reasons.blocksOfflineAssignment { blockedPools |= member.pools }
+        if settings.dedicatedAgents, reasons.contains(.rateLimited) {
+            rateLimited[member.agent] = (member, reasons.subtracting(.rateLimited))
+        }
     }
 
     /// Updates a member whose load has changed.
@@ -36,20 +36,28 @@ package struct Openings {
         if let index = offline.firstIndex(where: { $0.agent == member.agent }) {
             offline.remove(at: index)
         }
+        rateLimited[member.agent] = nil
         add(member, reasons)
     }
 
     /// Whether a member is eligible for a session. `pool` is its `Team.poolMask`.
     package func hasAgent(
-        pool: UInt64, excluded: [AgentID], needsPresentAgent: Bool, waitingSince: LogTime,
-        at time: LogTime
+        pool: UInt64, excluded: [AgentID], ownAgents: OwnAgents, backlogLimit: Backlog.Limit?,
+        needsPresentAgent: Bool, waitingSince: LogTime, at time: LogTime
     ) -> Bool {
-        func suits(_ opening: Opening) -> Bool {
-            opening.pools & pool != 0 && !excluded.contains(opening.agent)
+        func suits(_ member: Team.Member) -> Bool {
+            member.pools & pool != 0 && !excluded.contains(member.agent)
         }
-        if present.contains(where: suits) { return true }
+        func hasShareLeft(_ member: Team.Member) -> Bool {
+            backlogLimit?.isReached(by: member) != true || ownAgents.contains(member.agent)
+        }
+        let dedicated = ownAgents.dedicated.flatMap { rateLimited[$0] }
+            .flatMap { suits($0.member) ? $0.reasons : nil }
+        if dedicated?.isFree == true { return true }
+        if present.contains(where: { suits($0) && hasShareLeft($0) }) { return true }
         return !needsPresentAgent && blockedPools & pool == 0
-            && assignOffline.allows(waitingSince: waitingSince, at: time)
-            && offline.contains(where: suits)
+            && settings.assignOffline.allows(waitingSince: waitingSince, at: time)
+            && (offline.contains(where: suits)
+                || dedicated.map(AgentGroup.offline.includes) == true)
     }
 }

@@ -5,11 +5,13 @@ import RoutingModel
 /// `decide` is the whole policy, and the module's other files define its terms:
 ///
 /// 1. `Eligibility` lists the reasons against each member of the `Team`.
-/// 2. The first `AgentGroup` that has an eligible member gets the session, unless the project holds
-///    its sessions or leaves them to be claimed.
-/// 3. A returning customer goes back to their agent, if that agent is in the group.
-/// 4. Otherwise, the session's `Preference` keeps the group's best tier.
-/// 5. The `Strategy` picks one agent of that tier. Round robin continues from the `Rotation`.
+/// 2. Nobody gets the session while the project holds its sessions or leaves them to be claimed.
+/// 3. The customer's dedicated agent gets it, if they are free.
+/// 4. Otherwise, it goes to the first `AgentGroup` that has an eligible member.
+/// 5. A returning customer goes back to their agent, if that agent is in the group.
+/// 6. Otherwise, the session's `Preference` keeps the group's best tier.
+/// 7. The `Strategy` picks one agent of that tier. Round robin continues from the `Rotation`, and
+///    fair share from the balances in `FairShare`.
 ///
 /// The router changes nothing and reads no clock, so every node makes the same choice. The queue,
 /// in `Routing/Core/Assignment`, determines which session is decided first, and `TimerPolicy` when
@@ -20,6 +22,8 @@ package struct Router {
         package var decision: Decision
         /// The one cursor that changes, with its new position; nil if the rotation stays as it is.
         package var cursor: Rotation.Cursor?
+        /// With `decision.share`, the positions of the members among whom the agent was picked.
+        @UsuallyEmpty package var tier: [Int] = []
 
         package init(_ decision: Decision) { self.decision = decision }
     }
@@ -29,6 +33,10 @@ package struct Router {
     package let statuses: [AgentStatus]
     package let settings: RoutingSettings
     package let rotation: Rotation
+    /// Nil unless the mode is `fairShare`.
+    package var fairShare: FairShare?
+    /// Nil unless the session waits in a `Backlog` whose period runs.
+    package var backlogLimit: Backlog.Limit?
 
     package init(
         team: Team, statuses: [AgentStatus], settings: RoutingSettings, rotation: Rotation
@@ -49,12 +57,20 @@ package struct Router {
             }
         }
         let candidates = choice.decision.candidates
+        let dedicated = settings.dedicatedAgents ? request.ownAgents.dedicated : nil
+        let dedicatedPosition = dedicated.flatMap { team.positions[$0] }
+        if let dedicatedPosition, candidates[dedicatedPosition].reasons.isFree {
+            (choice.decision.chosen, choice.decision.way) = (dedicated, .dedicatedAgent)
+            return choice
+        }
         for group in AgentGroup.allCases {
             if group == .offline, !mayAssignOffline(request, candidates) { break }
             let eligible = group.positions(in: candidates)
             if eligible.isEmpty { continue }
             let preference = team.preference(for: request)
-            if group != .offline,
+            if let dedicatedPosition, eligible.contains(dedicatedPosition) {
+                (choice.decision.chosen, choice.decision.way) = (dedicated, group.way)
+            } else if group != .offline,
                 let (agent, way) = returningAgent(for: request, among: eligible, preference)
             {
                 (choice.decision.chosen, choice.decision.way) = (agent, way)
@@ -66,6 +82,17 @@ package struct Router {
         return choice
     }
 
+    /// A person has chosen the agent. Of such choices, only a claim counts as a lead.
+    package func assign(_ request: AssignmentRequest, to agent: AgentID) -> Choice {
+        var choice = Choice(decide(request).decision)
+        (choice.decision.chosen, choice.decision.way) = (agent, .named)
+        (choice.decision.cursorAfter, choice.decision.share) = (choice.decision.cursorBefore, nil)
+        if request.cause == .claim, let position = team.positions[agent] {
+            countLead(for: position, tier: [position], group: [position], request, &choice)
+        }
+        return choice
+    }
+
     /// A decision that has assessed every member and chosen nobody.
     private func undecided(_ request: AssignmentRequest) -> Decision {
         let pool = team.activePool(request.pool)?.id
@@ -73,7 +100,7 @@ package struct Router {
         return Decision(
             cause: request.cause, mode: settings.mode, way: .none, isOverride: false,
             rosterVersion: settings.version,
-            candidates: Eligibility(settings).assess(team, statuses, for: request),
+            candidates: Eligibility(settings).assess(team, statuses, for: request, backlogLimit),
             cursorBefore: cursor, cursorAfter: cursor, pool: pool, customerTag: request.customerTag)
     }
 
@@ -118,11 +145,15 @@ package struct Router {
         let last = rotation.lastAgent(at: key)
         let position = settings.strategy(for: group).pick(
             among: tier?.positions ?? eligible, after: last.flatMap { team.positions[$0] },
-            statuses, for: request)
+            self, for: request)
         let agent = team.members[position].agent
 
         (choice.decision.chosen, choice.decision.way) = (agent, group.way)
         choice.decision.tier = tier?.rank
+        guard fairShare == nil else {
+            let rivals = tier?.positions ?? eligible
+            return countLead(for: position, tier: rivals, group: eligible, request, &choice)
+        }
         // The record shows only the cursor of the consoles.
         if group != .phone {
             (choice.decision.cursorBefore, choice.decision.cursorAfter) = (last, agent)
@@ -131,5 +162,19 @@ package struct Router {
         if group == .phone || agent != last || !rotation.hasCursor(at: key) {
             choice.cursor = Rotation.Cursor(key: key, pool: pool, agent: agent)
         }
+    }
+
+    /// A lead counts once for each of its agents, and not for the customer's own.
+    private func countLead(
+        for position: Int, tier: [Int], group: [Int], _ request: AssignmentRequest,
+        _ choice: inout Choice
+    ) {
+        let agent = team.members[position].agent
+        guard let fairShare, !request.ownAgents.contains(agent), !request.countedFor.contains(agent)
+        else { return }
+        choice.decision.share = fairShare.share(
+            for: position, among: group, choice.decision.candidates, in: team,
+            isBacklog: request.backlog != 0)
+        choice.tier = tier
     }
 }

@@ -11,6 +11,7 @@ public struct RoutingSettings {
     package var assignOffline: AssignOffline
     package var claimOnly: Bool
     package var preferPreviousAgent: Bool
+    package var dedicatedAgents: Bool
     package var seats: UInt32?
     /// Each agent's limit of open sessions in this project; 0 means no limit.
     package var openLimit: UInt32
@@ -25,13 +26,14 @@ public struct RoutingSettings {
         (mode, balance) = (project.settings.mode, project.settings.balance)
         (assignOffline, claimOnly) = (project.assignOffline, project.settings.claimOnly)
         preferPreviousAgent = project.settings.preferPreviousAgent
+        dedicatedAgents = project.settings.dedicatedAgents
         (seats, openLimit) = (project.settings.seats, project.settings.openLimit)
         recordsLimits = level >= .second
     }
 
-    /// Offline agents always take turns, whatever the mode.
+    /// Offline agents take turns, whatever `balance` says.
     package func strategy(for group: AgentGroup) -> Strategy {
-        group == .offline ? .roundRobin : Strategy(mode, balance)
+        Strategy(mode, group == .offline ? .roundRobin : balance)
     }
 }
 

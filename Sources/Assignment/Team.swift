@@ -11,6 +11,7 @@ public struct Team: Equatable, Sendable {
         package let agent: AgentID
         /// Where the caller keeps the agent's state. The router does not use it.
         package let agentIndex: Int
+        package let weight: UInt32
         fileprivate let hasReplyPermission: Bool
         fileprivate let isInScope: Bool
         /// The reasons against the member that apply to every session.
@@ -48,7 +49,7 @@ public struct Team: Equatable, Sendable {
         positions = Dictionary(zip(list.lazy.map(\.agent), list.indices)) { first, _ in first }
         members = list.map {
             Member(
-                agent: $0.agent, agentIndex: agentIndexes[$0.agent]!,
+                agent: $0.agent, agentIndex: agentIndexes[$0.agent]!, weight: $0.weight,
                 hasReplyPermission: $0.permissions.contains(.reply), isInScope: $0.isInScope,
                 tags: tagMask($0.tags))
         }

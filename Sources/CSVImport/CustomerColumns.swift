@@ -8,7 +8,7 @@ struct CustomerColumns: Sendable {
     /// A part of a customer other than a field. The raw value is its name in a mapping.
     enum Part: String, CaseIterable, Sendable {
         case telegramId, name, firstName, lastName, username, language, tags, unsubscribed
-        case subscribed, lastActiveAt
+        case subscribed, lastActiveAt, dedicatedAgent
     }
 
     /// Where a column's cells go.
@@ -103,6 +103,12 @@ struct CustomerColumns: Sendable {
             claim(.part(.lastActiveAt), Self.activityNames)
         } else if claims.contains(.part(.lastActiveAt)) {
             throw .needsLevel
+        }
+        if options.agents != nil {
+            claim(.part(.dedicatedAgent), ["dedicatedagent", "专属客服"])
+        } else if claims.contains(.part(.dedicatedAgent)) {
+            throw .invalidParameter(
+                "mapping", .state, "has dedicatedAgent, but the project has no dedicated agents.")
         }
         questionID(in: table, chosen: chosen)
         try findOptOuts(in: table, chosen: chosen)

@@ -16,6 +16,8 @@ package struct CustomerFile: Sendable {
         package var optOutValues: [String: [String: Bool]] = [:]
         /// Whether the cluster's feature level has imported activity.
         package var storesActivity = true
+        /// Nil unless the project has dedicated agents.
+        package var agents: AgentNames?
         /// Days since 1970.
         package var today: Int64 = 0
 
@@ -215,7 +217,8 @@ package struct CustomerFile: Sendable {
                 username: customer.username.string, language: customer.language.string, tags: tags,
                 fields: Dictionary(uniqueKeysWithValues: values),
                 unsubscribed: false,
-                lastActiveAt: customer.activeAt.map { RFC3339.text(milliseconds: $0.milliseconds) })
+                lastActiveAt: customer.activeAt.map { RFC3339.text(milliseconds: $0.milliseconds) },
+                dedicatedAgent: customer.dedicatedAgent.flatMap { reader.agents?.name(of: $0) })
         )
     }
 

@@ -16,6 +16,7 @@ extension API {
             package var fields: [String: FieldValue]
             package var unsubscribed: Bool
             package var lastActiveAt: String?
+            package var dedicatedAgent: String?
         }
 
         /// A field that the import adds to the project.
@@ -96,6 +97,7 @@ enum RowFault: String, Error {
     case tooManyTags = "too_many_tags"
     case tooManyChoices = "too_many_choices"
     case profileFull = "profile_full"
+    case unknownAgent = "unknown_agent"
 
     /// Completes a sentence about the cell or row, and says what to do.
     var explanation: String {
@@ -143,6 +145,8 @@ enum RowFault: String, Error {
         case .tooManyChoices:
             "would give the field more than \(ProfileLimits.choices) choices. Use fewer values, "
                 + "or import the column as a text field."
+        case .unknownAgent:
+            "names no member with the Reply permission. Write an agent's login, or (none)."
         case .profileFull:
             "has more than \(ProfileLimits.profileBytes) bytes in its fields. Shorten some values."
         }

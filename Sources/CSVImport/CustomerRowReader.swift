@@ -37,6 +37,7 @@ struct CustomerRowReader: Sendable {
 
     private(set) var words: Words
     let idColumn: Int?
+    let agents: AgentNames?
     private(set) var activity: ActivityColumn?
     private(set) var splitNumbers: [SplitNumbers] = []
     private let numberColumn: Int?
@@ -54,6 +55,7 @@ struct CustomerRowReader: Sendable {
         _ options: CustomerFile.Options
     ) throws(Problem) {
         (header, isExport, fields) = (table.header, table.isCustomerExport, columns.fields)
+        agents = options.agents
         idColumn = columns.targets.firstIndex(of: .part(.telegramId))
         numberColumn = table.header.cells.firstIndex(of: CustomerFile.customerNumberColumn)
         kindColumn = table.header.cells.firstIndex(of: CustomerFile.chatKindColumn)
@@ -174,6 +176,7 @@ struct CustomerRowReader: Sendable {
                 let place = try words.tags.add(tag, limit: ProfileLimits.tags, full: .tooManyTags)
                 if !row.tags.contains(place) { row.tags.append(place) }
             }
+        case .dedicatedAgent: row.customer.dedicatedAgent = try agents?.agent(in: cell)
         case .lastActiveAt:
             row.customer.activeAt = activity?.time(cell).map { LogTime(milliseconds: $0) }
         }

@@ -290,6 +290,18 @@ extension RoutingState {
     mutating func didReachAgents(_ chat: Chat) { withholdBacklog(chat) }
     func willRoute(_ session: inout Session) { followTags(&session) }
 
+    /// The agent who gets the sessions of a customer, given their latest.
+    func dedicatedAgent(of session: Session) -> AgentID? { session.profile.dedicatedAgent }
+
+    func refusalToPassCustomer(of session: Session, by agent: AgentID) -> Refusal? {
+        refusalToPassDedication(of: session, by: agent)
+    }
+
+    /// A transfer has passed the customer on to the session's new agent.
+    mutating func didPassCustomer(of session: inout Session, by agent: AgentID) {
+        dedicate(&session, to: session.owner, by: agent)
+    }
+
     mutating func didEnqueue(_ session: Session, because cause: Decision.Cause) {
         tellHooks(unassigned: session, because: cause)
     }
@@ -375,8 +387,14 @@ extension RoutingState {
 // MARK: Messages to customers
 
 extension RoutingState {
-    func didReply(in session: inout Session, by agent: AgentID, _ slot: Int) {
+    mutating func didReply(in session: inout Session, by agent: AgentID, _ slot: Int) {
         noteReplyToRate(in: &session, by: agent, slot)
+        didAnswer(in: &session, by: agent, slot)
+    }
+
+    /// An agent has answered, in the console or in Telegram.
+    mutating func didAnswer(in session: inout Session, by agent: AgentID, _ slot: Int) {
+        if rooms[slot].project.settings.dedicatedAgents { dedicateOnAnswer(&session, by: agent) }
     }
 
     func featurePlaceholders(for session: Session) -> [Placeholder] {

@@ -58,6 +58,8 @@ MEANINGS = {
 }
 # Microseconds that one decision of the pure core may take, by how many agents.
 DECISION_FLOORS = {5: 2.0, 500: 60.0}
+# How much longer a decision among the most agents may take with fair share than with round robin.
+FAIR_SHARE_LIMIT = 1.5
 DECISION_COST = ROOT / ".build" / "release" / "decision-cost"
 SYSTEMS = ["decisions", "etcd", "webhooks", "nginx", "redirects", "bot"]
 
@@ -70,6 +72,7 @@ class Bench:
         self.warm_up = warm_up
         self.results = {}
         self.decision_us = {}
+        self.fair_share_ratio = None
         self.remarks = []
 
     def measure(self, system, what, source, connections):
@@ -90,6 +93,8 @@ class Bench:
         for line in done.stdout.splitlines():
             figures = json.loads(line)
             self.decision_us[figures["agents"]] = figures["us"]
+            if figures["agents"] == max(DECISION_FLOORS):
+                self.fair_share_ratio = figures["fairShareUs"] / figures["us"]
             print(f"decision    {figures['agents']:>3} agents {figures['us']:.2f} us", flush=True)
         if set(self.decision_us) != set(DECISION_FLOORS):
             raise RuntimeError(f"decisions of {list(self.decision_us)} agents were measured")
@@ -267,6 +272,9 @@ def report(bench, facts):
         (f"decision_us_{agents}", f"microseconds per decision, {agents} agents", value,
          f"at most {DECISION_FLOORS[agents]:g}", value <= DECISION_FLOORS[agents])
         for agents, value in bench.decision_us.items()]
+    if ratio := bench.fair_share_ratio:
+        targets.append(("fair_share_ratio", "fair share's decision over round robin's, 500 agents",
+                        ratio, f"at most {FAIR_SHARE_LIMIT:g}", ratio <= FAIR_SHARE_LIMIT))
     lines += page.table(
         ["Measurement", "Result", "Target"],
         [[f"`{name}`: {meaning}", f"{value:.2f}", target]
@@ -312,6 +320,8 @@ def main():
     for agents, value in bench.decision_us.items():
         verdict = "" if value <= DECISION_FLOORS[agents] else ", MORE THAN ALLOWED"
         print(f"decision_us_{agents} {value:.2f}{verdict}", flush=True)
+    if bench.fair_share_ratio:
+        print(f"ratio fair_share_ratio {bench.fair_share_ratio:.2f}", flush=True)
 
 
 if __name__ == "__main__":

@@ -221,6 +221,16 @@ import Testing
         #expect(runs.contains { $0.alerts > 0 } && runs.allSatisfy { $0.records > 0 })
     }
 
+    @Test func `Leads are counted, and customers keep their agents`() throws {
+        var faults = Faults()
+        (faults.leads, faults.crashEvery, faults.crashLeader) = (400, 2_000, 1_000)
+        let runs = try (0..<4).map { try Run.run(seed: $0, faults: faults).leads }
+        for count: KeyPath<LeadCounts, Int> in [\.counted, \.limited, \.dedicated, \.poolTransfers]
+        {
+            #expect(runs.contains { $0[keyPath: count] > 0 }, "\(count)")
+        }
+    }
+
     @Test func `A message is translated once per language, within the budget`() throws {
         let runs = try (0..<3).map { try Run.run(seed: $0, faults: .translating(seed: $0)) }
         #expect(runs.map(\.translations).reduce(0, +) > 10)

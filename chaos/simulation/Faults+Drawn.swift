@@ -194,6 +194,13 @@ extension Faults {
         return faults
     }
 
+    /// Any mix of faults in a project that shares leads fairly and has dedicated agents.
+    public static func lead(seed: UInt64) -> Faults {
+        var faults = swarm(seed: seed)
+        (faults.leads, faults.absences) = (200, 200)
+        return faults
+    }
+
     /// Faults drawn for a seed: a few kinds, weak or strong, so that every seed is another storm.
     public static func swarm(seed: UInt64) -> Faults {
         var chance = Generator(seed: seed ^ 0x5EED)

@@ -77,7 +77,8 @@ struct RecordWatch {
         case .reopened: (reason, known.holder) = (.reopenByHand, nil)
         case .gaveBack: reason = .giveBack
         case .requeued, .handedOver: reason = .leaving
-        case .transferred where known.need == nil, .tookOver where known.need == nil:
+        case .transferred where known.need == nil, .tookOver where known.need == nil,
+            .transferredToPool where known.need == nil:
             reason = .transfer
         case .rerouted(_, let limit):
             reason = AssignmentRecord.Reason.allCases.first { "\($0)" == "\(limit)" }!
@@ -91,7 +92,7 @@ struct RecordWatch {
     ) -> String? {
         guard let need = known.need else { return "has no occasion" }
         guard record.previous == known.holder else { return "lacks the previous agent" }
-        let isKnownAgent = record.method == .lastOwner || record.method == .previousAgent
+        let isKnownAgent = [.lastOwner, .previousAgent, .dedicatedAgent].contains(record.method)
         let isReturning = isKnownAgent && [.new, .handover].contains(need.reason)
         guard record.reason == (isReturning ? .returning : need.reason) else {
             return "should have the reason \(need.reason)"

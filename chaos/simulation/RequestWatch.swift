@@ -290,6 +290,7 @@ struct RequestWatch {
             awaitingColleague.insert(id)
             counts.unassignments += 1
         }
+        if case .transferredToPool = item.what { awaitingColleague.insert(id) }
         guard awaitingColleague.contains(id) else { return }
         let hasAgent = state.routing.session(id)?.owner != nil
         let isAttended: Bool

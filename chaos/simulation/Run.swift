@@ -42,6 +42,8 @@ public struct Run {
         public var broadcasts = BroadcastCounts()
         /// What the reassignment timers did.
         public var waits = WaitCounts()
+        /// What the rules for leads did.
+        public var leads = LeadCounts()
         /// What happened on phones.
         public var phones = PhoneCounts()
         /// The number of stored translations.
@@ -155,6 +157,7 @@ public struct Run {
         report.chats = cluster.oracle.requests?.chats?.counts ?? [:]
         report.broadcasts = cluster.oracle.broadcasts?.counts ?? BroadcastCounts()
         report.waits = cluster.oracle.waits.counts
+        report.leads = cluster.oracle.waits.leads.counts
         report.phones = cluster.oracle.phones?.counts ?? PhoneCounts()
         report.conversions = cluster.oracle.conversions?.kinds ?? []
         report.translations = cluster.oracle.translation?.count ?? 0

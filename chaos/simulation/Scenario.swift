@@ -22,7 +22,7 @@ public struct Scenario: Sendable, Codable, Hashable {
     public enum Kind: String, Sendable, CaseIterable {
         /// Any mix of faults; of ten seeds, one each is of the kinds `slow`, `program`, `menus`,
         /// `broadcasts`, `conversions`, `phones`, `push` and `translation`. One seed in twenty is
-        /// of the kind `chats`, and one of the kind `absences`.
+        /// of the kind `chats`, and one of the kind `absences` or `leads`.
         case swarm
         /// Leaders that die as soon as they lead.
         case offices
@@ -54,12 +54,14 @@ public struct Scenario: Sendable, Codable, Hashable {
         case chats
         /// Any mix of faults while agents leave their customers waiting.
         case absences
+        /// Any mix of faults in a project that shares leads fairly and has dedicated agents.
+        case leads
 
         fileprivate func mixed(for seed: UInt64) -> Kind {
             guard self == .swarm else { return self }
             // Seeds that found something use every last digit, but none has this remainder.
             if seed % 20 == 1 { return .chats }
-            if seed % 20 == 10 { return .absences }
+            if seed % 20 == 10 { return seed % 40 == 10 ? .absences : .leads }
             let kinds: [UInt64: Kind] = [
                 7: .slow, 4: .program, 9: .menus, 2: .broadcasts, 6: .conversions, 8: .phones,
                 5: .push, 3: .translation,
@@ -93,6 +95,7 @@ public struct Scenario: Sendable, Codable, Hashable {
                 case .translation: Faults.translating(seed: seed &+ round)
                 case .chats: Faults.connectedChats(seed: seed &+ round)
                 case .absences: Faults.absence(seed: seed &+ round)
+                case .leads: Faults.lead(seed: seed &+ round)
                 case .slow: Faults.slowHardware(seed: seed &+ round)
                 }
             if brief { faults = faults.brief }

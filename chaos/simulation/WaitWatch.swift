@@ -70,6 +70,7 @@ struct WaitWatch {
     private var tenures: [SessionID: Tenure] = [:]
     private var waits: [SessionID: Wait] = [:]
     private var records = RecordWatch()
+    private(set) var leads = LeadWatch()
     private(set) var counts = WaitCounts()
 
     /// Takes the next committed command.
@@ -87,6 +88,7 @@ struct WaitWatch {
         if isStaffed { clock += max(0, time.milliseconds - earlier.milliseconds) }
         do throws(Violation) {
             counts.records += try records.follow(items, of: command, in: state.routing)
+            try leads.follow(items, applied, in: state.routing)
             guard state.routing.level >= .seventh,
                 let project = state.routing.projects.first(where: { !$0.members.isEmpty })
             else { return }
@@ -375,7 +377,7 @@ extension HistoryItem {
     /// Whether a person has moved the session.
     fileprivate var resetsMoves: Bool {
         switch what {
-        case .gaveBack, .transferred: true
+        case .gaveBack, .transferred, .transferredToPool: true
         default: decision?.way == .named
         }
     }

@@ -98,6 +98,8 @@ final class Workload {
         if push > 0, cluster.chance.happens(permille: push) { return try actForPush(project) }
         let phones = cluster.faults.phones
         if phones > 0, cluster.chance.happens(permille: phones) { return try actOnPhone(project) }
+        let leads = cluster.faults.leads
+        if leads > 0, cluster.chance.happens(permille: leads) { return try actForLeads(project) }
         let absences = cluster.faults.absences
         if absences > 0, cluster.chance.happens(permille: absences) {
             return try actForAbsences(project)

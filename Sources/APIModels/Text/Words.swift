@@ -96,6 +96,7 @@ extension Decision.Way {
         case .lastOwner: "lastAgent"
         case .previousAgent: "previousAgent"
         case .phone: "phone"
+        case .dedicatedAgent: "dedicatedAgent"
         case .named: "manual"
         case .behindQueue: "queued"
         case .held: "closed"
@@ -172,6 +173,7 @@ extension Reasons {
         (.rateLimited, "rateLimited", "has reached the limit of new sessions per minute"),
         (.excluded, "excluded", "is excluded after unassigning this session or not replying to it"),
         (.unopened, "unopened", "must first open a session that was assigned to their phone"),
+        (.backlogShare, "backlogShare", "has had their share of the backlog"),
         (.away, "away", "is set to away"),
         (.notReceiving, "notReceiving", "has a hidden or unresponsive console tab"),
         (.offline, "offline", "is offline"),

@@ -122,6 +122,7 @@ extension RoutingState {
             lastMessage: session.last.map { view($0) },
             unread: Int(session.unread), canClaim: canClaim(viewer, session.id, at: time),
             isAlerted: session.isAlerted, pool: session.pool.map { named($0) },
+            headStartSeconds: API.shown(headStart: session.headStartSeconds),
             spokenLanguage: session.spokenLanguage.string,
             replyLanguage: session.replyLanguage.map {
                 API.ReplyLanguageView(detected: $0.detected, chosen: $0.chosen)
@@ -178,7 +179,8 @@ extension RoutingState {
             customerTag: decision.customerTag.flatMap(name(of:))?.string,
             chosen: decision.chosen.map { named($0) },
             override: decision.isOverride,
-            candidates: decision.candidates.map { view($0, chosen: decision.chosen) })
+            candidates: decision.candidates.map { view($0, chosen: decision.chosen) },
+            fairShare: fairShareView(of: decision))
     }
 
     /// One member of a decision.
@@ -226,6 +228,10 @@ extension RoutingState {
             view.kind = "transferred"
             view.agent = named(by)
             view.to = named(to)
+            view.remark = remark.unlessEmpty
+        case .transferredToPool(_, let pool, let by, let remark):
+            (view.kind, view.agent, view.pool) = ("transferredToPool", named(by), named(pool))
+            view.to = item.decision?.chosen.map { named($0) }
             view.remark = remark.unlessEmpty
         case .claimed(let agent, let isOverride):
             (view.kind, view.agent) = ("claimed", named(agent))

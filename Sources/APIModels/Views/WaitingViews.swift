@@ -16,6 +16,8 @@ extension API {
         var ahead: Int
         /// Whether the router has an agent for the session and is working through the queue.
         var assignable: Bool
+        /// Until when agents get only their share of the backlog that the session is in.
+        var backlogUntil: String?
     }
 }
 
@@ -32,6 +34,6 @@ extension RoutingState {
             // The end of the resolved hours is not an opening.
             opensAt: opening == times?.end ? nil : opening?.text,
             ahead: first.firstIndex(of: session.id) ?? first.count,
-            assignable: answer.chosen != nil)
+            assignable: answer.chosen != nil, backlogUntil: backlogEnd(of: session)?.text)
     }
 }

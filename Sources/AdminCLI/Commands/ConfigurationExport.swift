@@ -107,6 +107,7 @@ struct ConfigurationExport {
                 .object([
                     pool.member("name"), .init("only", only),
                     pool.member("untilSeconds", none: -1),
+                    pool.member("acceptsTransfers", none: false),
                 ]))
         }
         members.append(.init("pools", .array(pools)))
@@ -149,7 +150,7 @@ struct ConfigurationExport {
         let tags = (schema["tags"]?.elements ?? []).map { tag in
             JSONValue.object([
                 tag.member("name"), .init("pool", .text(Text(poolName(tag["pool"])))),
-                .init("prefer", rule(tag["prefer"])),
+                .init("prefer", rule(tag["prefer"])), tag.member("headStartSeconds", none: 0),
             ])
         }
         return .object([schema.member("fields"), .init("tags", .array(tags))])
@@ -177,7 +178,10 @@ struct ConfigurationExport {
         let segments = try client.itemsIfSupported("/api/v1/projects/\(project)/segments")
         return segments.map { segment in
             segmentIDs[bot, default: [:]][segment["name"]?.text ?? ""] = segment["id"]?.string
-            let filter = (segment["filter"]?.members ?? []).map { part in
+            let filter = (segment["filter"]?.members ?? []).map { part -> JSONValue.Member in
+                if part.name == "dedicatedAgent", part.value != "none" {
+                    return .init(part.name, .text(Text(logins[part.value.string ?? ""] ?? "")))
+                }
                 guard part.name == "link" else { return part }
                 return .init("link", .text(Text(linkCodes[part.value.string ?? ""] ?? "")))
             }
@@ -222,7 +226,8 @@ struct ConfigurationExport {
         let login = logins[member["agent"]?["id"]?.string ?? ""] ?? ""
         return .object(
             [.init("login", .text(Text(login)))]
-                + ["permissions", "inScope", "tags"].map { member.member($0) })
+                + ["permissions", "inScope", "tags"].map { member.member($0) }
+                + [member.member("weight", none: .int(Int64(Member.defaultWeight)))])
     }
 
     private func exported(_ link: JSONValue) -> JSONValue {
@@ -246,9 +251,11 @@ struct ConfigurationExport {
                             .init("project", bot($0["project"])),
                             .init("pool", .text(Text(poolName($0["pool"])))),
                             $0.member("language", none: ""), $0.member("match", none: "exact"),
+                            $0.member("headStartSeconds", none: 0),
                         ])
                     })),
             link.member("addresses"), link.member("programStart", none: ""),
+            link.member("headStartSeconds", none: 0),
         ])
     }
 

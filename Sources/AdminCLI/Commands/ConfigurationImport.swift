@@ -360,7 +360,10 @@ final class ConfigurationImport {
             var body = [wanted.value.member("name")]
             if let filter = wanted["filter"] {
                 if isDryRun { try checkNames(in: filter, of: project, known) }
-                let parts = try replacing(in: filter) { $0 == "link" ? try link($1) : $1.value }
+                let parts = try replacing(in: filter) { name, part in
+                    if name == "dedicatedAgent", part.value != "none" { return try agent(part) }
+                    return name == "link" ? try link(part) : part.value
+                }
                 body.append(.init("filter", parts))
             }
             let path = "/api/v1/projects/\(try projectID(bot, wanted))/segments"

@@ -76,8 +76,10 @@ final class CustomerActionJob: Job {
         }
         let users = page.filter { record in
             let chat = Chat(project: action.project, user: record.user)
-            return node.state.needs(action.change, chat, tags: record.profile.tags)
-                && !(action.change.kind.takesTag && node.repair.isLost(record.session))
+            return node.state.needs(
+                action.change, chat, tags: record.profile.tags,
+                dedicatedAgent: record.dedicatedAgent)
+                && !(action.change.kind.changesProfile && node.repair.isLost(record.session))
         }.map(\.user)
         submit(
             .advance(CustomerBatch(of: action, page: page.map(\.user), changing: users)),

@@ -21,6 +21,7 @@ extension API {
         var override: Bool
         /// Absent unless true.
         var onPhone: Bool?
+        var isLead: Bool?
 
         package init(_ record: AssignmentRecord, in state: RoutingState, zone: Zone) {
             at = zone.text(record.position.at)
@@ -37,12 +38,14 @@ extension API {
             actor = record.actor.map { state.named($0) }
             override = record.isOverride
             onPhone = record.isOnPhone ? true : nil
+            isLead = record.isLead ? true : nil
         }
 
         /// The header of the CSV export.
         package static let columns = [
             "at", "session", "customerId", "customer", "agentId", "agent", "cause", "mode",
             "previousId", "previous", "actorId", "actor", "override", "onPhone", "reason", "method",
+            "isLead",
         ]
 
         /// The record in the CSV export.
@@ -51,6 +54,7 @@ extension API {
             let groups: [[String]] = [
                 [at, session], cells(customer), cells(agent), [cause, mode ?? ""], cells(previous),
                 cells(actor), ["\(override)", "\(onPhone ?? false)", reason, method],
+                ["\(isLead ?? false)"],
             ]
             return groups.flatMap(\.self)
         }

@@ -35,10 +35,12 @@ extension API {
         var tags: [String]
         var fields: FieldValues
         @Null var unsubscribedBy: String?
+        /// Absent unless the project has dedicated agents.
+        var dedicatedAgent: Named??
 
         package init(
             _ record: CustomerRecord, _ origin: CustomerOrigin, _ schema: CustomerSchema,
-            link: Named?,
+            link: Named?, dedicatedAgent: Named??,
             unsubscriber: Unsubscriber?, zone: Zone
         ) {
             (id, kind, chat) = ("\(record.user)", origin.kind.word, origin.chat)
@@ -48,7 +50,7 @@ extension API {
             session = "\(record.session)"
             tags = schema.tags(of: record.profile).map(\.name.string)
             fields = FieldValues(record.profile, schema)
-            self.link = link
+            (self.link, self.dedicatedAgent) = (link, dedicatedAgent)
             unsubscribedBy = unsubscriber?.word
             lastActiveAt = record.activeAt == 0 ? nil : zone.text(record.activeAt)
         }
@@ -62,13 +64,16 @@ package struct CustomerCSV: Sendable {
     private let unsubscribed: UnsubscribedCustomers
     private let zone: Zone
     private let hasChats: Bool
+    /// The login of each account; nil unless the project has dedicated agents.
+    private let logins: [AgentID: String]?
 
     /// A table with a column for each of the schema's fields, and with those of connected chats if
     /// the project has some.
     package init(
-        _ schema: CustomerSchema, unsubscribed: UnsubscribedCustomers, hasChats: Bool, zone: Zone
+        _ schema: CustomerSchema, unsubscribed: UnsubscribedCustomers, hasChats: Bool,
+        logins: [AgentID: String]? = nil, zone: Zone
     ) {
-        self.hasChats = hasChats
+        (self.hasChats, self.logins) = (hasChats, logins)
         (self.schema, self.unsubscribed, self.zone) = (schema, unsubscribed, zone)
     }
 
@@ -82,6 +87,7 @@ package struct CustomerCSV: Sendable {
             ? [CustomerFile.chatKindColumn, "chatTitle", CustomerFile.customerNumberColumn] : []
         return CSV.bytes([
             fixed + schema.fields.map { "fields.\($0.key)" } + ["unsubscribed"] + chats
+                + (logins == nil ? [] : ["dedicatedAgent"])
         ])
     }
 
@@ -116,6 +122,9 @@ package struct CustomerCSV: Sendable {
             // Without the sign, a spreadsheet would round the 16 digits to another customer's.
             let number = origin.chat == nil ? "" : "#\(record.user)"
             cells += [origin.kind.word, CSV.reversibleCell(origin.chat?.title ?? ""), number]
+        }
+        if let logins {
+            cells.append(CSV.reversibleCell(record.dedicatedAgent.flatMap { logins[$0] } ?? ""))
         }
         return cells.joined(separator: ",")
     }

@@ -193,6 +193,8 @@ extension API.CustomerData {
         if !stored.isEmpty {
             profile = API.Profile(
                 of: Chat(project: scan.project, user: scan.user), stored, in: state)
+            // It stays stored while the setting is off.
+            if let agent = stored.dedicatedAgent { profile?.dedicatedAgent = state.named(agent) }
         }
         let shown = schema.values(of: stored).map(\.field.number)
         let removed = stored.values.filter { !shown.contains($0.field) }

@@ -62,7 +62,7 @@ extension RoutingState {
             }
             return ProjectLoad(
                 project: id, bot: room.project.settings.botUsername,
-                waitingSessions: room.queue.count, waitingSince: room.queue.head?.since,
+                waitingSessions: room.queue.count, waitingSince: room.queue.waitingSince,
                 assignedSessions: room.sessions.count - room.completed.count - room.queue.count,
                 unanswered: unanswered(in: id),
                 snoozedSessions: snoozed[id] ?? 0,

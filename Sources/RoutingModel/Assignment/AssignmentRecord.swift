@@ -48,6 +48,8 @@ package struct AssignmentRecord: Equatable, Sendable {
     package var isOverride = false
     /// Whether the agent was available only on their phone.
     package var isOnPhone = false
+    /// Whether it counted towards the agent's fair share.
+    package var isLead = false
 
     package init(
         _ position: Position, in project: ProjectID, to agent: AgentID, cause: Decision.Cause,

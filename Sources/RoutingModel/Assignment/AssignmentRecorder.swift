@@ -9,8 +9,8 @@ package struct AssignmentRecorder: Sendable {
     private var undos = UndoTracker()
     /// The origin of the present or latest wait in the queue.
     private var waiting = Origin(reason: .new)
-    /// The cause and log index of that wait, if it began only because the entry had a backlog.
-    private var deferred: (cause: Decision.Cause, index: Int64)?
+    /// The start of that wait, if it began only because the entry had other sessions to assign.
+    private var deferred: (cause: Decision.Cause, index: Int64, actor: AgentID?)?
 
     package init() {}
 
@@ -21,10 +21,10 @@ package struct AssignmentRecorder: Sendable {
         guard undos.take(item) != .withoutAssignment else { return nil }
         let own = Self.origin(of: item)
         guard let agent = item.assignee else {
-            guard let own else { return nil }
-            waiting = own
+            if let own { waiting = own }
+            guard own != nil || item.decision != nil else { return nil }
             deferred = item.decision.flatMap {
-                $0.way == .behindQueue ? ($0.cause, item.index) : nil
+                $0.way == .behindQueue ? ($0.cause, item.index, Self.transferrer(in: item)) : nil
             }
             return nil
         }
@@ -32,7 +32,7 @@ package struct AssignmentRecorder: Sendable {
         // At feature level 1, manual assignments have no decision.
         let method = item.decision?.way ?? .named
         let isReturning =
-            (method == .previousAgent || method == .lastOwner)
+            [.dedicatedAgent, .previousAgent, .lastOwner].contains(method)
             && (origin.reason == .new || origin.reason == .handover)
         var record = AssignmentRecord(
             .init(at: item.at.milliseconds, session: session.rawValue, ordinal: ordinal),
@@ -45,6 +45,7 @@ package struct AssignmentRecorder: Sendable {
             )
             let chosen = decision.candidates.first { $0.agent == agent }
             record.isOnPhone = chosen?.reasons.contains(.onPhone) ?? false
+            record.isLead = decision.share != nil
         }
         describe(item, in: &record)
         return record
@@ -56,16 +57,20 @@ package struct AssignmentRecorder: Sendable {
             (record.cause, record.actor, record.isOverride) = (.claim, agent, isOverride)
         } else if case .reopened(let agent) = item.what {
             (record.cause, record.actor) = (.reopenByHand, agent)
-        } else if case .transferred(_, _, let actor, _) = item.what {
-            record.actor = actor
-        } else if case .tookOver(_, let actor) = item.what {
+        } else if let actor = Self.transferrer(in: item) {
             record.actor = actor
         } else if case .handedOver = item.what {
             record.cause = .leaving
         } else if case .assigned = item.what, let deferred, deferred.index == item.index {
             // It left the queue in the entry in which it joined it, so it never waited.
-            record.cause = deferred.cause
+            (record.cause, record.actor) = (deferred.cause, deferred.actor)
         }
+    }
+
+    private static func transferrer(in item: HistoryItem) -> AgentID? {
+        if case .transferred(_, _, let actor, _) = item.what { return actor }
+        if case .transferredToPool(_, _, let actor, _) = item.what { return actor }
+        return if case .tookOver(_, let actor) = item.what { actor } else { nil }
     }
 
     /// Nil unless the item makes the session need an agent.
@@ -76,7 +81,8 @@ package struct AssignmentRecorder: Sendable {
                 ? nil : Origin(reason: message.opening == .reopened ? .reopen : .new)
         case .handover: Origin(reason: .handover)
         case .reopened: Origin(reason: .reopenByHand)
-        case .transferred(let from, _, _, _), .tookOver(let from, _):
+        case .transferred(let from, _, _, _), .transferredToPool(let from, _, _, _),
+            .tookOver(let from, _):
             from.map { Origin(reason: .transfer, previous: $0) }
         case .gaveBack(let from): Origin(reason: .giveBack, previous: from)
         case .requeued(let from), .handedOver(let from, _): Origin(reason: .leaving, previous: from)

@@ -8,7 +8,7 @@ extension Decision: Coded {
 
     package func encode(into writer: inout ByteWriter) {
         writer.u8(cause.rawValue | (isOverride ? 0x80 : 0) | (customerTag == nil ? 0 : Self.tagBit))
-        let isLonger = pool != nil || tier != nil
+        let isLonger = pool != nil || tier != nil || share != nil
         writer.u8(way.rawValue | mode.rawValue << 4, isLonger: isLonger)
         if let customerTag {
             writer.put(customerTag.project)
@@ -27,6 +27,7 @@ extension Decision: Coded {
             candidate.encodeReasons(into: &writer)
         }
         guard isLonger else { return }
+        writer.put(addition: share, default: nil)
         writer.put(pool)
         writer.put(tier)
     }
@@ -60,9 +61,12 @@ extension Decision: Coded {
             cursorBefore: cursorBefore, cursorAfter: isMoved ? chosen : cursorBefore,
             customerTag: tag)
         guard isLonger else { return }
+        share = try reader.takeAddition(default: nil)
         pool = try reader.take()
         tier = try reader.take()
-        if pool == nil, tier == nil { throw WireError(.badValue("decision"), offset: start) }
+        guard share.map({ $0.weights.count == count }) ?? (pool != nil || tier != nil) else {
+            throw WireError(.badValue("decision"), offset: start)
+        }
     }
 }
 

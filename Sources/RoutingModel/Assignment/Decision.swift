@@ -50,6 +50,8 @@ public struct Decision: Hashable, Sendable {
         /// The mode chose among agents on their phones. They have a turn of their own, so the
         /// cursor stays (level 4).
         case phone = 8
+        /// To the customer's dedicated agent; the cursor stays (level 7).
+        case dedicatedAgent = 9
     }
     /// What made the router look.
     public var cause: Cause
@@ -75,6 +77,8 @@ public struct Decision: Hashable, Sendable {
     public var tier: UInt8?
     /// The customer tag that chose the pool or the preferred agents (level 4).
     public var customerTag: RoutingTag?
+    /// Nil unless the session counted as a lead in the mode *fair share*.
+    public var share: LeadShare?
 
     package init(
         cause: Cause, mode: Mode, way: Way, isOverride: Bool, rosterVersion: UInt64,

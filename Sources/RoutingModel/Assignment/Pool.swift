@@ -16,8 +16,14 @@ public struct PoolSettings: Hashable, Sendable {
     public var only: MemberRule
     /// After a session has waited this long the whole project may have it; nil: never.
     public var untilMilliseconds: Int64?
+    /// Whether agents can transfer sessions to it (level 7).
+    public var acceptsTransfers: Bool
     /// Settings of these parts.
-    public init(name: Text, only: MemberRule, untilMilliseconds: Int64? = nil) {
+    public init(
+        name: Text, only: MemberRule, untilMilliseconds: Int64? = nil,
+        acceptsTransfers: Bool = false
+    ) {
+        self.acceptsTransfers = acceptsTransfers
         self.name = name
         self.only = only
         self.untilMilliseconds = untilMilliseconds
@@ -50,12 +56,13 @@ extension PoolSettings: Coded {
     package func encode(into writer: inout ByteWriter) {
         writer.text(name)
         writer.put(only)
+        writer.put(addition: acceptsTransfers, default: false)
         writer.put(untilMilliseconds)
     }
     package init(from reader: inout ByteReader) throws(WireError) {
-        self.init(
-            name: try reader.text(), only: try reader.take(),
-            untilMilliseconds: try reader.take())
+        self.init(name: try reader.text(), only: try reader.take())
+        acceptsTransfers = try reader.takeAddition(default: false)
+        untilMilliseconds = try reader.take()
     }
 }
 
@@ -74,6 +81,9 @@ extension Pool {
 }
 
 extension PoolSettings {
+    /// The lowest feature level that has these settings.
+    package var level: FeatureLevel { acceptsTransfers ? .seventh : .second }
+
     /// What can't be as it is.
     package var refusal: Text? {
         if name.isEmpty || name.utf8.count > FieldLimits.name { return "name" }

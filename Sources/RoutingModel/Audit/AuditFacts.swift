@@ -130,6 +130,7 @@ extension AuditFacts {
         add("name", pool.settings.name)
         add("only", pool.settings.only)
         add("untilSeconds", seconds: pool.settings.untilMilliseconds)
+        if pool.settings.acceptsTransfers { add("acceptsTransfers", true) }
     }
 
     package mutating func add(_ link: Link) {
@@ -151,11 +152,16 @@ extension AuditFacts {
                     let pool = rule.pool.map { " pool \($0)" } ?? ""
                     let language = rule.language.isEmpty ? "" : " language \(rule.language)"
                     let variants = rule.matchesLanguage ? " and variants" : ""
-                    return
-                        "\(rule.name)=\(rule.value)\(variants): \(rule.project)\(pool)\(language)"
+                    let ahead =
+                        rule.headStartSeconds > 0 ? " headStart \(rule.headStartSeconds)" : ""
+                    return "\(rule.name)=\(rule.value)\(variants): \(rule.project)\(pool)"
+                        + language + ahead
                 }.joined(", ")))
         add("addresses", Text("\(link.terms.addresses)"))
         add("programStart", link.terms.programStart)
+        if link.terms.headStartSeconds > 0 {
+            add("headStartSeconds", Int64(link.terms.headStartSeconds))
+        }
     }
 }
 

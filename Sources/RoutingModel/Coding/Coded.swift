@@ -67,6 +67,33 @@ extension ByteReader {
     }
 }
 
+// A released value gets a further field by writing it before a truth value or an optional, whose
+// first byte is 0 or 1. Nothing is written for the default, so the released bytes stay.
+private let additionMark: UInt8 = 0xad
+
+extension ByteWriter {
+    package mutating func put<T: Coded & Equatable>(addition value: T, default standard: T) {
+        guard value != standard else { return }
+        u8(additionMark)
+        put(value)
+    }
+}
+
+extension ByteReader {
+    package mutating func takeAddition<T: Coded & Equatable>(default standard: T) throws(WireError)
+        -> T
+    {
+        var ahead = self
+        guard try ahead.u8() == additionMark else { return standard }
+        let value: T = try ahead.take()
+        guard value != standard else {
+            throw WireError(.badValue("field with its default value"), offset: offset)
+        }
+        self = ahead
+        return value
+    }
+}
+
 extension Coded where Self: Identifier {
     package func encode(into writer: inout ByteWriter) { writer.zigzag(rawValue) }
     package init(from reader: inout ByteReader) throws(WireError) { self.init(try reader.zigzag()) }

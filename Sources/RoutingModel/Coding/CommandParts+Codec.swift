@@ -4,6 +4,7 @@ extension Member: Coded {
     package func encode(into writer: inout ByteWriter) {
         writer.put(agent)
         writer.u8(permissions.rawValue, isLonger: !tags.isEmpty)
+        writer.put(addition: weight, default: Self.defaultWeight)
         writer.bool(isInScope)
         if !tags.isEmpty { writer.put(tags) }
     }
@@ -11,9 +12,10 @@ extension Member: Coded {
     package init(from reader: inout ByteReader) throws(WireError) {
         let agent: AgentID = try reader.take()
         let (permissions, isLonger) = try reader.u8OrLonger()
+        let weight = try reader.takeAddition(default: Self.defaultWeight)
         self.init(
             agent: agent, permissions: Permissions(rawValue: permissions),
-            isInScope: try reader.bool())
+            isInScope: try reader.bool(), weight: weight)
         guard isLonger else { return }
         let start = reader.offset
         tags = try reader.take()

@@ -55,12 +55,15 @@ public struct HandoverRequest: Hashable, Sendable {
     public var language: Text
     /// A note for the agent; may be empty.
     public var note: Text
+    /// The session's head start in the queue; 0 keeps the one that it has (level 7).
+    public var headStartSeconds: UInt32
 
     /// A request of these parts.
     public init(
         _ cause: HandoverCause, pool: PoolID? = nil, tags: [Text] = [], language: Text = "",
-        note: Text = ""
+        note: Text = "", headStartSeconds: UInt32 = 0
     ) {
+        self.headStartSeconds = headStartSeconds
         (self.cause, self.pool, self.tags) = (cause, pool, tags)
         (self.language, self.note) = (language, note)
     }
@@ -88,6 +91,7 @@ extension HandoverCause: Coded {}
 extension HandoverRequest: Coded {
     package func encode(into writer: inout ByteWriter) {
         cause.encode(into: &writer)
+        writer.put(addition: headStartSeconds, default: 0)
         writer.put(pool)
         writer.put(tags)
         writer.put(language)
@@ -95,9 +99,10 @@ extension HandoverRequest: Coded {
     }
 
     package init(from reader: inout ByteReader) throws(WireError) {
-        self.init(
-            try reader.takeCase(), pool: try reader.take(), tags: try reader.take(),
-            language: try reader.take(), note: try reader.take())
+        self.init(try reader.takeCase())
+        headStartSeconds = try reader.takeAddition(default: 0)
+        (pool, tags) = (try reader.take(), try reader.take())
+        (language, note) = (try reader.take(), try reader.take())
     }
 }
 

@@ -6,10 +6,11 @@ public enum Start: Hashable, Sendable {
     case plain
     /// A token with a good MAC, and what held at the click: the language that it asked for, the
     /// pool that a parameter rule or the link gave it, and the project to whose bot it led. Tokens
-    /// of the first feature level do not say the project: then it is what the link says now.
+    /// of the first feature level do not say the project: then it is what the link says now. The
+    /// head start is that of a parameter rule (level 7).
     case click(
         link: LinkID, key: ClickKey, clickedAt: LogTime, language: Text = "", pool: PoolID? = nil,
-        project: ProjectID? = nil)
+        project: ProjectID? = nil, headStartSeconds: UInt32 = 0)
     /// The code of one of the project's links. Needs level 4.
     case code(CodeStart)
     /// Any other payload, kept as text.

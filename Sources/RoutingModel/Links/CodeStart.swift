@@ -62,7 +62,7 @@ extension Start {
     /// The click that it names, which may have started a session before.
     package var clickKey: ClickKey? {
         switch self {
-        case .click(_, let key, _, _, _, _): key
+        case .click(_, let key, _, _, _, _, _): key
         case .code(let start): start.clickKey
         case .plain, .text: nil
         }

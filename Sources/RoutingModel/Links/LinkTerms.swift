@@ -26,11 +26,14 @@ public struct LinkTerms: Hashable, Sendable {
         public var language: Text
         /// Whether `value` is a language that also matches its variants (level 7).
         public var matchesLanguage: Bool
+        /// The session's head start in the queue; 0: as without the rule (level 7).
+        public var headStartSeconds: UInt32
         /// A rule of these parts.
         public init(
             name: Text, value: Text, project: ProjectID, pool: PoolID? = nil, language: Text = "",
-            matchesLanguage: Bool = false
+            matchesLanguage: Bool = false, headStartSeconds: UInt32 = 0
         ) {
+            self.headStartSeconds = headStartSeconds
             self.matchesLanguage = matchesLanguage
             self.name = name
             self.value = value
@@ -59,6 +62,8 @@ public struct LinkTerms: Hashable, Sendable {
     /// The start value that a bot program receives in place of the click's token; empty for none.
     /// Needs level 4.
     public var programStart: Text = ""
+    /// The head start of its sessions in the queue of its own project (level 7).
+    public var headStartSeconds: UInt32 = 0
     /// Terms of these parts.
     public init(
         utm: [Text] = Array(repeating: "", count: 5), rules: [Rule] = [],
@@ -80,11 +85,15 @@ public struct LinkTerms: Hashable, Sendable {
 
     /// The lowest feature level that has these terms.
     package var level: FeatureLevel {
-        !languageRules.isEmpty ? .seventh : programStart.isEmpty ? .second : .fourth
+        if !languageRules.isEmpty || headStartSeconds > 0 || !ruleHeadStarts.isEmpty {
+            return .seventh
+        }
+        return programStart.isEmpty ? .second : .fourth
     }
 
     private static let extras = ExtraFields<LinkTerms>([
         .init(1, \.programStart, default: ""), .init(2, \.languageRules, default: []),
+        .init(3, \.headStartSeconds, default: 0), .init(4, \.ruleHeadStarts, default: []),
     ])
 
     /// The positions of the rules that match by language, for the encoding.
@@ -96,12 +105,23 @@ public struct LinkTerms: Hashable, Sendable {
             }
         }
     }
+    /// The head start of each rule, for the encoding; empty if none has one.
+    private var ruleHeadStarts: [UInt32] {
+        get { rules.contains { $0.headStartSeconds > 0 } ? rules.map(\.headStartSeconds) : [] }
+        set {
+            for place in rules.indices {
+                rules[place].headStartSeconds = newValue.count == rules.count ? newValue[place] : 0
+            }
+        }
+    }
     /// The bit beside `addresses` that announces `extras`.
     private static let extrasFlag: UInt8 = 0x40
 
     /// What can't be as it is.
     package var refusal: Text? {
         guard programStart.utf8.count <= Self.maxBytes else { return "programStart" }
+        guard (ruleHeadStarts + [headStartSeconds]).allSatisfy({ $0 <= HeadStart.maxSeconds })
+        else { return "headStartSeconds" }
         guard utm.count == Self.utmNames.count,
             utm.allSatisfy({ $0.utf8.count <= Self.maxBytes })
         else { return "utm" }

@@ -126,6 +126,7 @@ extension Menu.Action {
 
 extension Menu.Destination: Coded {
     package func encode(into writer: inout ByteWriter) {
+        writer.put(addition: headStartSeconds, default: 0)
         writer.put(pool)
         writer.put(tags)
         writer.put(language)
@@ -133,9 +134,9 @@ extension Menu.Destination: Coded {
     }
 
     package init(from r: inout ByteReader) throws(WireError) {
-        self.init(
-            pool: try r.take(), tags: try r.take(), language: try r.take(), whenClosed: try r.take()
-        )
+        self.init(headStartSeconds: try r.takeAddition(default: 0))
+        (pool, tags) = (try r.take(), try r.take())
+        (language, whenClosed) = (try r.take(), try r.take())
     }
 }
 
@@ -159,5 +160,12 @@ extension Menu.Effect: Coded {
     package init(from r: inout ByteReader) throws(WireError) {
         self.init(
             tag: try r.take(), field: try r.take(), value: try r.take(), language: try r.take())
+    }
+}
+
+extension Menu.Step {
+    /// 0 unless it is a handover with a head start, which needs level 7.
+    package var headStartSeconds: UInt32 {
+        if case .handover(let to) = action { to.headStartSeconds } else { 0 }
     }
 }

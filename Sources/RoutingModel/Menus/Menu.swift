@@ -183,11 +183,15 @@ public struct Menu: Hashable, Sendable {
         public var language: Text
         /// The ID of the step that is taken instead outside business hours; may be empty.
         public var whenClosed: Text
+        /// 0 keeps the session's head start (level 7).
+        public var headStartSeconds: UInt32
 
         /// A destination of these parts.
         public init(
-            pool: PoolID? = nil, tags: [Text] = [], language: Text = "", whenClosed: Text = ""
+            pool: PoolID? = nil, tags: [Text] = [], language: Text = "", whenClosed: Text = "",
+            headStartSeconds: UInt32 = 0
         ) {
+            self.headStartSeconds = headStartSeconds
             (self.pool, self.tags) = (pool, tags)
             (self.language, self.whenClosed) = (language, whenClosed)
         }

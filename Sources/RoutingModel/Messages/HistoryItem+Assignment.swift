@@ -2,7 +2,8 @@ extension HistoryItem {
     /// Whose the session became by it; nil: nobody's.
     public var assignee: AgentID? {
         switch what {
-        case .inbound, .assigned, .gaveBack, .requeued, .rerouted, .handover: decision?.chosen
+        case .inbound, .assigned, .gaveBack, .requeued, .rerouted, .handover, .transferredToPool:
+            decision?.chosen
         case .claimed(let agent, _), .reopened(let agent), .tookOver(_, let agent),
             .handedOver(_, let agent), .transferred(_, let agent, _, _):
             agent

@@ -52,6 +52,7 @@ private enum HistoryTag: UInt8 {
     case assigned = 5
     case claimed = 6
     case transferred = 7
+    case transferredToPool = 20
     case gaveBack = 8
     case requeued = 9
     case completed = 10
@@ -164,6 +165,8 @@ extension HistoryItem.What: Coded {
         case .claimed(let agent, let isOverride): writer.put(.claimed, agent, isOverride)
         case .transferred(let from, let to, let by, let remark):
             writer.put(.transferred, from, to, by, remark)
+        case .transferredToPool(let from, let pool, let by, let remark):
+            writer.put(.transferredToPool, from, pool, by, remark)
         case .gaveBack(let agent): writer.put(.gaveBack, agent)
         case .requeued(let agent): writer.put(.requeued, agent)
         case .rerouted(let agent, let why):
@@ -284,6 +287,9 @@ extension HistoryItem.What: Coded {
         case .transferred:
             self = .transferred(
                 from: try r.take(), to: try r.take(), by: try r.take(), remark: try r.take())
+        case .transferredToPool:
+            self = .transferredToPool(
+                from: try r.take(), pool: try r.take(), by: try r.take(), remark: try r.take())
         case .gaveBack: self = .gaveBack(try r.take())
         case .requeued: self = .requeued(from: try r.take())
         case .rerouted: self = .rerouted(from: try r.take(), because: try r.takeCase())

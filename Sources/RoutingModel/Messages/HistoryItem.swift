@@ -28,6 +28,8 @@ public struct HistoryItem: Hashable, Sendable {
         case claimed(AgentID, isOverride: Bool)
         /// Handed from one agent, or from the queue, to another.
         case transferred(from: AgentID?, to: AgentID, by: AgentID, remark: Text)
+        /// Handed from one agent, or from the queue, to a pool (level 7); see the decision.
+        case transferredToPool(from: AgentID?, pool: PoolID, by: AgentID, remark: Text)
         /// Put back into the queue by its agent; see the decision.
         case gaveBack(AgentID)
         /// Its agent left; see the decision.

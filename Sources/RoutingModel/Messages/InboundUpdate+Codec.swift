@@ -199,11 +199,21 @@ extension InboundUpdate {
         }
     }
 
+    /// Whether its `/start` carries the head start of a link's rule.
+    var hasHeadStart: Bool {
+        switch content {
+        case .message(let message), .edit(let message):
+            if case .click(_, _, _, _, _, _, 1...) = message.start { true } else { false }
+        case .blocked, .callback, .unsupported, .staff, .deletion: false
+        }
+    }
+
     /// Whether its `/start` carries what held at the click, which the first level does not know.
     var tellsOfClick: Bool {
         switch content {
         case .message(let message), .edit(let message):
-            guard case .click(_, _, _, let language, let pool, let project) = message.start else {
+            guard case .click(_, _, _, let language, let pool, let project, _) = message.start
+            else {
                 return false
             }
             return !language.isEmpty || pool != nil || project != nil
@@ -244,13 +254,15 @@ extension Start: Coded {
     package func encode(into writer: inout ByteWriter) {
         switch self {
         case .plain: writer.u8(1)
-        case .click(let link, let key, let clickedAt, let language, let pool, let project):
+        case .click(
+            let link, let key, let clickedAt, let language, let pool, let project, let ahead):
             writer.u8(project != nil ? 6 : pool != nil ? 5 : language.isEmpty ? 2 : 4)
             writer.put(link)
             writer.put(key)
             writer.put(clickedAt)
             if let project {
                 writer.text(language)
+                writer.put(addition: ahead, default: 0)
                 writer.put(pool)
                 writer.put(project)
                 return
@@ -280,7 +292,7 @@ extension Start: Coded {
             self = .click(
                 link: try reader.take(), key: try reader.take(), clickedAt: try reader.take(),
                 language: try reader.text())
-            guard case .click(_, _, _, let language, _, _) = self, !language.isEmpty else {
+            guard case .click(_, _, _, let language, _, _, _) = self, !language.isEmpty else {
                 throw WireError(.badValue("language"), offset: start)
             }
         case 5:
@@ -288,10 +300,12 @@ extension Start: Coded {
                 link: try reader.take(), key: try reader.take(), clickedAt: try reader.take(),
                 language: try reader.text(), pool: try PoolID(from: &reader))
         case 6:
+            let (link, key): (LinkID, ClickKey) = (try reader.take(), try reader.take())
+            let (time, language): (LogTime, Text) = (try reader.take(), try reader.text())
+            let headStart: UInt32 = try reader.takeAddition(default: 0)
             self = .click(
-                link: try reader.take(), key: try reader.take(), clickedAt: try reader.take(),
-                language: try reader.text(), pool: try reader.take(),
-                project: try ProjectID(from: &reader))
+                link: link, key: key, clickedAt: time, language: language, pool: try reader.take(),
+                project: try ProjectID(from: &reader), headStartSeconds: headStart)
         case 7: self = .code(try reader.take())
         case 8:
             var code = try CodeStart(from: &reader)

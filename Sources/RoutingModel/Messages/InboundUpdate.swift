@@ -89,6 +89,7 @@ public struct InboundMessage: Hashable, Sendable {
 extension InboundUpdate {
     /// The lowest level that can encode the update.
     package var level: FeatureLevel {
+        if hasHeadStart { return .seventh }
         let extras = extras
         if extras?.context?.needsSixthLevel == true { return .sixth }
         if reading?.needsSixthLevel == true { return .sixth }

@@ -58,7 +58,9 @@ extension ProjectSettings {
 
 extension PoolSettings {
     package var forJournal: PoolSettings {
-        PoolSettings(name: name.masked, only: only, untilMilliseconds: untilMilliseconds)
+        var settings = self
+        settings.name = name.masked
+        return settings
     }
 }
 
@@ -78,7 +80,9 @@ extension LinkTerms {
                 name: $0.name.presence, value: "", project: $0.project, pool: $0.pool,
                 language: $0.language)
         }
-        return LinkTerms(rules: rules, addresses: addresses)
+        var terms = LinkTerms(rules: rules, addresses: addresses)
+        terms.headStartSeconds = headStartSeconds
+        return terms
     }
 }
 
@@ -200,11 +204,11 @@ extension Session {
         return session
     }
 
-    /// Whether it has tags or a language for the customer's next session, or a question that they
-    /// may answer.
+    /// Whether it has tags, a dedicated agent or a language for the customer's next session, or a
+    /// question that they may answer.
     package func affectsNextSession(at time: LogTime) -> Bool {
         !profile.tags.isEmpty || !chosenLanguage.isEmpty || rating.request?.isOpen(at: time) == true
-            || (chatKind == .group && !language.isEmpty)
+            || (chatKind == .group && !language.isEmpty) || profile.dedicatedAgent != nil
     }
 }
 
@@ -256,7 +260,9 @@ extension TelegramID {
 
 extension Menu.Destination {
     package var forJournal: Menu.Destination {
-        Menu.Destination(pool: pool, language: language, whenClosed: whenClosed.masked)
+        Menu.Destination(
+            pool: pool, language: language, whenClosed: whenClosed.masked,
+            headStartSeconds: headStartSeconds)
     }
 }
 

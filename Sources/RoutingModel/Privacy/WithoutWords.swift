@@ -36,6 +36,8 @@ extension HistoryItem.What {
         case .callback: .callback(data: "")
         case .transferred(let from, let to, let by, _):
             .transferred(from: from, to: to, by: by, remark: "")
+        case .transferredToPool(let from, let pool, let by, _):
+            .transferredToPool(from: from, pool: pool, by: by, remark: "")
         case .remarked(let agent, _, _, let change): .remarked(by: agent, text: "", change: change)
         case .handover(let handover): .handover(Handover(handover.cause, by: handover.by))
         case .rating(let rating): .rating(rating.withoutWords)

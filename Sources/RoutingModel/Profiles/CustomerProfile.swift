@@ -17,6 +17,8 @@ public struct CustomerProfile: Hashable, Sendable {
     public package(set) var tags: [UInt32] = []
     /// The values, ascending by field.
     public package(set) var values: [Value] = []
+    /// The latest changes of the dedicated agent, oldest first (level 7).
+    var dedications: [Dedication] = []
     /// When it last changed; nil if it is empty.
     public package(set) var changedAt: LogTime?
     /// The log index of that change; 0 if it is empty.
@@ -28,8 +30,8 @@ public struct CustomerProfile: Hashable, Sendable {
     /// A profile of these parts, both in ascending order.
     public init(tags: [UInt32], values: [Value]) { (self.tags, self.values) = (tags, values) }
 
-    /// Whether it has neither tags nor values.
-    public var isEmpty: Bool { tags.isEmpty && values.isEmpty }
+    /// Whether it has neither tags nor values, and never had a dedicated agent.
+    public var isEmpty: Bool { tags.isEmpty && values.isEmpty && dedications.isEmpty }
 
     /// The value of the field with this number.
     public package(set) subscript(field: UInt32) -> Text? {
@@ -57,6 +59,7 @@ extension CustomerProfile.Value: Coded {
 extension CustomerProfile: Coded {
     package func encode(into writer: inout ByteWriter) {
         writer.put(revision)
+        writer.put(addition: dedications, default: [])
         writer.put(changedAt)
         writer.put(tags)
         writer.put(values)
@@ -64,6 +67,7 @@ extension CustomerProfile: Coded {
 
     package init(from reader: inout ByteReader) throws(WireError) {
         revision = try reader.take()
+        dedications = try reader.takeAddition(default: [])
         (changedAt, tags, values) = (try reader.take(), try reader.take(), try reader.take())
     }
 }

@@ -24,6 +24,8 @@ public struct ImportedCustomer: Hashable, Sendable {
     public var tags: [UInt32] = []
     /// The values to set. None is empty.
     public var values: [CustomerProfile.Value] = []
+    /// Nil leaves the dedicated agent as it is (level 7).
+    public var dedicatedAgent: DedicatedAgent?
     /// Whether to unsubscribe the customer. False never subscribes them again.
     public var isUnsubscribed = false
     /// When the customer was last active elsewhere (level 6). The command encodes it.
@@ -53,6 +55,7 @@ extension ImportedCustomer: Coded {
         for text in [name, username, language] { writer.text(text) }
         writer.put(tags)
         writer.put(values)
+        writer.put(addition: dedicatedAgent, default: nil)
         writer.put(isUnsubscribed)
     }
 
@@ -60,6 +63,7 @@ extension ImportedCustomer: Coded {
         self.init(user: try reader.take())
         (name, username, language) = (try reader.text(), try reader.text(), try reader.text())
         (tags, values) = (try reader.take(), try reader.take())
+        dedicatedAgent = try reader.takeAddition(default: nil)
         isUnsubscribed = try reader.take()
     }
 }

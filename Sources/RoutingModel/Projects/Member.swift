@@ -30,10 +30,20 @@ public struct Member: Hashable, Sendable {
     public var isInScope: Bool
     /// Languages and skills; see `MemberRule`.
     public var tags: [Text]
+    /// Their share of the leads in the mode *fair share*, relative to the others' (level 7).
+    public var weight: UInt32
+
+    /// The weight of a member who was given none.
+    public static let defaultWeight: UInt32 = 100
+    /// The weights that a member can have.
+    public static let weights: ClosedRange<UInt32> = 1...1000
+
     /// A member of these parts.
     public init(
-        agent: AgentID, permissions: Permissions, isInScope: Bool = true, tags: [Text] = []
+        agent: AgentID, permissions: Permissions, isInScope: Bool = true, tags: [Text] = [],
+        weight: UInt32 = defaultWeight
     ) {
+        self.weight = weight
         self.agent = agent
         self.permissions = permissions
         self.isInScope = isInScope

@@ -29,7 +29,7 @@ public struct Project: Hashable, Sendable {
     public var assignOffline: AssignOffline {
         if let stated = settings.assignOffline { return stated }
         switch settings.mode {
-        case .roundRobin: return .never
+        case .roundRobin, .fairShare: return .never
         case .onlineFirst: return .after(milliseconds: 0)
         }
     }

@@ -6,12 +6,15 @@ public enum Mode: UInt8, SettingChoice {
     case roundRobin = 0
     /// Among receiving candidates, by `Balance`.
     case onlineFirst = 1
+    /// By weight and by the time for which each agent was receiving (level 7).
+    case fairShare = 2
 
     /// The API's name of the case.
     public var word: String {
         switch self {
         case .roundRobin: "roundRobin"
         case .onlineFirst: "onlineFirst"
+        case .fairShare: "fairShare"
         }
     }
 }
@@ -96,7 +99,9 @@ public struct ProjectSettings: Hashable, Sendable {
     public var mode: Mode = .roundRobin
     /// How *online first* chooses among candidates.
     public var balance: Balance = .roundRobin
-    /// nil: the mode's default (round robin `never`, online first `after(0)`).
+    /// For how long *fair share* limits each agent to their share of a backlog.
+    public var backlogMilliseconds: Int64 = 1_800_000
+    /// nil: the mode's default (online first `after(0)`, otherwise `never`).
     public var assignOffline: AssignOffline?
     /// Who of the list may be given sessions.
     public var scope: Scope = .allAgents
@@ -108,6 +113,8 @@ public struct ProjectSettings: Hashable, Sendable {
     public var claimOnly = false
     /// Whether a returning customer's new session goes to their previous agent, if eligible.
     public var preferPreviousAgent = false
+    /// Whether customers keep the agent who first answered them.
+    public var dedicatedAgents = false
     /// Tighter limit of open sessions per agent in this project; 0 is none.
     public var openLimit: UInt32 = 0
     /// Tighter limit of new sessions a minute per agent in this project; 0 is none.
@@ -173,6 +180,9 @@ extension ProjectSettings {
         SettingField("mode", .choice(\.mode), fixedSince: .first, inWhatIf: true),
         SettingField("balance", .choice(\.balance), fixedSince: .first, inWhatIf: true),
         SettingField(
+            "backlogSeconds", .seconds(\.backlogMilliseconds, max: 86_400), number: 35,
+            since: .seventh, inWhatIf: true),
+        SettingField(
             "assignOffline", .assignOffline, fixedSince: .first, omitsNull: true, inWhatIf: true),
         SettingField("scope", .choice(\.scope), fixedSince: .first, inWhatIf: true),
         SettingField(
@@ -182,6 +192,7 @@ extension ProjectSettings {
         SettingField("claimOnly", .flag(\.claimOnly), fixedSince: .first),
         SettingField(
             "preferPreviousAgent", .flag(\.preferPreviousAgent), number: 10, since: .fourth),
+        SettingField("dedicatedAgents", .flag(\.dedicatedAgents), number: 36, since: .seventh),
         SettingField(
             "openLimit", .count(\.openLimit, max: 1_000_000), fixedSince: .first, inWhatIf: true),
         SettingField(
@@ -246,6 +257,7 @@ extension ProjectSettings {
 
     /// The lowest feature level that can store these values.
     package var level: FeatureLevel {
+        guard mode != .fairShare else { return .seventh }
         let changed = Self.fields.filter { !$0.coding.isDefault(self) }.map(\.since)
         return max(changed.max() ?? .first, hours?.level ?? .first, botID == nil ? .first : .fourth)
     }

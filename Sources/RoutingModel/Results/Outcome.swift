@@ -82,6 +82,9 @@ public struct Reasons: OptionSet, Hashable, Sendable {
     /// Load: must first open a session that was assigned to their phone (level 4). Bit 13 is a
     /// flag of the encoding.
     public static let unopened = Reasons(rawValue: 1 << 14)
+    /// Has had their share of the backlog that the session belongs to (level 7). It does not apply
+    /// when sessions go to offline agents.
+    public static let backlogShare = Reasons(rawValue: 1 << 15)
     /// Every reason.
     package static let all = Reasons(rawValue: .max)
     /// The rule reasons.

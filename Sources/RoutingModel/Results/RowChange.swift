@@ -69,6 +69,8 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case attendance = 23
     /// The sessions that timers last took from an agent: (agent).
     case lostSessions = 24
+    /// The balances and the backlog of a project in the mode *fair share*: (project).
+    case fairShare = 25
     /// Private notes: (author, log index).
     case note = 50
     /// What projects' desks say and file by: (project).

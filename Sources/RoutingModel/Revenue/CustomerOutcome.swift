@@ -19,6 +19,8 @@ public struct OutcomeCredit: Hashable, Sendable {
     public var lastTouch: Touch?
     /// The agent who served the customer.
     public var agent: AgentID?
+    /// The customer's dedicated agent (level 7).
+    public var dedicatedAgent: AgentID?
     /// The last broadcast that the customer got within the window.
     public var broadcast: BroadcastID?
 
@@ -29,6 +31,7 @@ public struct OutcomeCredit: Hashable, Sendable {
 extension OutcomeCredit: Coded {
     private static let extras = ExtraFields<OutcomeCredit>([
         .init(1, \.firstTouch), .init(2, \.lastTouch), .init(3, \.agent), .init(4, \.broadcast),
+        .init(5, \.dedicatedAgent),
     ])
 
     package func encode(into writer: inout ByteWriter) { Self.extras.encode(self, into: &writer) }

@@ -125,6 +125,7 @@ extension Session {
         static let unsharedMessages = Extras(rawValue: 1 << 41)
         static let importedActiveAt = Extras(rawValue: 1 << 38)
         static let timer = Extras(rawValue: 1 << 37)
+        static let lead = Extras(rawValue: 1 << 39)
     }
 
     private var extras: Extras {
@@ -170,6 +171,7 @@ extension Session {
         if awaitsColleague { extras.insert(.awaitsColleague) }
         if !$packedAgents.isEmpty { extras.insert(.agentTrail) }
         if !timer.isEmpty { extras.insert(.timer) }
+        if hasLead { extras.insert(.lead) }
         return extras
     }
 
@@ -209,6 +211,7 @@ extension Session {
         if !$packedAgents.isEmpty { writer.text(Text(packedAgents)) }
         if let importedActiveAt { writer.put(importedActiveAt) }
         if extras.contains(.timer) { timer.encode(into: &writer) }
+        if hasLead { writer.put(lead) }
     }
 
     private func encodeConnectedChat(into writer: inout ByteWriter) {
@@ -265,6 +268,7 @@ extension Session {
         if found.contains(.agentTrail) { packedAgents = try reader.text().utf8 }
         if found.contains(.importedActiveAt) { importedActiveAt = try LogTime(from: &reader) }
         if found.contains(.timer) { timer = try ReassignmentTimer(from: &reader) }
+        if found.contains(.lead) { lead = try reader.take() }
         if found.contains(.changedAt) {
             changedAt = LogTime(milliseconds: openedAt.milliseconds &+ (try reader.zigzag()))
         }

@@ -230,6 +230,8 @@ public struct Session: Hashable, Sendable {
     package var awaitsColleague = false
     /// How long the customer has waited for their agent (level 7).
     package var timer = ReassignmentTimer()
+    /// The storage of `lead` (level 7).
+    var leadBox = Lead.Box.none
 
     package init(
         id: SessionID, project: ProjectID, user: TelegramID, name: Text, username: Text,
@@ -280,6 +282,9 @@ public struct Session: Hashable, Sendable {
         let isReplyOwed = timer.awaitsFirstReply && !isAnswered
         (suggestion, awaitsColleague, timer) = (nil, false, ReassignmentTimer())
         timer.awaitsFirstReply = isReplyOwed
+        guard hasLead else { return }
+        if poolTransferTime != nil { pool = nil }
+        (lead.transferPool, lead.transferredAt, lead.isSteppedIn) = (nil, nil, false)
     }
 
     /// It waits no more: what was noted of its wait is forgotten.
@@ -287,6 +292,7 @@ public struct Session: Hashable, Sendable {
         queuedAt = nil
         isReturning = false
         timer.needsPresentAgent = false
+        if hasLead { (lead.backlog, lead.dedicatedAgent, lead.formerAgent) = (0, nil, nil) }
     }
 
     /// How far apart the numbers of updates of one day are at most. Telegram keeps none for longer,
@@ -306,7 +312,9 @@ public struct Session: Hashable, Sendable {
     /// Since when it waits in the queue; nil unless it does.
     public var waitingSince: LogTime? { state == .unassigned ? place : nil }
     /// Its order in the queue.
-    public var queuePlace: QueuePlace { QueuePlace(since: place, session: id) }
+    public var queuePlace: QueuePlace {
+        QueuePlace(since: place.adding(milliseconds: -1000 * Int64(headStartSeconds)), session: id)
+    }
 }
 
 /// A place that a customer sent and that has moved since: the history has but the newest.
@@ -333,7 +341,7 @@ extension MovingPlace: Coded {
 
 /// The order in which waiting sessions are looked at.
 public struct QueuePlace: Hashable, Comparable, Sendable {
-    /// When the oldest unanswered message came.
+    /// When the oldest unanswered message came, less any head start.
     public var since: LogTime
     /// The session.
     public var session: SessionID

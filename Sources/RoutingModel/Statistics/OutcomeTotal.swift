@@ -12,6 +12,8 @@ public struct OutcomeTotal: Hashable, Sendable {
         public let currency: Currency?
         /// The credited agent.
         public let agent: AgentID?
+        /// The customer's dedicated agent (level 7).
+        public let dedicatedAgent: AgentID?
         /// The link that is credited by first touch.
         public let firstLink: LinkID?
         /// The link that is credited by last touch.
@@ -31,6 +33,7 @@ public struct OutcomeTotal: Hashable, Sendable {
         let (amount, credit) = (outcome.kind == .lead ? nil : outcome.amount, outcome.credit)
         key = Key(
             type: outcome.type, kind: outcome.kind, currency: amount?.currency, agent: credit.agent,
+            dedicatedAgent: credit.dedicatedAgent,
             firstLink: credit.firstTouch?.link, lastLink: credit.lastTouch?.link)
         (count, units) = (1, Int128(amount?.units ?? 0))
     }
@@ -49,6 +52,7 @@ extension OutcomeTotal: Coded {
         writer.put(key.kind)
         writer.put(key.currency)
         writer.put(key.agent)
+        writer.put(addition: key.dedicatedAgent, default: nil)
         writer.put(key.firstLink)
         writer.put(key.lastLink)
         writer.put(count)
@@ -59,7 +63,8 @@ extension OutcomeTotal: Coded {
     package init(from reader: inout ByteReader) throws(WireError) {
         key = Key(
             type: UInt32(truncatingIfNeeded: try reader.varint()), kind: try reader.takeCase(),
-            currency: try reader.take(), agent: try reader.take(), firstLink: try reader.take(),
+            currency: try reader.take(), agent: try reader.take(),
+            dedicatedAgent: try reader.takeAddition(default: nil), firstLink: try reader.take(),
             lastLink: try reader.take())
         count = try reader.take()
         units = Int128(try reader.varint()) << 64 | Int128(try reader.varint())

@@ -85,6 +85,10 @@ public struct SessionFacts: Sendable {
         case .assigned: assign(item.decision, at)
         case .claimed(let agent, _): assign(to: agent, isReceiving: true, at)
         case .transferred(let from, let to, _, _): transfer(from, to, item)
+        case .transferredToPool(let from, _, _, _):
+            if let from { facts.append(Fact(.handedOn, at: at, agent: from)) }
+            release(at)
+            assign(item.decision, at)
         case .handedOver(let from, let to): transfer(from, to, item)
         case .tookOver(_, let agent), .reopened(let agent):
             opening?.resolution = nil

@@ -1,5 +1,6 @@
 import APIModels
 import Base
+import Reports
 import Routing
 import Storage
 
@@ -12,6 +13,19 @@ struct AssignmentHandlers: Handlers {
 
     func addRoutes(to routes: Routes) {
         routes.api(.get, "/projects/*/assignments", scope: .read, listAssignments)
+        routes.api(.get, "/projects/*/fair-shares", scope: .read, listFairShares)
+    }
+
+    private func listFairShares(_ call: APICall) throws(Problem) {
+        let (project, span, csv) = (try call.managedProject().id, try call.span, try call.csv)
+        try call.hold(quotas.scans)
+        call.readReport { store throws(StorageError) in
+            try LeadCount.all(of: project, in: span, store)
+        } completion: { counts, _ in
+            let shares = API.FairShares(index: "\(appliedIndex)", counts, in: state)
+            guard let csv else { return call.respondLarge { JSON.encode(shares) } }
+            call.respondLarge(contentType: CSV.contentType) { csv.prefix + shares.csv }
+        }
     }
 
     private func listAssignments(_ call: APICall) throws(Problem) {

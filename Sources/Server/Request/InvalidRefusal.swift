@@ -52,6 +52,15 @@ enum InvalidRefusal {
             .limit, hint: "Remove files from canned replies and save them, then try again."),
         "pool": .invalidField(
             "pool", .reference, "must be the ID of a pool in the link's project."),
+        "the pool of a transfer": .invalidField(
+            "pool", .reference, "must be the ID of a pool of this project that accepts transfers.",
+            hint: "Ask a manager to turn on acceptsTransfers for the pool."),
+        "dedicated agents": .invalid(
+            "The project has no dedicated agents.", .state, field: "dedicatedAgent",
+            hint: "Turn on dedicatedAgents in the project's settings."),
+        "the dedicated agent": .invalid(
+            "A dedicated agent must be an active member with the Reply permission.", .reference,
+            field: "dedicatedAgent"),
         "rules.pool": .invalidField(
             "rules.pool", .reference, "must be the ID of a pool in the rule's project."),
         "prefer": .invalid(

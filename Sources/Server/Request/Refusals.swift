@@ -107,7 +107,12 @@ extension Command {
 
     /// Which session it would have given to whom; nil: none by name.
     fileprivate var receiver: (session: SessionID, agent: AgentID)? {
-        switch self {
+        if let transfer = of(TransferCommand.self),
+            case .dedicatedAgent(let agent, _) = transfer.target
+        {
+            return (transfer.session, agent)
+        }
+        return switch self {
         case .claim(let id, let by, _), .takeOver(let id, let by, _), .reopen(let id, let by, _):
             (id, by)
         case .transfer(let id, _, let to?, _, _, _): (id, to)

@@ -16,7 +16,7 @@ struct DecisionCost {
     /// Decisions for one agent in a round; fewer for more agents.
     private static let decisionsPerAgent = 200_000
 
-    init(agents: Int) {
+    init(agents: Int, mode: Mode) {
         self.agents = agents
         var ids: [AgentID] = []
         apply(.raiseLevel(to: .newest))
@@ -34,8 +34,9 @@ struct DecisionCost {
                     ids[number], tokenHash: hash, idleMilliseconds: 86_400_000,
                     absoluteMilliseconds: 86_400_000))
         }
-        let project = ProjectID(
-            apply(.createProject(by: nil, ProjectSettings(name: "desk", botUsername: "desk_bot"))))
+        var settings = ProjectSettings(name: "desk", botUsername: "desk_bot")
+        settings.mode = mode
+        let project = ProjectID(apply(.createProject(by: nil, settings)))
         apply(.setMembers(project, by: nil, ids.map { Member(agent: $0, permissions: .reply) }))
         apply(
             .renewLeases(
@@ -58,8 +59,8 @@ struct DecisionCost {
         return id
     }
 
-    /// Prints a line of JSON: how many agents, and microseconds for a decision.
-    func run() {
+    /// The microseconds that a decision takes.
+    func run() -> String {
         let count = max(1, DecisionCost.decisionsPerAgent / agents)
         var best = Double.infinity
         var chosen = 0
@@ -72,6 +73,6 @@ struct DecisionCost {
             best = min(best, spent / 1000 / Double(count))
         }
         precondition(chosen == count * DecisionCost.rounds, "a decision without a candidate")
-        print("{\"agents\":\(agents),\"us\":\(String(format: "%.2f", best))}")
+        return String(format: "%.2f", best)
     }
 }

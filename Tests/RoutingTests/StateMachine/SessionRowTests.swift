@@ -84,6 +84,11 @@ import Wire
         session.importedActiveAt = time(22_000)
         session.unsharedMessages.remove(47)
         session.suggestion = Suggestion(index: 44, agent: AgentID(45), text: "Hello", seen: 41)
+        (session.lead.headStartSeconds, session.lead.tagHeadStartSeconds) = (60, 120)
+        (session.lead.transferPool, session.lead.transferredAt) = (PoolID(48), time(23_000))
+        (session.lead.dedicatedAgent, session.lead.formerAgent) = (AgentID(49), AgentID(50))
+        (session.lead.backlog, session.lead.isSteppedIn) = (51, true)
+        session.lead.count(for: AgentID(52))
         return session
     }()
 

@@ -26,6 +26,9 @@ struct RandomWorld {
     var connectedCustomers: [(chat: Chat, kind: ChatKind)] = []
     /// Whether agents use their phones; see `allowPhones`.
     var hasPhones = false
+    /// Whether projects use fair shares, dedicated agents, head starts and transfers to pools. It
+    /// needs the newest level.
+    var hasLeads = false
     /// Whether company sign-in is used. It needs the newest level.
     var hasSSO = false
     /// Whether most projects ask for ratings, as in a third of the worlds at the newest level.
@@ -103,6 +106,7 @@ struct RandomWorld {
         if !connectedCustomers.isEmpty, dice.once(in: 3) { return writingInConnectedChat() }
         if !connectedCustomers.isEmpty, dice.once(in: 12) { return changingConnectedChat() }
         if !connectedCustomers.isEmpty, dice.once(in: 20) { return reportingOnSending() }
+        if hasLeads, dice.once(in: 5) { return sharingLeads() }
         if hasSSO, dice.once(in: 4) { return usingSSO() }
         if hasPhones, dice.once(in: 3) { return usingPhone() }
         if hasTranslation, dice.once(in: 3) { return translating() }
@@ -177,7 +181,7 @@ struct RandomWorld {
 
     private mutating func randomSettings() -> ProjectSettings {
         var settings = ProjectSettings(name: "desk", botUsername: "")
-        settings.mode = dice.pick(Mode.allCases)
+        settings.mode = dice.pick([.roundRobin, .onlineFirst])
         settings.balance = dice.pick(Balance.allCases)
         settings.scope = dice.once(in: 3) ? .specifiedAgents : .allAgents
         settings.claim = dice.pick(ClaimRule.allCases)
@@ -198,6 +202,7 @@ struct RandomWorld {
             if dice.once(in: 3) { settings.messagesPerMinute = UInt32(dice.roll(1...3)) }
         }
         if hasBots { settings.botProgram = randomBotProgram() }
+        if hasLeads { randomizeLeads(&settings) }
         if hasPhones { randomizePhones(&settings) }
         if hasRatings { settings.ratings = randomRatings() }
         if hasPush { settings.pushNotifications = !dice.once(in: 6) }

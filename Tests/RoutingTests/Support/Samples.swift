@@ -100,7 +100,7 @@ enum Samples {
             + frontDoor + moderation + throughTokens + hooks + conditional + privacy + formatted
             + files + unreachable + whole + seen + [
                 createAgentWithKey, signInFromNetwork, .resetTime,
-            ] + newer + noteChanges + datedOutcomes + integrations
+            ] + newer + noteChanges + datedOutcomes + integrations + leads
     }
 
     private static var personErasure: [Command] {

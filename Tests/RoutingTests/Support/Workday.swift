@@ -72,6 +72,31 @@ struct Workday {
                 version: world.version(session), remark: "", confirmed: true))
     }
 
+    mutating func setWeights(_ weights: [UInt32]) {
+        var members = world.state.project(project)!.members
+        for place in members.indices { members[place].weight = weights[place] }
+        world.done(.setMembers(project, by: nil, members))
+    }
+
+    /// New customers write. Returns how many of them each agent has then.
+    mutating func leads(_ count: Int, language: (Int) -> Text = { _ in "en" }) -> [Int] {
+        counts(newSessions(count, language: language))
+    }
+
+    mutating func newSessions(_ count: Int, language: (Int) -> Text = { _ in "en" }) -> [SessionID]
+    {
+        (0..<count).map { world.write(project, user: 1000 + world.index, language: language($0)) }
+    }
+
+    /// How many of these sessions each agent has.
+    func counts(_ sessions: [SessionID]) -> [Int] {
+        agents.indices.map { place in sessions.count { owner($0) == place } }
+    }
+
+    mutating func claim(_ session: SessionID, by place: Int) -> Outcome {
+        world.apply(.claim(session, by: agents[place], version: world.version(session)))
+    }
+
     /// A new customer who comes by a link for a pool of these agents.
     mutating func write(_ user: Int64, pool places: [Int], until: Int64? = nil) -> SessionID {
         let name = Text("pool\(user)")

@@ -22,7 +22,7 @@ struct Deed: Sendable {
     var handsOn: Bool {
         switch command {
         case .giveBack, .transfer: true
-        default: false  // A reply and a completion leave it where it is.
+        default: command.of(TransferCommand.self) != nil  // The others leave it where it is.
         }
     }
 }
@@ -93,6 +93,9 @@ extension Command {
             return .snoozing(snooze.done(with: session, by: agent))
         }
         let (id, version) = (session.id, session.version)
+        if let target = of(TransferCommand.self)?.target {
+            return .transfer(id, by: agent, to: target, version: version, remark: "")
+        }
         if isOpened { return .phone(.opened(id, by: agent)) }
         if isReturnToBot { return .bot(.returnToBot(id, by: agent, version: version)) }
         return switch self {

@@ -150,7 +150,9 @@ extension Command {
     fileprivate var moves: Bool {
         switch unconditional {
         case .reply, .send, .complete, .giveBack, .transfer: true
-        case .family: of(SnoozeCommand.self) != nil || isReturnToBot || isOpened
+        case .family:
+            of(SnoozeCommand.self) != nil || of(TransferCommand.self) != nil || isReturnToBot
+                || isOpened
         default: false  // Claims and the like are of their own time.
         }
     }

@@ -22,7 +22,7 @@ struct RoutingTally: Sendable {
         guard let slot = state.roomSlots[project] else { return }
         for waiting in state.rooms[slot].queue.classes {
             for place in waiting.places.ascending() {
-                known[place.session] = Known(waitsSince: place.since)
+                known[place.session] = Known(waitsSince: waiting.waitStart(of: place))
             }
         }
         for desk in state.desks {

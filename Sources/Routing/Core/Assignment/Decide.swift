@@ -4,16 +4,23 @@ import Assignment
 extension RoutingState {
     /// Asks the router about a session. This changes nothing; `carryOut` does.
     func decide(_ request: AssignmentRequest, in slot: Int) -> Router.Choice {
-        router(in: slot, at: request.moment.time).decide(request)
+        router(for: request, in: slot).decide(request)
     }
 
-    func router(in slot: Int, at time: LogTime) -> Router {
+    func router(for request: borrowing AssignmentRequest, in slot: Int) -> Router {
+        let time = request.moment.time
         var settings = RoutingSettings(rooms[slot].project, level: level)
         settings.isHeld = heldUntil(slot, at: time) != nil
-        return Router(
+        var router = Router(
             team: rooms[slot].team,
             statuses: rooms[slot].team.members.map { status(of: $0, in: slot, at: time) },
             settings: settings, rotation: rooms[slot].rotation)
+        guard rooms[slot].project.settings.mode == .fairShare else { return router }
+        router.fairShare = rooms[slot].fairShare
+        if isInPresentBacklog(request.backlog, in: slot) {
+            router.backlogLimit = backlogLimit(for: request.pool, in: slot, at: time)
+        }
+        return router
     }
 
     /// One member, with the reasons against them for the sessions of a pool, or of any pool.

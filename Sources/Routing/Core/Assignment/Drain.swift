@@ -54,13 +54,20 @@ extension RoutingState {
             if rooms[slot].project.lifecycle != .active { continue }
             if heldUntil(slot, at: now.time) != nil { continue }
             if known[index] == nil { known[index] = openings(in: slot) }
+            var limits: [PoolID?: Backlog.Limit?] = [:]
             for waiting in rooms[slot].waitingClasses {
-                let head = waiting.places.first!
+                let (head, kind) = (waiting.places.first!, waiting.kind)
                 if let best, best < head { continue }
+                var limit: Backlog.Limit?
+                if isInPresentBacklog(kind.terms.backlog, in: slot) {
+                    limit =
+                        limits[kind.pool] ?? backlogLimit(for: kind.pool, in: slot, at: now.time)
+                    limits[kind.pool] = limit
+                }
                 if known[index]!.hasAgent(
-                    pool: rooms[slot].team.poolMask(waiting.kind.pool),
-                    excluded: waiting.kind.excluded,
-                    needsPresentAgent: waiting.kind.needsPresentAgent, waitingSince: head.since,
+                    pool: rooms[slot].team.poolMask(kind.pool), excluded: kind.excluded,
+                    ownAgents: kind.terms.ownAgents, backlogLimit: limit,
+                    needsPresentAgent: kind.needsPresentAgent, waitingSince: waiting.waitingSince,
                     at: now.time)
                 {
                     best = head
@@ -72,7 +79,7 @@ extension RoutingState {
     }
 
     private func openings(in slot: Int) -> Openings {
-        var openings = Openings(assignOffline: rooms[slot].project.assignOffline)
+        var openings = Openings(RoutingSettings(rooms[slot].project, level: level))
         for member in rooms[slot].team.members {
             openings.add(member, assess(member, in: slot, at: now.time).reasons)
         }
@@ -114,7 +121,7 @@ extension RoutingState {
         }
         var next: LogTime?
         for waiting in rooms[slot].queue.classes {
-            let due = waiting.places.first!.since.adding(milliseconds: patience)
+            let due = waiting.waitingSince.adding(milliseconds: patience)
             if due > now.time, next == nil || due < next! { next = due }
         }
         triggers.set(.patience(id), next)

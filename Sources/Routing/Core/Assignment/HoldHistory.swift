@@ -30,6 +30,9 @@ struct HoldHistory: Equatable, Sendable {
         return since.map(reaches) == true ? nil : moment
     }
 
+    /// When the latest hold ended, asked while the project is open.
+    func lastEnd(at now: LogTime) -> LogTime? { since == nil ? ended.last?.to : now }
+
     /// Log time was set back.
     mutating func cap(at now: LogTime) {
         ended.removeAll { $0.to > now }

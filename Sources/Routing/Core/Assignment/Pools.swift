@@ -63,7 +63,8 @@ extension RoutingState {
     mutating func scheduleRestriction(_ id: PoolID, in slot: Int) {
         let first = firstWaiting(for: id, in: slot)
         expiries.set(
-            .restriction(id), first.flatMap { restrictionEnd(of: id, since: $0.since, in: slot) })
+            .restriction(id),
+            first.flatMap { restrictionEnd(of: id, since: $0.poolStart, in: slot) })
     }
 
     mutating func scheduleRestrictions(in slot: Int) {
@@ -74,7 +75,7 @@ extension RoutingState {
     mutating func endRestriction(_ id: PoolID) {
         let slot = poolRooms[id]!
         guard let first = firstWaiting(for: id, in: slot) else { return }
-        var session = sessions[first.session]!
+        var session = sessions[first.places.first!.session]!
         let isQueued = session.state == .unassigned
         if isQueued { rooms[slot].queue.remove(session) }
         (session.pool, session.routingTag) = (nil, nil)
@@ -84,8 +85,10 @@ extension RoutingState {
         store(session)
     }
 
-    private func firstWaiting(for pool: PoolID, in slot: Int) -> QueuePlace? {
-        rooms[slot].waitingClasses.lazy.compactMap { $0.kind.pool == pool ? $0.places.first : nil }
-            .min()
+    /// The class of the session that has waited longest for a pool.
+    private func firstWaiting(for pool: PoolID, in slot: Int) -> WaitingQueue.Class? {
+        rooms[slot].waitingClasses.lazy.filter { $0.kind.pool == pool }.min {
+            ($0.poolStart, $0.places.first!) < ($1.poolStart, $1.places.first!)
+        }
     }
 }

@@ -10,14 +10,18 @@ extension RoutingState {
     mutating func arrive(
         _ session: inout Session, cause: Decision.Cause, lastOwner: AgentID? = nil, in slot: Int
     ) -> Decision {
-        if cause == .new || cause == .reopen || cause == .handover { willRoute(&session) }
+        let isFresh = cause == .new || cause == .reopen || cause == .handover
+        if isFresh {
+            willRoute(&session)
+            noteOwnAgents(of: &session, lastOwner: lastOwner, in: slot)
+        }
         var choice = decide(
             AssignmentRequest(
                 session, cause: cause, at: now, waitingSince: session.place, lastAgent: lastOwner),
             in: slot)
         if choice.decision.chosen != nil, isBacklogged, mustQueue(cause, in: slot) {
             session.isReturning = choice.decision.way == .lastOwner && level >= .second
-            choice.decision.chosen = nil
+            (choice.decision.chosen, choice.decision.share) = (nil, nil)
             choice.decision.way = .behindQueue
             choice.decision.cursorAfter = choice.decision.cursorBefore
         }
@@ -25,6 +29,7 @@ extension RoutingState {
         // Once the project opens it goes where it would go now.
         if decision.way == .held, lastOwner != nil, level >= .second { session.isReturning = true }
         if decision.chosen == nil {
+            if isFresh { joinBacklog(&session, in: slot) }
             enqueue(&session, in: slot)
             didEnqueue(session, because: cause)
             if decision.way == .behindQueue { noteDrain(slot) }
@@ -34,6 +39,16 @@ extension RoutingState {
                 .sessionAssigned(in: session.project, waitedMilliseconds: 0))
         }
         return decision
+    }
+
+    /// Notes the agents whom the customer of a session knows, for as long as it needs an agent.
+    private func noteOwnAgents(of session: inout Session, lastOwner: AgentID?, in slot: Int) {
+        if rooms[slot].project.settings.dedicatedAgents {
+            session.lead.dedicatedAgent = dedicatedAgent(of: session)
+        }
+        if rooms[slot].project.settings.mode == .fairShare {
+            session.lead.formerAgent = lastOwner ?? session.previousAgent
+        }
     }
 
     /// The sessions of an agent who leaves are a backlog themselves. From level 7 on, they do not
@@ -49,6 +64,7 @@ extension RoutingState {
     ) {
         let decision = choice.decision
         let desk = deskSlots[decision.chosen!]!
+        if case .some = decision.share { countLead(choice, &session, in: slot) }
         assign(&session, to: desk, in: slot)
         if decision.chosen != actor { notify(decision.chosen!, of: .assigned, in: session) }
         if decision.way == .named {
@@ -79,6 +95,7 @@ extension RoutingState {
         session.assignedAt = now.time
         session.completedAt = nil
         session.leaveQueue()
+        if session.hasLead { session.lead.isSteppedIn = false }
         if level >= .seventh { startTimer(of: &session, in: slot) }
         clearExclusions(&session)
         desks[desk].add(session.id, of: session.project)

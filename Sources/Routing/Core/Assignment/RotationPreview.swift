@@ -10,6 +10,8 @@ public struct RotationPreview: Sendable {
         case leastLoaded
         /// To any eligible agent.
         case random
+        /// To the eligible agent who is furthest behind their fair share.
+        case fairShare
         /// By the mode to agents on their phones, because nobody at a console is eligible.
         case phone
         /// In list order to agents who are not online, because nobody is.
@@ -34,9 +36,9 @@ extension RoutingState {
     /// Asks the router about a session that opens now. Changes nothing.
     public func rotation(of project: ProjectID, at time: LogTime) -> RotationPreview? {
         guard let slot = roomSlots[project] else { return nil }
-        let router = router(in: slot, at: time)
         let request = AssignmentRequest(
             session: SessionID(0), cause: .new, at: Moment(index: now.index, time: time))
+        let router = router(for: request, in: slot)
         let decision = router.decide(request).decision
         let candidates = decision.candidates
         guard let chosen = decision.chosen, let first = router.team.positions[chosen],
@@ -52,11 +54,12 @@ extension RoutingState {
             case (.console, .roundRobin): .inTurn
             case (.console, .leastLoaded): .leastLoaded
             case (.console, .random): .random
+            case (.console, .fairShare): .fairShare
             case (.phone, _): .phone
             case (.offline, _): .offline
             }
         let order = strategy.order(
-            of: group.positions(in: candidates), from: first, router.statuses)
+            of: group.positions(in: candidates), from: first, router)
         return RotationPreview(
             rule: rule, candidates: candidates, order: order.map { candidates[$0].agent })
     }

@@ -1,3 +1,5 @@
+import Assignment
+
 /// The waiting sessions of one project.
 ///
 /// Sessions that the same agents may be given wait in one class: whether there is a candidate is
@@ -12,11 +14,40 @@ struct WaitingQueue: Equatable, Sendable {
         var pool: PoolID?
         /// Whether it must not go to an absent agent.
         var needsPresentAgent = false
+        var terms = Terms()
         /// The unexcluded kind for the whole project comes first.
         static func < (a: Kind, b: Kind) -> Bool {
             if a.excluded != b.excluded { return a.excluded.lexicographicallyPrecedes(b.excluded) }
             if a.pool != b.pool { return (a.pool?.rawValue ?? 0) < (b.pool?.rawValue ?? 0) }
+            if a.terms != b.terms { return a.terms.order < b.terms.order }
             return !a.needsPresentAgent && b.needsPresentAgent
+        }
+    }
+    /// The part of a kind that follows from `Lead`. Sessions with the same head start and start of
+    /// their pool's time reach every deadline in their order, so a class's head is always next.
+    struct Terms: Hashable, Sendable {
+        var headStartSeconds: UInt32 = 0
+        var poolTransferTime: LogTime?
+        var backlog: Int64 = 0
+        var ownAgents = OwnAgents()
+
+        init() {}
+
+        init(of session: borrowing Session) {
+            guard session.hasLead else { return }
+            headStartSeconds = session.headStartSeconds
+            poolTransferTime = session.poolTransferTime
+            (backlog, ownAgents) = (session.lead.backlog, OwnAgents(session.lead))
+            // Only a backlog's limit makes an exception for the former agent.
+            if backlog == 0 { ownAgents.former = nil }
+        }
+
+        /// The default sorts first.
+        fileprivate var order: (UInt32, Int64, Int64, Int64, Int64) {
+            (
+                headStartSeconds, poolTransferTime?.milliseconds ?? .min, backlog,
+                ownAgents.dedicated?.rawValue ?? .min, ownAgents.former?.rawValue ?? .min
+            )
         }
     }
     /// Sessions of the same kind.
@@ -25,6 +56,15 @@ struct WaitingQueue: Equatable, Sendable {
         var kind: Kind
         /// The sessions; never empty.
         var places: OrderedSet<QueuePlace>
+
+        /// When the customer of the first session really began to wait.
+        var waitingSince: LogTime { waitStart(of: places.first!) }
+        /// The `Session.poolStart` of the first session.
+        var poolStart: LogTime { kind.terms.poolTransferTime ?? waitingSince }
+
+        func waitStart(of place: QueuePlace) -> LogTime {
+            place.since.adding(milliseconds: 1000 * Int64(kind.terms.headStartSeconds))
+        }
     }
     /// Ascending by kind.
     private(set) var classes: [Class] = []
@@ -39,6 +79,9 @@ struct WaitingQueue: Equatable, Sendable {
 
     /// The first session of all.
     var head: QueuePlace? { classes.compactMap(\.places.first).min() }
+
+    /// The start of the longest real wait.
+    var waitingSince: LogTime? { classes.map(\.waitingSince).min() }
 
     /// The first session of the kinds that an agent may be given; else the first of all.
     func head(where mayHave: (Kind) -> Bool) -> QueuePlace? {
@@ -78,7 +121,9 @@ struct WaitingQueue: Equatable, Sendable {
     }
 
     private func classIndex(_ kind: Kind) -> Int {
-        if kind.excluded.isEmpty, kind.pool == nil, !kind.needsPresentAgent { return 0 }
+        if kind.excluded.isEmpty, kind.pool == nil, !kind.needsPresentAgent, kind.terms == Terms() {
+            return 0
+        }
         return classes.partitionPoint { $0.kind < kind }
     }
 }
@@ -88,6 +133,6 @@ extension Session {
     var queueKind: WaitingQueue.Kind {
         WaitingQueue.Kind(
             excluded: exclusions.isEmpty ? [] : exclusions.map(\.agent).sorted(), pool: pool,
-            needsPresentAgent: timer.needsPresentAgent)
+            needsPresentAgent: timer.needsPresentAgent, terms: WaitingQueue.Terms(of: self))
     }
 }

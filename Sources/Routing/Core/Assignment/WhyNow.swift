@@ -170,13 +170,13 @@ extension RoutingState {
         for session: Session, _ now: Decision, in slot: Int, at time: LogTime
     ) -> [LogTime] {
         var moments = now.candidates.flatMap { [$0.rateLimitedUntil, $0.excludedUntil] }
-        moments.append(heldUntil(slot, at: time))
+        moments += [heldUntil(slot, at: time), backlogEnd(of: session)]
         moments += now.candidates.map { phoneUntil(of: $0.agent, in: session.project, at: time) }
         if case .after(let patience) = rooms[slot].project.assignOffline {
             moments.append(session.place.adding(milliseconds: patience))
         }
         if let pool = rooms[slot].team.activePool(session.pool) {
-            moments.append(restrictionEnd(of: pool.id, since: session.place, in: slot))
+            moments.append(restrictionEnd(of: pool.id, since: session.poolStart, in: slot))
         }
         return Set(moments.compactMap { $0 }.filter { time < $0 }).sorted()
     }
@@ -197,9 +197,11 @@ extension RoutingState {
             rooms[slot].seat(desks: desks, slots: deskSlots)
         case .time(let later):
             moment = later
+            if let end = backlogEnd(of: session), end <= later { session.lead.backlog = 0 }
             session.exclusions.removeAll { $0.until <= later }
             if let pool = rooms[slot].team.activePool(session.pool),
-                let end = restrictionEnd(of: pool.id, since: session.place, in: slot), end <= later
+                let end = restrictionEnd(of: pool.id, since: session.poolStart, in: slot),
+                end <= later
             {
                 session.pool = nil
             }

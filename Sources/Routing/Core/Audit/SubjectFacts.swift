@@ -79,6 +79,9 @@ extension RoutingState {
                 if !value.isEmpty { value.utf8.append(UInt8(ascii: " ")) }
                 value.utf8 += tag.utf8
             }
+            if member.weight != Member.defaultWeight {
+                value.utf8 += "\(value.isEmpty ? "" : " ")weight=\(member.weight)".utf8
+            }
             facts.add(Text("member \(member.agent)"), value)
         }
         webhookPoint(of: project.id).map { facts.add("webhook", $0.url) }

@@ -65,9 +65,7 @@ extension Command {
                 on: .setting(Setting(.project, of: id)))
         case .setMembers(let id, let by, let members, let successor):
             Traits(
-                members.contains { $0.permissions.contains(.broadcast) }
-                    ? .fourth
-                    : successor == nil && members.allSatisfy(\.tags.isEmpty) ? .first : .second,
+                max(members.level, successor == nil ? .first : .second),
                 by: by,
                 audit: (.changedMembers, .project(id)), on: .setting(Setting(.members, of: id)))
         case .setDeskBook(let id, let by, let book):
@@ -77,10 +75,11 @@ extension Command {
         case .pointWebhook(let id, let point):
             Traits(.second, by: point.by, audit: (.changedWebhook, .project(id)))
 
-        case .createPool(let by, _, _): Traits(.second, by: by, audit: (.createdPool, .pool(nil)))
-        case .updatePool(let id, let by, _):
+        case .createPool(let by, _, let settings):
+            Traits(settings.level, by: by, audit: (.createdPool, .pool(nil)))
+        case .updatePool(let id, let by, let settings):
             Traits(
-                .second, by: by, audit: (.changedPool, .pool(id)),
+                settings.level, by: by, audit: (.changedPool, .pool(id)),
                 on: .setting(Setting(.pool, of: id)))
         case .removePool(let id, let by):
             Traits(
@@ -121,5 +120,14 @@ extension AgentChange {
     fileprivate func level(by actor: AgentID?) -> FeatureLevel {
         handOver == nil && staying == nil && (actor != nil || passwordHash == nil)
             ? .first : .second
+    }
+}
+
+extension [Member] {
+    /// The lowest feature level that has these members.
+    fileprivate var level: FeatureLevel {
+        if contains(where: { $0.weight != Member.defaultWeight }) { return .seventh }
+        if contains(where: { $0.permissions.contains(.broadcast) }) { return .fourth }
+        return allSatisfy(\.tags.isEmpty) ? .first : .second
     }
 }

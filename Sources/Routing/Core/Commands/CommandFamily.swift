@@ -57,6 +57,7 @@ public struct FamilyCommand: Hashable, Sendable {
         StaffCommand.self,
         SuggestionCommand.self,
         TotalsCommand.self,
+        TransferCommand.self,
         UndeliveredCommand.self,
     ]
 

@@ -19,7 +19,8 @@ extension BotCommand: CommandFamily {
     var traits: CommandTraits {
         switch self {
         case .receive(let update, _): CommandTraits(max(.fourth, update.level), isIdempotent: true)
-        case .handOver: CommandTraits(.fourth)
+        case .handOver(_, let request):
+            CommandTraits(request.headStartSeconds > 0 ? .seventh : .fourth)
         case .returnToBot(let id, let by, _): CommandTraits(.fourth, by: by, on: .session(id))
         }
     }
@@ -40,7 +41,8 @@ extension BotCommand: CommandFamily {
             return .bot(.receive(kept, asks: asks))
         case .handOver(let chat, let request):
             let kept = HandoverRequest(
-                request.cause, pool: request.pool, language: request.language)
+                request.cause, pool: request.pool, language: request.language,
+                headStartSeconds: request.headStartSeconds)
             return .bot(.handOver(chat, kept))
         case .returnToBot: return Command(self)
         }

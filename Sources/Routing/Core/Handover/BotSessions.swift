@@ -56,7 +56,7 @@ extension RoutingState {
     mutating func listWithBot(_ session: Session, in slot: Int) {
         changeBotSessions(of: session.project) {
             $0.open.insert(session.id)
-            $0.byActivity.insert(session.queuePlace)
+            $0.byActivity.insert(session.activityPlace)
         }
         didListWithBot(session)
         scheduleBot(slot)
@@ -67,16 +67,16 @@ extension RoutingState {
         willUnlistWithBot(&session)
         changeBotSessions(of: session.project) {
             $0.open.remove(session.id)
-            $0.byActivity.remove(session.queuePlace)
+            $0.byActivity.remove(session.activityPlace)
         }
         scheduleBot(slot)
     }
 
     /// Restarts the idle time of a session in the state `bot`.
     mutating func noteActivity(in session: inout Session, _ slot: Int) {
-        botSessions[session.project]!.byActivity.remove(session.queuePlace)
+        botSessions[session.project]!.byActivity.remove(session.activityPlace)
         session.place = now.time
-        botSessions[session.project]!.byActivity.insert(session.queuePlace)
+        botSessions[session.project]!.byActivity.insert(session.activityPlace)
         scheduleBot(slot)
     }
 
@@ -121,7 +121,7 @@ extension RoutingState {
         let isWithBot = session.state == .bot
         precondition(!isWithBot || session.chatKind == .bot)
         precondition(index.open.contains(session.id) == isWithBot)
-        precondition(index.byActivity.contains(session.queuePlace) == isWithBot)
+        precondition(index.byActivity.contains(session.activityPlace) == isWithBot)
         precondition(index.completed.contains(session.id) == (session.isBotOnly && !isWithBot))
         guard session.isOfBot else { return }
         precondition(level >= .fourth && (isWithBot || session.state == .completed))
@@ -130,4 +130,9 @@ extension RoutingState {
         precondition(
             !isWithBot || (!session.isOutOfReach && expiries[.bot(session.project)] != nil))
     }
+}
+
+extension Session {
+    /// Its order among the sessions of the bot, which no head start affects.
+    fileprivate var activityPlace: QueuePlace { QueuePlace(since: place, session: id) }
 }

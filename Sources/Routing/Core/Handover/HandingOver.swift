@@ -11,6 +11,7 @@ extension RoutingState {
         guard request.language.isEmpty || request.language.isLanguage else {
             return .invalid("language")
         }
+        guard request.headStartSeconds <= HeadStart.maxSeconds else { return .invalid("headStart") }
         return request.note.utf8.count <= PrivateNote.maxBytes ? nil : .invalid("note")
     }
 
@@ -80,6 +81,7 @@ extension RoutingState {
         if let pool = request.pool {
             (session.pool, session.prefer, session.routingTag) = (pool, MemberRule(), nil)
         }
+        if request.headStartSeconds > 0 { session.lead.headStartSeconds = request.headStartSeconds }
         if !request.language.isEmpty { setLanguage(request.language, of: &session) }
         let added = addTags(request.tags, to: session)
         route(&session, Handover(request.cause, tags: added, note: request.note), in: slot)

@@ -77,6 +77,7 @@ extension RoutingState {
             expiries.set(.gone(rooms[slot].project.id), rooms[slot].gone?.next)
             scheduleRestrictions(in: slot)
             scheduleTimers(in: slot)
+            scheduleBacklog(in: slot)
             if isDrainPending { noteDrain(slot) }
         }
         for desk in desks.indices {

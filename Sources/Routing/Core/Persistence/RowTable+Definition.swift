@@ -128,6 +128,12 @@ extension RowTable {
                 state.rooms[slot].timers.attendances[AgentID(row.minor)] = try Attendance(
                     alone: row.value)
             }
+        case .fairShare:
+            .owned(.major, journal: .copy, customerData: false) { state, row throws(WireError) in
+                let slot = try state.slot(ofOwner: ProjectID(row.major))
+                state.rooms[slot].fairShare = try FairShare(
+                    value: row.value, members: state.rooms[slot].project.members.map(\.agent))
+            }
         case .lostSessions:
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
                 state.records.lostSessions[AgentID(row.major)] = try [LostSession](alone: row.value)

@@ -9,6 +9,8 @@ struct ProjectRoom: Equatable, Sendable {
     var team = Team()
     /// Whose turn is next.
     var rotation = Rotation()
+    /// Nil unless the mode is `fairShare`.
+    var fairShare: FairShare?
     /// Who waits.
     var queue = WaitingQueue()
     /// Answered sessions, by the time since which they rest.

@@ -16,6 +16,7 @@ extension RoutingState {
                 project: Project(
                     id: id, createdAt: now.time, settings: settings, members: [],
                     rosterVersion: 1)))
+        updateFairShare(in: rooms.count - 1)
         return .done(id: id.rawValue)
     }
 
@@ -75,6 +76,9 @@ extension RoutingState {
             Set(members.map(\.agent)).count == members.count
         else { return .refused(.invalid("members")) }
         guard members.areTagged else { return .refused(.invalid("tags")) }
+        guard members.allSatisfy({ Member.weights.contains($0.weight) }) else {
+            return .refused(.invalid("weight"))
+        }
         guard members.allSatisfy({ deskSlots[$0.agent] != nil }) else {
             return .refused(.notFound)
         }
@@ -123,6 +127,7 @@ extension RoutingState {
     mutating func changed(_ slot: Int) {
         rooms[slot].project.rosterVersion += 1
         rooms[slot].seat(desks: desks, slots: deskSlots)
+        updateFairShare(in: slot)
         draft.rooms.note(slot)
         noteDrain(slot)
         noteStaffing(slot)

@@ -50,9 +50,12 @@ struct ProjectTimers: Equatable, Sendable {
         var opening: Running?
         /// The start of the timers for a reply.
         var start: Int64
-        /// Its place in `late`.
-        var place: QueuePlace?
-        var pool: PoolID?
+        var late: Late?
+    }
+
+    /// A session's place and kind in `late`. Few have one, so it is kept outside the entry.
+    private indirect enum Late: Equatable, Sendable {
+        case at(QueuePlace, WaitingQueue.Kind)
     }
 
     var clock = TimerClock()
@@ -93,12 +96,12 @@ struct ProjectTimers: Equatable, Sendable {
         if let old {
             Self.forEachTimer(of: old) { running[old.agent]!.remove($0) }
             if running[old.agent]!.isEmpty { running[old.agent] = nil }
-            if let place = old.place { late.remove(place, Self.kind(of: old)) }
+            if case .at(let place, let kind)? = old.late { late.remove(place, kind) }
         }
         entries[session.id] = new
         if let new {
             Self.forEachTimer(of: new) { running[new.agent, default: OrderedSet()].insert($0) }
-            if let place = new.place { late.insert(place, Self.kind(of: new)) }
+            if case .at(let place, let kind)? = new.late { late.insert(place, kind) }
         }
         return (old.flatMap(agentIfDue), new.flatMap(agentIfDue))
     }
@@ -163,7 +166,10 @@ struct ProjectTimers: Equatable, Sendable {
             session.timer.isOnHold ? .onHold : session.timer.warnedAt == nil ? .absence : .warned
         entry.absence = timer
         if session.timer.expired != nil {
-            (entry.place, entry.pool) = (session.queuePlace, session.pool)
+            let kind = WaitingQueue.Kind(
+                excluded: [agent], pool: session.pool, needsPresentAgent: true,
+                terms: WaitingQueue.Terms(of: session))
+            entry.late = .at(session.queuePlace, kind)
         } else if !session.timer.isOnHold, !session.timer.isOutOfMoves {
             (entry.hasFirstReply, entry.hasOverdue) = (session.awaitsFirstReply, session.isOverdue)
         }
@@ -178,9 +184,5 @@ struct ProjectTimers: Equatable, Sendable {
         if entry.hasFirstReply { body(timer) }
         timer.timer = .overdue
         if entry.hasOverdue { body(timer) }
-    }
-
-    private static func kind(of entry: Entry) -> WaitingQueue.Kind {
-        WaitingQueue.Kind(excluded: [entry.agent], pool: entry.pool, needsPresentAgent: true)
     }
 }

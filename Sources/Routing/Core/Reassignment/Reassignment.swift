@@ -99,7 +99,7 @@ extension RoutingState {
         request.needsPresentAgent = true
         let choice = decide(request, in: slot)
         guard choice.decision.chosen == nil, let pool = session.pool,
-            let end = restrictionEnd(of: pool, since: session.place, in: slot), end <= now.time
+            let end = restrictionEnd(of: pool, since: session.poolStart, in: slot), end <= now.time
         else { return choice }
         (session.pool, session.routingTag) = (nil, nil)
         return chooseColleague(for: &session, because: reason, in: slot)

@@ -94,6 +94,7 @@ extension RoutingState {
         )
         scheduleTimers(of: agent, in: slot)
         noteStaffing(slot)
+        if attendance.absentSince == nil { noteWorking(agent, in: slot) }
     }
 
     /// The present reading of a project's clock.
@@ -107,8 +108,10 @@ extension RoutingState {
     /// Starts or stops the clocks that `noteStaffing` has named.
     mutating func updateTimerClocks() {
         while let slot = draft.staffing.popLast() {
+            let staffing = staffing(of: slot)
+            updateBacklog(in: slot, isStaffed: staffing == .staffed)
             var clock = rooms[slot].timers.clock
-            clock.update(staffing(of: slot), at: now.time)
+            clock.update(staffing, at: now.time)
             clock.holds.update(isHeld: heldUntil(slot, at: now.time) != nil, at: now.time)
             keep(clock, in: slot)
         }

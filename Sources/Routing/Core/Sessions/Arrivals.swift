@@ -83,7 +83,8 @@ extension RoutingState {
     mutating func receive(_ arrival: inout Arrival, in slot: Int) -> SessionID {
         let chat = Chat(project: rooms[slot].project.id, user: arrival.message.user)
         let isBarred = !rooms[slot].barred.isEmpty && self.isBarred(chat.user, of: chat.project)
-        if case .click(let link, let key, let clickedAt, _, _, let project) = arrival.message.start
+        if case .click(let link, let key, let clickedAt, _, _, let project, _) =
+            arrival.message.start
         {
             let touch = self.touch(
                 link: link, key: key, clickedAt: clickedAt, to: project, chat: chat)
@@ -251,13 +252,14 @@ extension RoutingState {
         session.pool = isOwn ? link.pool : nil
         session.prefer = isOwn ? link.prefer : MemberRule()
         session.routingTag = nil
+        session.lead.headStartSeconds = isOwn ? linkList[slot].terms.headStartSeconds : 0
         // It was fixed when the session opened: a later link that names none leaves it. No link of
         // the first level names one. The customer's own choice outranks a link.
         let takesLanguage = session.chosenLanguage.isEmpty
         if takesLanguage, !link.language.isEmpty { setLanguage(link.language, of: &session) }
-        guard case .click(_, _, _, let language, let pool, let clicked) = message.start else {
-            return
-        }
+        guard case .click(_, _, _, let language, let pool, let clicked, let ahead) = message.start
+        else { return }
+        if ahead > 0 { session.lead.headStartSeconds = min(ahead, HeadStart.maxSeconds) }
         if takesLanguage, !language.isEmpty { setLanguage(language, of: &session) }
         // What held at the click, if there still is such a pool.
         if let pool, poolRooms[pool].map({ rooms[$0].project.id }) == session.project {

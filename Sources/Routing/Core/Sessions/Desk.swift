@@ -212,8 +212,9 @@ extension RoutingState {
         var decision: Decision?
         if level >= .second {
             let isOverride = !reasons.isDisjoint(with: [.atCapacity, .rateLimited])
-            decision = byHand(
-                .reopenByHand, agent, for: session, isOverride: isOverride, in: slot)
+            decision =
+                byHand(.reopenByHand, agent, for: session, isOverride: isOverride, in: slot)
+                .decision
         }
         unlistCompleted(session, in: slot)
         if session.isBotOnly {
@@ -223,7 +224,9 @@ extension RoutingState {
             didResumeHandover(session)
         }
         willReopen(session, by: agent)
+        let stepsIn = session.lastOwner != agent
         assign(&session, to: deskSlots[agent]!, in: slot)
+        if stepsIn { noteSteppedIn(&session, in: slot) }
         noteChosenByHand(&session, in: slot)
         record(.reopened(by: agent), decision, in: &session)
         store(session)
@@ -276,8 +279,11 @@ extension RoutingState {
         let barring = reasons.intersection(
             isUndo ? [.deactivated, .cannotReply, .overSeat] : [.rules, .atCapacity])
         guard barring.isEmpty else { return .refusedBy(barring) }
+        if hasHadShare(agent, of: session.pool, .init(of: session), in: slot, at: time) {
+            return .refusedBy(.backlogShare)
+        }
         if rooms[slot].project.settings.claim == .head, session.state == .unassigned,
-            let head = head(for: agent, in: slot), head.session != session.id
+            let head = head(for: agent, in: slot, at: time), head.session != session.id
         {
             return .notHead(head.session)
         }
@@ -285,10 +291,11 @@ extension RoutingState {
     }
 
     /// The first waiting session that an agent may be given; the first of all if there is none.
-    private func head(for agent: AgentID, in slot: Int) -> QueuePlace? {
+    private func head(for agent: AgentID, in slot: Int, at time: LogTime) -> QueuePlace? {
         let pools = rooms[slot].team.member(agent)?.pools ?? Team.wholeProject
         return rooms[slot].queue.head { kind in
             !kind.excluded.contains(agent) && pools & rooms[slot].team.poolMask(kind.pool) != 0
+                && !hasHadShare(agent, of: kind.pool, kind.terms, in: slot, at: time)
         }
     }
 
@@ -296,12 +303,18 @@ extension RoutingState {
         let slot = roomSlots[session.project]!
         let reasons = objections(to: agent, in: slot, at: now.time)
         let isOverride = !reasons.isDisjoint(with: [.rateLimited, .atCapacity])
-        let decision =
-            level < .second
-            ? nil : byHand(.claim, agent, for: session, isOverride: isOverride, in: slot)
+        let choice = byHand(.claim, agent, for: session, isOverride: isOverride, in: slot)
+        let stepsIn = session.state == .bot && session.lastOwner != agent
         detach(&session, by: agent, in: slot)
-        assign(&session, to: deskSlots[agent]!, in: slot)
-        noteChosenByHand(&session, in: slot)
+        carryOut(choice, &session, in: slot, by: agent)
+        if stepsIn { noteSteppedIn(&session, in: slot) }
+        let decision = level < .second ? nil : choice.decision
         record(.claimed(agent, isOverride: isOverride), decision, in: &session)
+    }
+
+    /// A session's agent has taken it from a colleague or the bot, so their answer does not make
+    /// them the customer's dedicated agent.
+    func noteSteppedIn(_ session: inout Session, in slot: Int) {
+        if rooms[slot].project.settings.dedicatedAgents { session.lead.isSteppedIn = true }
     }
 }

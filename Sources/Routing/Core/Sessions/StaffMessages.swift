@@ -70,6 +70,7 @@ extension RoutingState {
         if unopenedCount > 0, let owner = session.owner { forgetOpening(of: session.id, by: owner) }
         markAnswered(&session, in: slot)
         session.notePersonsAnswer()
+        if let agent = item.sender.agent { didAnswer(in: &session, by: agent, slot) }
         // The customer has this answer, so a reply that fails later does not make them wait again.
         (session.answer, session.editedAt) = (nil, nil)
         show(item, at: now.time, in: &session)

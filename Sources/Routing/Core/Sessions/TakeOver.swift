@@ -14,9 +14,10 @@ extension RoutingState {
         switch name(agent, for: session, isConfirmed: true, in: slot) {
         case .failure(let refusal): return .refused(refusal)
         case .success(let decision):
-            let from = session.owner
+            let (from, stepsIn) = (session.owner, session.state != .unassigned)
             detach(&session, by: agent, in: slot)
             carryOut(Router.Choice(decision), &session, in: slot, by: agent)
+            if stepsIn { noteSteppedIn(&session, in: slot) }
             record(.tookOver(from: from, by: agent), decision, in: &session)
             store(session)
             return .done(id: id.rawValue)

@@ -6,20 +6,15 @@ extension RoutingState {
     /// *transfer*, or a manager, who may also assign a waiting one.
     mutating func transfer(
         _ id: SessionID, by agent: AgentID, to: AgentID?, _ version: UInt64, remark: Text,
-        isConfirmed: Bool
+        isConfirmed: Bool, passesCustomer: Bool = false
     ) -> Outcome {
         guard var session = visible(id, to: agent) else { return .refused(.notFound) }
-        if let conflict = conflict(session, version) { return .refused(conflict) }
-        guard session.state != .completed else { return .refused(.wrongState) }
-        if !isManager(agent, of: session.project) {
-            guard session.owner == agent else {
-                return .refused(session.owner.map { .ownedBy($0) } ?? .forbidden)
-            }
-            guard permissions(of: agent, in: session.project).contains(.transfer) else {
-                return .refused(.forbidden)
-            }
+        if let refusal = transferRefusal(session, by: agent, version, remark) {
+            return .refused(refusal)
         }
-        guard remark.utf8.count <= FieldLimits.remark else { return .refused(.invalid("remark")) }
+        if passesCustomer, let refusal = refusalToPassCustomer(of: session, by: agent) {
+            return .refused(refusal)
+        }
         guard to == nil || to != session.owner else { return .refused(.wrongState) }
         let slot = roomSlots[session.project]!
         let answer =
@@ -38,9 +33,64 @@ extension RoutingState {
             record(
                 .transferred(from: from, to: decision.chosen!, by: agent, remark: remark),
                 decision, in: &session)
+            if passesCustomer { didPassCustomer(of: &session, by: agent) }
             store(session)
             return .done(id: id.rawValue)
         }
+    }
+
+    /// Restricts a session to a pool and routes it again. Like unassigning, this asks for a
+    /// colleague, and a session that must wait keeps its place.
+    mutating func transfer(
+        _ id: SessionID, by agent: AgentID, toPool pool: PoolID, _ version: UInt64, remark: Text
+    ) -> Outcome {
+        guard var session = visible(id, to: agent) else { return .refused(.notFound) }
+        if let refusal = transferRefusal(session, by: agent, version, remark) {
+            return .refused(refusal)
+        }
+        guard !session.isOutOfReach else { return .refused(.wrongState) }
+        let (slot, from) = (roomSlots[session.project]!, session.owner)
+        guard poolRooms[pool] == slot, self.pool(pool)!.settings.acceptsTransfers else {
+            return .refused(.invalid("the pool of a transfer"))
+        }
+        let members = rooms[slot].team.members(of: pool)
+        guard members.contains(where: { $0.rules.isEmpty && $0.agent != from }) else {
+            return .refused(.noCandidate)
+        }
+        if session.state == .unassigned {
+            dequeue(&session, in: slot)
+            session.leaveQueue()
+            session.version += 1
+        } else {
+            detach(&session, by: agent, in: slot)
+        }
+        session.forgetNeglect(byHand: false)
+        session.awaitsColleague = true
+        (session.pool, session.prefer, session.routingTag) = (pool, MemberRule(), nil)
+        (session.lead.transferPool, session.lead.transferredAt) = (pool, now.time)
+        if let from { exclude(from, from: &session) }
+        let decision = arrive(&session, cause: .transfer, in: slot)
+        record(
+            .transferredToPool(from: from, pool: pool, by: agent, remark: remark), decision,
+            in: &session)
+        store(session)
+        return .done(id: id.rawValue)
+    }
+
+    private func transferRefusal(
+        _ session: Session, by agent: AgentID, _ version: UInt64, _ remark: Text
+    ) -> Refusal? {
+        if let conflict = conflict(session, version) { return conflict }
+        guard session.state != .completed else { return .wrongState }
+        if !isManager(agent, of: session.project) {
+            guard session.owner == agent else {
+                return session.owner.map { .ownedBy($0) } ?? .forbidden
+            }
+            guard permissions(of: agent, in: session.project).contains(.transfer) else {
+                return .forbidden
+            }
+        }
+        return remark.utf8.count <= FieldLimits.remark ? nil : .invalid("remark")
     }
 
     /// A named agent must be active, with *reply* and a seat; scope, link and exclusion don't
@@ -56,21 +106,19 @@ extension RoutingState {
             return .failure(.needsConfirmation(doubtful))
         }
         let isOverride = !reasons.isDisjoint(with: [.presence, .atCapacity, .rateLimited])
-        return .success(byHand(.transfer, to, for: session, isOverride: isOverride, in: slot))
+        let choice = byHand(.transfer, to, for: session, isOverride: isOverride, in: slot)
+        return .success(choice.decision)
     }
 
     /// A choice by a person, with what the router would have seen. The turn stays.
     func byHand(
         _ cause: Decision.Cause, _ chosen: AgentID, for session: Session, isOverride: Bool,
         in slot: Int
-    ) -> Decision {
+    ) -> Router.Choice {
         let request = AssignmentRequest(session, cause: cause, at: now, currentAgent: session.owner)
-        var decision = decide(request, in: slot).decision
-        decision.chosen = chosen
-        decision.way = .named
-        decision.cursorAfter = decision.cursorBefore
-        decision.isOverride = isOverride
-        return decision
+        var choice = router(for: request, in: slot).assign(request, to: chosen)
+        choice.decision.isOverride = isOverride
+        return choice
     }
 
     /// The mode decides, the giver excluded; without a candidate the session stays.

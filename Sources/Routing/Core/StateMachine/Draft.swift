@@ -12,6 +12,7 @@ struct Draft: Sendable {
     var loads: [Int] = []
     var rooms: [Int] = []
     var cursors: [MovedCursor] = []
+    var fairShares: [Int] = []
     var pools: [PoolID] = []
     var watches: [ReplyWatch.Key] = []
     var gone: [Int] = []
@@ -114,6 +115,7 @@ extension RoutingState {
             }
             draft.cursors.removeAll(keepingCapacity: true)
         }
+        if !draft.fairShares.isEmpty { writeFairShares() }
         draft.sessions.removeAll(keepingCapacity: true)
         if !draft.candidates.isEmpty { draft.candidates.removeAll(keepingCapacity: true) }
         if !draft.watches.isEmpty || !draft.gone.isEmpty { writeWatchRows() }

@@ -65,6 +65,7 @@ extension RoutingState {
         case .feature(let timer): fire(timer)
         case .provisionalCustomer(let customer): endProvisionalTime(of: customer)
         case .chatRequest(let project): expireOldestRequest(of: project)
+        case .backlog(let project): endBacklogPeriod(of: project)
         }
     }
 }

@@ -311,6 +311,7 @@ enum Expiry: Hashable, Comparable, Sendable {
     case feature(FeatureTimer)
     case provisionalCustomer(Chat)
     case chatRequest(ProjectID)
+    case backlog(ProjectID)
 }
 
 /// A moment at which a decision may turn out otherwise although nothing stored changes.

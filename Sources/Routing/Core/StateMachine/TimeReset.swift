@@ -57,6 +57,7 @@ extension RoutingState {
             }
             session.snooze = before.snooze?.restarted(at: now.time)
             session.wokeAt = capped(before.wokeAt)
+            session.lead.transferredAt = capped(before.lead.transferredAt)
             session.timer.cap(at: timerReading(in: roomSlots[session.project]!), now.time)
             if let last = before.last { session.last?.at = min(last.at, now.time) }
             session.exclusions = before.exclusions.map {
@@ -137,6 +138,7 @@ extension RoutingState {
         forgetHours(slot, wasHeld: true)
         scheduleTarget(slot)
         resetBotSessions(slot)
+        resetFairShare(in: slot)
         scheduleRestrictions(in: slot)
         schedulePatience(slot)
         noteDrain(slot)

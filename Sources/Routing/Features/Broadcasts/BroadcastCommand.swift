@@ -65,6 +65,7 @@ extension BroadcastCommand: CommandFamily {
         case .save(let id, _, let by, let content):
             var traits = audited(id == nil ? .createdBroadcast : .changedBroadcast, id, by)
             if content.filter != nil || content.text.isFormatted { traits.level = .fifth }
+            if content.filter?.dedicatedAgent != nil { traits.level = .seventh }
             return traits
         case .remove(let id, let by): return audited(.removedBroadcast, id, by)
         case .start(let id, let by): return audited(.startedBroadcast, id, by)

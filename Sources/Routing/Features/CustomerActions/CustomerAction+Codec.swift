@@ -18,10 +18,12 @@ extension CustomerAction.Change: Coded {
     package func encode(into writer: inout ByteWriter) {
         writer.put(kind)
         writer.put(tag)
+        if kind == .setDedicatedAgent { writer.put(agent) }
     }
 
     package init(from reader: inout ByteReader) throws(WireError) {
         self.init(try reader.takeCase(), tag: try reader.take())
+        if kind == .setDedicatedAgent { agent = try reader.take() }
     }
 }
 

@@ -45,11 +45,21 @@ public struct CustomerAction: Hashable, Sendable {
         case unsubscribe = 2
         /// Undoes what staff did, but no customer's own choice and no import's.
         case resubscribe = 3
+        /// Gives the customers a dedicated agent (level 7).
+        case setDedicatedAgent = 4
+        /// Leaves them without one (level 7).
+        case clearDedicatedAgent = 5
 
         /// The API's name of the case.
         public var word: String { "\(self)" }
         /// Whether the action needs a tag.
         public var takesTag: Bool { self == .addTag || self == .removeTag }
+        /// Whether the action changes the dedicated agent.
+        public var isOfDedicatedAgent: Bool {
+            self == .setDedicatedAgent || self == .clearDedicatedAgent
+        }
+        /// Whether the action changes profiles, and so needs the customers' latest sessions.
+        public var changesProfile: Bool { takesTag || isOfDedicatedAgent }
     }
 
     /// What happens to each customer.
@@ -58,9 +68,13 @@ public struct CustomerAction: Hashable, Sendable {
         public var kind: Kind
         /// The tag's number; 0 unless the kind takes one.
         public var tag: UInt32
+        /// The agent of `setDedicatedAgent`.
+        public var agent: AgentID?
 
         /// A change of these parts.
-        public init(_ kind: Kind, tag: UInt32 = 0) { (self.kind, self.tag) = (kind, tag) }
+        public init(_ kind: Kind, tag: UInt32 = 0, agent: AgentID? = nil) {
+            (self.kind, self.tag, self.agent) = (kind, tag, agent)
+        }
     }
 
     /// How far an action is.

@@ -21,10 +21,11 @@ extension Command {
 extension CustomerActionCommand: CommandFamily {
     var traits: CommandTraits {
         switch self {
-        case .start(let project, let by, _, _, _):
+        case .start(let project, let by, let change, let selection, _):
             CommandTraits(
-                .fifth, by: by, audit: (.startedCustomerAction, .runningAction(of: project)))
-        case .advance: CommandTraits(.fifth)
+                max(change.level, selection.filter.level), by: by,
+                audit: (.startedCustomerAction, .runningAction(of: project)))
+        case .advance(let batch): CommandTraits(batch.change.level)
         case .end(_, _, nil): CommandTraits(.fifth, isIdempotent: true)
         case .end(_, let project, let by):
             CommandTraits(
@@ -33,7 +34,8 @@ extension CustomerActionCommand: CommandFamily {
     }
 
     var forJournal: Command {
-        guard case .advance(let batch) = self, batch.change.kind.takesTag, !batch.users.isEmpty
+        guard case .advance(let batch) = self, batch.change.kind.changesProfile,
+            !batch.users.isEmpty
         else { return .advance }
         return .customerAction(
             .advance(
@@ -51,7 +53,7 @@ extension CustomerActionCommand: CommandFamily {
     }
 
     func evictedSessions(in state: RoutingState) -> [SessionID] {
-        guard case .advance(let batch) = self, batch.change.kind.takesTag else { return [] }
+        guard case .advance(let batch) = self, batch.change.kind.changesProfile else { return [] }
         return batch.users.prefix(CustomerAction.Limits.batch).compactMap {
             state.sessions.evicted.latest(of: Chat(project: batch.project, user: $0))
         }
@@ -109,7 +111,12 @@ extension AuditSubject {
             else { return }
             facts.add("customerAction", Text(action.change.kind.word))
             facts.add("actionTag", state.tagName(of: action.change, in: project) ?? "")
+            if let agent = action.change.agent { facts.add("actionAgent", agent.rawValue) }
             facts.add("selectedCustomers", action.total)
         }
     }
+}
+
+extension CustomerAction.Change {
+    fileprivate var level: FeatureLevel { kind.isOfDedicatedAgent ? .seventh : .fifth }
 }

@@ -1,6 +1,6 @@
 import Wire
 
-/// Actions that tag, untag or unsubscribe all customers of a filter.
+/// Actions that tag, unsubscribe or hand over all customers of a filter.
 ///
 /// Uses: Broadcasts, Profiles.
 struct CustomerActionFeature: Feature {

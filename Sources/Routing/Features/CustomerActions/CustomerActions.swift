@@ -24,13 +24,17 @@ extension RoutingState {
         name(of: RoutingTag(project: project, number: change.tag))
     }
 
-    /// Whether a change would affect a customer who has these tags.
-    public func needs(_ change: CustomerAction.Change, _ chat: Chat, tags: [UInt32]) -> Bool {
+    /// Whether a change would affect a customer who has these tags and this dedicated agent.
+    public func needs(
+        _ change: CustomerAction.Change, _ chat: Chat, tags: [UInt32],
+        dedicatedAgent: AgentID? = nil
+    ) -> Bool {
         switch change.kind {
         case .addTag: !tags.contains(change.tag)
         case .removeTag: tags.contains(change.tag)
         case .unsubscribe: isSubscribed(chat)
         case .resubscribe: unsubscriber(of: chat) == .staff
+        case .setDedicatedAgent, .clearDedicatedAgent: dedicatedAgent != change.agent
         }
     }
 
@@ -43,6 +47,14 @@ extension RoutingState {
         if let refusal = lifecycle.refusal { return .refused(refusal) }
         guard change.kind.takesTag == (tagName(of: change, in: project) != nil) else {
             return .refused(.invalid("tag"))
+        }
+        guard (change.kind == .setDedicatedAgent) == (change.agent != nil) else {
+            return .refused(Self.unfitDedicatedAgent)
+        }
+        if change.kind.isOfDedicatedAgent,
+            let refusal = refusal(of: DedicatedAgent(change.agent), in: project)
+        {
+            return .refused(refusal)
         }
         let (filter, mismatch) = resolve(selection.filter, in: project)
         guard filter.isWithinLimits, mismatch == nil else { return .refused(.invalid("filter")) }
@@ -92,6 +104,8 @@ extension RoutingState {
         case .removeTag: return setTag(change.tag, of: chat, isSet: false)
         case .unsubscribe: return unsubscribe(chat, onBehalf: .staff)
         case .resubscribe: return undoUnsubscribe(chat, of: [.staff])
+        case .setDedicatedAgent, .clearDedicatedAgent:
+            return setDedicatedAgent(change.agent, of: chat)
         }
     }
 

@@ -42,6 +42,11 @@ extension MenuCommand: CommandFamily {
         if case .saveDraft(_, _, let menu) = self, menu.steps.contains(where: \.needsLevel5) {
             level = .fifth
         }
+        if case .saveDraft(_, _, let menu) = self,
+            menu.steps.contains(where: { $0.headStartSeconds > 0 })
+        {
+            level = .seventh
+        }
         return CommandTraits(
             level, by: by, audit: (act, subject), on: .setting(Setting(.menu, of: project)))
     }

@@ -20,7 +20,7 @@ extension RoutingState {
         let request = HandoverRequest(
             cause, pool: to.pool.flatMap { poolRooms[$0] == slot ? $0 : nil },
             tags: to.tags.filter { deskBook(of: session.project).tags.contains($0) },
-            language: to.language)
+            language: to.language, headStartSeconds: min(to.headStartSeconds, HeadStart.maxSeconds))
         route(&session, as: request, in: slot)
     }
 }

@@ -124,6 +124,8 @@ public struct CustomerFilter: Hashable, Sendable {
     public var language: Text = ""
     /// The first link that brought the customer.
     public var link: LinkID?
+    /// The customer's dedicated agent, or that they have none (level 7).
+    public var dedicatedAgent: DedicatedAgent?
     /// The last message is at most this many days old.
     public var activeWithinDays: UInt32?
     /// There was no message for this many days.
@@ -137,6 +139,9 @@ public struct CustomerFilter: Hashable, Sendable {
         fields.contains(where: \.isOutdated)
             || (tags + withoutTags).contains { $0.number == Tag.removed }
     }
+
+    /// The lowest feature level that has the filter.
+    var level: FeatureLevel { dedicatedAgent == nil ? .fourth : .seventh }
 
     var isWithinLimits: Bool {
         [tags.count, withoutTags.count, fields.count].allSatisfy { $0 <= Limits.conditions }
@@ -162,6 +167,9 @@ public struct CustomerFilter: Hashable, Sendable {
         }
         if !language.isEmpty { parts.append("language \(language)") }
         if let link { parts.append("link \(link)") }
+        if let dedicatedAgent {
+            parts.append("dedicatedAgent " + (dedicatedAgent.id.map { "\($0)" } ?? "none"))
+        }
         if let activeWithinDays { parts.append("activeWithinDays \(activeWithinDays)") }
         if let inactiveForDays { parts.append("inactiveForDays \(inactiveForDays)") }
         return parts.isEmpty ? "*" : Text(parts.joined(separator: ", "))
@@ -256,6 +264,7 @@ extension CustomerFilter: Coded {
         writer.put(fields)
         writer.put(language)
         writer.put(link)
+        writer.put(addition: dedicatedAgent, default: nil)
         writer.put(activeWithinDays)
         writer.put(inactiveForDays)
         writer.put(outcomes)
@@ -265,6 +274,7 @@ extension CustomerFilter: Coded {
     package init(from reader: inout ByteReader) throws(WireError) {
         (tags, withoutTags, fields) = (try reader.take(), try reader.take(), try reader.take())
         (language, link) = (try reader.take(), try reader.take())
+        dedicatedAgent = try reader.takeAddition(default: nil)
         (activeWithinDays, inactiveForDays) = (try reader.take(), try reader.take())
         (outcomes, outcomeNumbers) = (try reader.take(), try reader.take())
     }

@@ -79,15 +79,20 @@ extension RoutingState {
         return isManager(agent, of: project) ? lifecycle.refusal : .forbidden
     }
 
-    /// A session's profile with the tags and values of a row; nil if it has them all.
+    /// A session's profile with the tags, values and dedicated agent of a row; nil if it has them all.
     private func profile(
         of session: Session?, with customer: ImportedCustomer, in project: ProjectID
     ) throws(Refusal) -> CustomerProfile? {
-        guard !customer.tags.isEmpty || !customer.values.isEmpty else { return nil }
+        guard !customer.tags.isEmpty || !customer.values.isEmpty || customer.dedicatedAgent != nil
+        else { return nil }
         var change = ProfileChange()
         (change.addTags, change.values) = (customer.tags, customer.values)
         let (schema, old) = (customerSchema(of: project), session?.profile ?? CustomerProfile())
-        let new = try schema.changed(old, by: change)
+        var new = try schema.changed(old, by: change)
+        if let choice = customer.dedicatedAgent, choice.id != old.dedicatedAgent {
+            if let refusal = refusal(of: choice, in: project) { throw refusal }
+            new.dedicate(to: choice.id, at: now.time)
+        }
         return new == old || new == schema.purged(old) ? nil : new
     }
 
@@ -95,13 +100,11 @@ extension RoutingState {
     mutating func replaceProfile(
         of session: inout Session, with profile: CustomerProfile, in slot: Int
     ) {
-        let (schema, old) = (customerSchema(of: session.project), session.profile)
+        let old = session.profile
         var new = profile
         (new.revision, new.changedAt) = (now.index, now.time)
         session.profile = new
-        if schema.routingTag(of: old, in: self) != schema.routingTag(of: new, in: self) {
-            followChangedTags(&session, in: slot)
-        }
+        followProfile(of: &session, changedFrom: old, in: slot)
     }
 }
 

@@ -11,6 +11,8 @@ public struct CustomerTag: Hashable, Sendable {
     public var pool: PoolID?
     /// The agents whom those sessions prefer.
     public var prefer: MemberRule
+    /// The head start of those sessions in the queue (level 7).
+    public var headStartSeconds: UInt32 = 0
 
     /// A tag of these parts.
     public init(
@@ -77,15 +79,16 @@ extension CustomerField {
 extension CustomerTag: Coded {
     package func encode(into writer: inout ByteWriter) {
         writer.put(name)
+        writer.put(addition: headStartSeconds, default: 0)
         writer.put(pool)
         writer.put(prefer)
         writer.put(number)
     }
 
     package init(from reader: inout ByteReader) throws(WireError) {
-        self.init(
-            name: try reader.take(), pool: try reader.take(), prefer: try reader.take(),
-            number: try reader.take())
+        self.init(name: try reader.take())
+        headStartSeconds = try reader.takeAddition(default: 0)
+        (pool, prefer, number) = (try reader.take(), try reader.take(), try reader.take())
     }
 }
 

@@ -26,15 +26,20 @@ extension Command {
 extension ProfileCommand: CommandFamily {
     var traits: CommandTraits {
         switch self {
-        case .setSchema(let id, let by, _):
+        case .setSchema(let id, let by, let schema):
             CommandTraits(
-                .fourth, by: by, audit: (.changedCustomerSchema, .schema(of: id)),
+                schema.tags.contains { $0.headStartSeconds > 0 } ? .seventh : .fourth, by: by,
+                audit: (.changedCustomerSchema, .schema(of: id)),
                 on: .setting(Setting(.customerSchema, of: id)))
-        case .change(_, let by, _): CommandTraits(.fourth, by: by)
+        case .change(_, let by, let change):
+            CommandTraits(change.dedicatedAgent == nil ? .fourth : .seventh, by: by)
         case .detach: CommandTraits(.fourth, isIdempotent: true)
         case .purge: CommandTraits(.fifth, isIdempotent: true)
         case .importCustomer(_, let by, let customer):
-            CommandTraits(customer.needsSixthLevel ? .sixth : .fifth, by: by)
+            CommandTraits(
+                customer.dedicatedAgent != nil
+                    ? .seventh : customer.needsSixthLevel ? .sixth : .fifth,
+                by: by)
         case .recordImport(let project, let by, let rows):
             Self.traits(ofImportInto: project, by: by, rows: rows)
         case .tagChat(let id, let by, _):
@@ -196,6 +201,8 @@ extension AuditSubject {
             for tag in schema.tags {
                 tag.pool.map { facts.add(Text("customerTagPool \(tag.name)"), $0.rawValue) }
                 facts.add(Text("customerTagPrefer \(tag.name)"), tag.prefer)
+                guard tag.headStartSeconds > 0 else { continue }
+                facts.add(Text("customerTagHeadStart \(tag.name)"), Int64(tag.headStartSeconds))
             }
         }
     }

@@ -10,6 +10,8 @@ public struct ProfileChange: Hashable, Sendable {
     public var removeTags: [UInt32] = []
     /// The values to set. An empty text clears its field.
     public var values: [CustomerProfile.Value] = []
+    /// Nil leaves the dedicated agent as it is. Only a manager can change it (level 7).
+    public var dedicatedAgent: DedicatedAgent?
     /// In the journal, whether values were set and then omitted. A replay still needs the holder
     /// session that they created.
     var hadValues = false
@@ -24,12 +26,14 @@ extension ProfileChange: Coded {
         writer.put(addTags)
         writer.put(removeTags)
         writer.put(values)
+        writer.put(addition: dedicatedAgent, default: nil)
         writer.put(hadValues)
     }
 
     package init(from reader: inout ByteReader) throws(WireError) {
         (replacesTags, addTags) = (try reader.take(), try reader.take())
         (removeTags, values) = (try reader.take(), try reader.take())
+        dedicatedAgent = try reader.takeAddition(default: nil)
         hadValues = try reader.take()
     }
 }
@@ -90,19 +94,22 @@ extension RoutingState {
         if let agent, !canReply(agent, chat.project), !isManager(agent, of: chat.project) {
             return .refused(.forbidden)
         }
+        if let choice = change.dedicatedAgent {
+            guard isManager(agent, of: chat.project) else { return .refused(.forbidden) }
+            if let refusal = refusal(of: choice, in: chat.project) { return .refused(refusal) }
+        }
         let known = latest[chat].flatMap { sessions[$0] }
         let (schema, old) = (customerSchema(of: chat.project), known?.profile ?? CustomerProfile())
-        guard let new = try? schema.changed(old, by: change) else {
+        guard var new = try? schema.changed(old, by: change) else {
             return .refused(schema.refusal(of: change, to: old)!)
         }
+        if let choice = change.dedicatedAgent { new.dedicate(to: choice.id, at: now.time) }
         guard new != old || (known == nil && change.hadValues) else {
             return .done(id: known?.id.rawValue ?? 0)
         }
         var session = known ?? newHolder(chat, after: nil, in: slot)
         setProfile(new, of: &session, by: agent)
-        if schema.routingTag(of: old, in: self) != schema.routingTag(of: new, in: self) {
-            followChangedTags(&session, in: slot)
-        }
+        followProfile(of: &session, changedFrom: old, in: slot)
         store(session)
         return .done(id: session.id.rawValue)
     }
@@ -160,7 +167,8 @@ extension RoutingState {
         }
     }
 
-    private mutating func setProfile(
+    /// Sends the event `customer.updated`; the caller stores the session.
+    mutating func setProfile(
         _ profile: CustomerProfile, of session: inout Session, by agent: AgentID?
     ) {
         let (schema, old) = (customerSchema(of: session.project), session.profile)
@@ -169,6 +177,10 @@ extension RoutingState {
         session.profile = new
         tellHooks(.customerUpdated, in: session) { event, content in
             event.agent = agent
+            if old.dedicatedAgent != new.dedicatedAgent {
+                event.dedicatedAgent = DedicatedAgent(new.dedicatedAgent)
+                event.previousDedicatedAgent = old.dedicatedAgent
+            }
             content.tagsBefore = schema.tags(of: old).map(\.name)
             content.tags = schema.tags(of: new).map(\.name)
             content.changedFields = schema.fields.filter { old[$0.number] != new[$0.number] }

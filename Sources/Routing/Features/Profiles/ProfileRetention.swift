@@ -10,8 +10,9 @@ extension RoutingState {
     public func sessionsToDetach(in project: ProjectID, at time: LogTime, after: SessionID? = nil)
         -> [SessionID]
     {
-        guard features.profiles.schemas[project] != nil,
-            let since = self.project(project)?.settings.sessionsKeptSince(at: time)
+        guard let settings = self.project(project)?.settings,
+            features.profiles.schemas[project] != nil || settings.dedicatedAgents,
+            let since = settings.sessionsKeptSince(at: time)
         else { return [] }
         let grace = min(Self.maxPostponementMilliseconds, time.milliseconds - since.milliseconds)
         return expiryCandidates(in: project, after: after).filter { id in

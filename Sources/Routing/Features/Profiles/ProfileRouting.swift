@@ -7,9 +7,14 @@ extension CustomerSchema {
             tag.pool.map { state.poolRooms[$0] != nil } ?? !tag.prefer.isEmpty
         }
     }
+
+    /// The largest head start among a profile's tags.
+    fileprivate func headStartSeconds(of profile: CustomerProfile) -> UInt32 {
+        tags(of: profile).map(\.headStartSeconds).max() ?? 0
+    }
 }
 
-// How a customer's tags affect routing.
+// How a customer's profile affects routing.
 extension RoutingState {
     /// The name of a tag; nil once it is removed.
     public func name(of tag: RoutingTag) -> Text? {
@@ -17,8 +22,12 @@ extension RoutingState {
     }
 
     /// Gives a session that is in no queue the pool or preference of its customer's tags, or else
-    /// of its connected chat's, unless a link or a handover has set one.
+    /// of its connected chat's, unless a link or a handover has set one. The largest head start of
+    /// all those tags applies in any case.
     func followTags(_ session: inout Session) {
+        if session.hasLead || session.hasProfile || session.chatKind != .bot {
+            session.lead.tagHeadStartSeconds = tagHeadStartSeconds(of: session)
+        }
         if session.routingTag != nil {
             (session.pool, session.prefer, session.routingTag) = (nil, MemberRule(), nil)
         }
@@ -30,17 +39,32 @@ extension RoutingState {
         (session.pool, session.prefer, session.routingTag) = (tag.pool, tag.prefer, tag.number)
     }
 
-    /// A waiting session keeps its place, and an assigned one its agent. The others follow their
-    /// tags when they next need an agent.
-    mutating func followChangedTags(_ session: inout Session, in slot: Int) {
-        switch session.state {
-        case .unassigned:
-            var led = session
-            followTags(&led)
-            redirect(&session, to: led, in: slot)
-        case .assigned: followTags(&session)
-        case .bot, .completed: break
+    private func tagHeadStartSeconds(of session: Session) -> UInt32 {
+        guard let schema = features.profiles.schemas[session.project],
+            schema.tags.contains(where: { $0.headStartSeconds > 0 })
+        else { return 0 }
+        var profile = session.profile
+        if let chat = address(of: session.chat)?.chat {
+            profile.tags += features.profiles.chatTags[chat] ?? []
         }
+        return schema.headStartSeconds(of: profile)
+    }
+
+    /// A waiting session keeps its wait, and an assigned one its agent. The others follow their
+    /// profile when they next need an agent.
+    mutating func followProfile(
+        of session: inout Session, changedFrom old: CustomerProfile, in slot: Int
+    ) {
+        guard session.state == .unassigned || session.state == .assigned else { return }
+        let (schema, new) = (customerSchema(of: session.project), session.profile)
+        var led = session
+        if schema.routingTag(of: old, in: self) != schema.routingTag(of: new, in: self) {
+            followTags(&led)
+        }
+        led.lead.tagHeadStartSeconds = tagHeadStartSeconds(of: led)
+        guard session.state == .unassigned else { return session = led }
+        if old.dedicatedAgent != new.dedicatedAgent { led.lead.dedicatedAgent = new.dedicatedAgent }
+        redirect(&session, to: led, in: slot)
     }
 
     /// Moves the profile of a customer's previous session to their new one.

@@ -10,6 +10,7 @@ extension CustomerSchema {
         guard tags.count <= ProfileLimits.tags, Self.areNames(tags.map(\.name)),
             Set(renamed).count == renamed.count,
             tags.allSatisfy({ $0.prefer.refusal == nil && ($0.pool == nil || $0.prefer.isEmpty) }),
+            tags.allSatisfy({ $0.headStartSeconds <= HeadStart.maxSeconds }),
             tags.allSatisfy({ $0.prefer.agents.count <= ProfileLimits.preferredAgents })
         else { return "tags" }
         return nil

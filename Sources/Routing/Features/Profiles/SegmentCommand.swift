@@ -19,9 +19,9 @@ extension Command {
 extension SegmentCommand: CommandFamily {
     var traits: CommandTraits {
         switch self {
-        case .save(let id, let project, let by, _, _):
+        case .save(let id, let project, let by, _, let filter):
             return CommandTraits(
-                .fourth, by: by,
+                filter.level, by: by,
                 audit: (id == nil ? .createdSegment : .changedSegment, .segments(of: project)),
                 on: id.map { .setting(Setting(.segment, of: $0)) })
         case .remove(let id, let project, let by):

@@ -47,6 +47,15 @@ extension RoutingState {
         } else if then.previous != nil {
             credit.agent = then.agentTrail.inherited ?? then.earlierOwner ?? outcome.credit.agent
         }
+        if project(session.project)?.settings.dedicatedAgents == true {
+            // Only the customer's latest session knows, and that may be evicted.
+            let newest = latest[session.chat].flatMap { $0 == session.id ? session : sessions[$0] }
+            credit.dedicatedAgent =
+                newest.map {
+                    $0.profile.dedicatedAgent(at: isPast ? time : LogTime(milliseconds: .max))
+                }
+                ?? outcome.credit.dedicatedAgent
+        }
         if credit.agent == nil, outcome.source == .agent,
             outcome.dating == nil || session.openedAt <= time
         {

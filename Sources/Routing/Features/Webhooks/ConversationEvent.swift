@@ -49,11 +49,16 @@ public struct ConversationEvent: Hashable, Sendable {
     public var outcome: CustomerOutcome?
     /// The outbox ID of the notice that the message is a part of (level 6).
     public var notice: OutboxID?
+    /// The customer's new dedicated agent, if that has changed (level 7).
+    public var dedicatedAgent: DedicatedAgent?
+    /// Their dedicated agent before that change.
+    public var previousDedicatedAgent: AgentID?
 
     private static let extras = ExtraFields<ConversationEvent>([
         .init(1, \.isWithBot, default: false), .init(2, \.agent), .init(3, \.link),
         .init(4, \.queueCause), .init(5, \.message), .init(6, \.isUncertain, default: false),
         .init(7, \.handoverCause), .init(17, \.rating), .init(18, \.outcome), .init(19, \.notice),
+        .init(20, \.dedicatedAgent), .init(21, \.previousDedicatedAgent),
     ])
 }
 

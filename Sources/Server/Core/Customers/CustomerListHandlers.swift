@@ -55,8 +55,13 @@ struct CustomerListHandlers: Handlers {
         if let form = try call.csv {
             let unsubscribed = state.unsubscribedCustomers(of: project)
             let hasChats = state.decidedChatCount(in: project) > 0
+            var logins: [AgentID: String]?
+            if state.project(project)?.settings.dedicatedAgents == true {
+                logins = Dictionary(
+                    uniqueKeysWithValues: state.agents.map { ($0.id, $0.login.string) })
+            }
             let table = CustomerCSV(
-                schema, unsubscribed: unsubscribed, hasChats: hasChats, zone: zone)
+                schema, unsubscribed: unsubscribed, hasChats: hasChats, logins: logins, zone: zone)
             let hasAllUnsubscribed =
                 filter == CustomerFilter() && text.isEmpty && selected.isUnsubscribed != false
             let export = CustomerExport(
@@ -83,6 +88,7 @@ struct CustomerListHandlers: Handlers {
                 let chat = Chat(project: project, user: record.user)
                 return API.ListedCustomer(
                     record, state.origin(of: chat), schema, link: record.link.map(state.named),
+                    dedicatedAgent: state.view(dedicatedAgent: record.dedicatedAgent, in: project),
                     unsubscriber: state.unsubscriber(of: chat), zone: zone)
             }
         }

@@ -254,8 +254,19 @@ final class ClickHandler {
             token = StartToken(
                 link: link.id, key: click.key, at: click.at, language: language,
                 pool: rule?.pool ?? (project == link.project ? link.pool : nil), project: project)
+            if let rule, rule.headStartSeconds > 0 {
+                token.rule = link.terms.rules.firstIndex(of: rule)
+            }
         }
         return token.text(key: tokenKeys[0].key)
+    }
+
+    /// A token has no room for a rule's head start, so it is read from the link as that is now.
+    private func headStart(of token: StartToken) -> UInt32 {
+        guard let position = token.rule, let rules = state.link(token.link)?.terms.rules,
+            position < rules.count, rules[position].project == token.project
+        else { return 0 }
+        return rules[position].headStartSeconds
     }
 
     /// What `/start` carried: a token of ours is verified here, once, at the node that took it.
@@ -270,7 +281,7 @@ final class ClickHandler {
             else { continue }
             return .click(
                 link: token.link, key: token.key, clickedAt: token.at, language: token.language,
-                pool: token.pool, project: token.project)
+                pool: token.pool, project: token.project, headStartSeconds: headStart(of: token))
         }
         guard node.level >= .fourth, StartLink.isValidPayload(Text(value)),
             let (link, suffix) = state.link(startValue: Text(value), in: project, at: node.logTime)

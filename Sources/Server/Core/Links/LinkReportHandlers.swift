@@ -97,7 +97,8 @@ struct LinkReportHandlers: Handlers {
             projects.remove(project)
         }
         return RevenueQuery(
-            scope, in: question.asked, touch: question.touch, links: links, others: projects)
+            scope, in: question.asked, touch: question.touch, links: links, others: projects,
+            agentCredit: question.agentCredit)
     }
 }
 
@@ -108,6 +109,7 @@ struct LinkQuestion {
     let ignoresCase: Bool
     let uniqueHours: Int
     let touch: RevenueQuery.Touch
+    let agentCredit: RevenueQuery.AgentCredit
     /// The part that is asked for as a table; nil: all of it, as JSON.
     let table: (part: ReportPart, form: CSV.Form)?
     let zone: Zone
@@ -132,6 +134,9 @@ struct LinkQuestion {
             throw .invalidParameter("touch", .choice, "must be first or last.")
         }
         self.touch = touch
+        agentCredit =
+            try call.choice("agentCredit", of: RevenueQuery.AgentCredit.allCases, \.rawValue)
+            ?? .serving
         let part = try call.choice("what", of: ReportPart.allCases, \.rawValue)
         table = try call.csv.map { (part: part ?? .breakdown, form: $0) }
         zone = try call.zone

@@ -10,6 +10,7 @@ import Wire
 /// a pool and a shorter language: times are seconds in it, and numbers shorter. The fourth to the
 /// sixth are as the first to the third, and their MAC is over the project, too, to whose bot the
 /// click led; it takes no byte of them. Who reads them tries the projects that there are.
+/// A token that names a rule adds 6 to its version for each position of that rule, counted from 1.
 struct StartToken: Hashable {
     /// The link that was clicked.
     var link: LinkID
@@ -23,7 +24,10 @@ struct StartToken: Hashable {
     var pool: PoolID?
     /// The project to whose bot the click led; nil in tokens of the first feature level.
     var project: ProjectID?
+    /// The position of the link's rule, if that gives a head start (level 7).
+    var rule: Int?
 
+    private static let versions: UInt8 = 6
     /// How many projects are tried for a token.
     static let maxProjects = 1024
     static let bodyBytes = 26
@@ -37,6 +41,7 @@ struct StartToken: Hashable {
         var bytes: [UInt8] = []
         bytes.reserveCapacity(StartToken.bodyBytes + StartToken.languageBytes + StartToken.macBytes)
         if let pool { putThird(pool, into: &bytes) } else { putFirstOrSecond(into: &bytes) }
+        if let rule { bytes[0] += StartToken.versions * UInt8(rule + 1) }
         let mac = StartToken.mac(of: bytes, project, key)
         bytes.append(contentsOf: mac)
         return Base64URL.encode(bytes)
@@ -69,8 +74,10 @@ struct StartToken: Hashable {
     init?(_ text: [UInt8], key: HMACKey, projects: (LinkID) -> [ProjectID] = { _ in [] }) {
         let isLonger = text.count == StartToken.longerCharacters
         guard isLonger || text.count == StartToken.characters,
-            let bytes = Base64URL.decode(text), (1...6).contains(bytes[0])
+            let bytes = Base64URL.decode(text), bytes[0] > 0
         else { return nil }
+        let position = Int((bytes[0] - 1) / StartToken.versions)
+        rule = position == 0 ? nil : position - 1
         let form = (bytes[0] - 1) % 3 + 1
         guard isLonger == (form > 1) else { return nil }
         let body = Array(bytes.dropLast(StartToken.macBytes))

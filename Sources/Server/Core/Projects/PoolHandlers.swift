@@ -12,6 +12,12 @@ struct PoolHandlers: Handlers {
             let pools = state.pools(of: project.id)
             try call.respondPage(pools, id: { $0.id.rawValue }, view: poolView)
         }
+        routes.api(.get, "/projects/*/transfer-pools", scope: .read) { call throws(Problem) in
+            let pools = state.pools(of: try call.visibleProject().id)
+            call.respond(items: pools.filter(\.settings.acceptsTransfers), next: nil) {
+                API.Named(id: "\($0.id)", name: $0.settings.name.string)
+            }
+        }
         routes.api(.post, "/projects/*/pools", scope: .manage, dryRun: true, createPool)
         routes.api(.get, "/pools/*", scope: .read) { call throws(Problem) in
             respondPool(try managedPool(call).id, status: 200, call)

@@ -98,24 +98,45 @@ struct SessionActionHandlers: Handlers {
     private func transfer(_ call: APICall) throws(Problem) {
         let session = try call.visibleSession()
         let body = try call.body(API.Transfer.self)
-        var target: AgentID?
-        if body.to != "any" {
-            // Only managers see the list of accounts. For others an unknown id is refused like
-            // any agent who is not a member.
-            guard let number = Int64(body.to), number > 0,
-                state.agent(AgentID(number)) != nil || !call.managesAnything
-            else {
-                throw .invalidField("to", .format, "must be an agent ID or \"any\".")
+        let recipient = try recipient(of: body, call)
+        let (agent, version) = (call.caller.agent, try call.version(body.version))
+        try API.checkLength(body.remark ?? "", "remark", most: 4096)
+        let (remark, isConfirmed) = (Text(body.remark ?? ""), body.confirm ?? false)
+        var target: TransferCommand.Target?
+        if let pool = body.pool {
+            guard recipient == nil else {
+                throw .invalidField("pool", .conflict, "cannot be combined with a named agent.")
             }
-            target = AgentID(number)
+            target = .pool(try API.checkedID(pool, "pool", "must be a pool ID."))
         }
-        let version = try call.version(body.version)
-        let remark = body.remark ?? ""
-        try API.checkLength(remark, "remark", most: 4096)
-        let command = Command.transfer(
-            session, by: call.caller.agent, to: target, version: version,
-            remark: Text(remark), confirmed: body.confirm ?? false)
+        if body.passCustomer == true {
+            guard let recipient else {
+                throw .invalidField("passCustomer", .conflict, "needs a named agent.")
+            }
+            target = .dedicatedAgent(recipient, isConfirmed: isConfirmed)
+        }
+        let command: Command =
+            target.map { .transfer(session, by: agent, to: $0, version: version, remark: remark) }
+            ?? .transfer(
+                session, by: agent, to: recipient, version: version, remark: remark,
+                confirmed: isConfirmed)
         call.submit(command, changing: session)
+    }
+
+    /// The agent whom a transfer names; nil if routing chooses.
+    private func recipient(of body: API.Transfer, _ call: APICall) throws(Problem) -> AgentID? {
+        guard let name = body.to ?? body.pool.map({ _ in "any" }) else {
+            throw .invalidField("to", .required, "is missing.")
+        }
+        guard name != "any" else { return nil }
+        // Only managers see the list of accounts. For others an unknown id is refused like any
+        // agent who is not a member.
+        guard let number = Int64(name), number > 0,
+            state.agent(AgentID(number)) != nil || !call.managesAnything
+        else {
+            throw .invalidField("to", .format, "must be an agent ID or \"any\".")
+        }
+        return AgentID(number)
     }
 
     private func block(_ call: APICall) throws(Problem) {

@@ -49,7 +49,7 @@ extension UpdateHandler {
         let start = message.startPayload.map { clicks.start($0, from: sender, in: project) }
         var text = message.text
         // A token is for routing, not for reading, unless it is for another project's bot.
-        if case .click(let link, _, _, _, _, let clicked) = start,
+        if case .click(let link, _, _, _, _, let clicked, _) = start,
             node.level < .second
                 || clicked.map({ $0 == project }) ?? state.link(link)?.leads(to: project) ?? false
         {

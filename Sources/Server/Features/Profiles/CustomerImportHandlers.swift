@@ -41,6 +41,12 @@ struct CustomerImportHandlers: Handlers {
         guard node.level >= .fifth else { throw .needsLevel }
         var options = try call.importOptions
         options.storesActivity = node.level >= .sixth
+        if let found = state.project(project), found.settings.dedicatedAgents {
+            let members = found.members.map(\.agent).filter {
+                state.refusal(of: .agent($0), in: project) == nil
+            }
+            options.agents = AgentNames(members.compactMap(state.agent))
+        }
         options.today = Zone.utc.day(of: logTime.milliseconds)
         let request = Request(
             project: project, options: options,

@@ -51,7 +51,7 @@ extension UpdateHandler {
             update.role = message.isProgramInput ? .press : .message
             update.lane = message.user.rawValue
             // A token that is meant for another bot stays in the text, as it does for agents.
-            if case .click(let link, _, _, _, _, _) = message.start, message.text == "/start" {
+            if case .click(let link, _, _, _, _, _, _) = message.start, message.text == "/start" {
                 update.fields = raw.fields(startingWith: state.link(link)?.terms.programStart ?? "")
             }
         case .edit(let message): (update.role, update.lane) = (.change, message.user.rawValue)

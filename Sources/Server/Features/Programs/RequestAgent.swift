@@ -53,6 +53,12 @@ extension BotAPIHandler {
             guard let pool else { throw InvalidHandover(refusal: .invalid("pool")) }
             request.pool = pool.id
         }
+        if let text = arguments["head_start"], !text.isEmpty {
+            guard let seconds = arguments.int("head_start").flatMap(UInt32.init(exactly:)) else {
+                throw InvalidHandover(refusal: .invalid("headStart"))
+            }
+            request.headStartSeconds = seconds
+        }
         if let text = arguments["tags"], !text.isEmpty {
             guard let values = arguments.json("tags")?.elements,
                 values.allSatisfy({ $0.text != nil })
@@ -72,6 +78,8 @@ extension BotAPIHandler {
             case .invalid("tags"): "tags must be a JSON array of the project's session tags"
             case .invalid("language"): "language must be a language tag, such as en or pt-br"
             case .invalid("note"): "note can have at most \(PrivateNote.maxBytes) bytes"
+            case .invalid("headStart"): "head_start must be 0 to \(HeadStart.maxSeconds) seconds"
+            case .needsLevel: "head_start needs feature level 7"
             case .notFound: "chat not found"
             case .forbidden: "the project has blocked this customer"
             case .wrongState: "the customer has blocked the bot"

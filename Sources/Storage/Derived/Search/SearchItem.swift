@@ -64,7 +64,8 @@ extension HistoryItem.What {
         case .inbound(let message): (0, message.text.joined(message.extras.enclosureWords))
         case .edited(let edited): (1, edited.text.joined(edited.extras.enclosureWords))
         case .staff(let message): message.content.searchable
-        case .transferred(_, _, _, let remark): (2, remark)
+        case .transferred(_, _, _, let remark), .transferredToPool(_, _, _, let remark):
+            (2, remark)
         case .handover(let handover): handover.note.isEmpty ? nil : (2, handover.note)
         case .remarked(_, let text, _, _): (3, text)
         case .rewritten(_, _, let text, _, let original): (4, text.joined(original?.text ?? ""))

@@ -4,14 +4,15 @@ import Routing
 /// their ranges, so two orders serve every combination of filters without skipping rows.
 struct AssignmentTable: ReportAggregate {
     static let version = 4
-    static let schema = [
-        "CREATE TABLE assignments(session INTEGER, ordinal INTEGER, at INTEGER, project INTEGER,"
-            + " agent INTEGER, kind INTEGER, details INTEGER, previous INTEGER, actor INTEGER,"
-            + " PRIMARY KEY(session, ordinal)) WITHOUT ROWID",
-        "CREATE INDEX assignments_by_time ON assignments(project, kind, at, session, ordinal)",
-        "CREATE INDEX assignments_by_agent"
-            + " ON assignments(project, kind, agent, at, session, ordinal)",
-    ]
+    static let schema =
+        [
+            "CREATE TABLE assignments(session INTEGER, ordinal INTEGER, at INTEGER, project INTEGER,"
+                + " agent INTEGER, kind INTEGER, details INTEGER, previous INTEGER, actor INTEGER,"
+                + " PRIMARY KEY(session, ordinal)) WITHOUT ROWID",
+            "CREATE INDEX assignments_by_time ON assignments(project, kind, at, session, ordinal)",
+            "CREATE INDEX assignments_by_agent"
+                + " ON assignments(project, kind, agent, at, session, ordinal)",
+        ] + LeadTable.schema
     /// Stored in place of an absent agent.
     private static let absent: Int64 = -1
     /// Shorter histories are cheap to read again.
@@ -21,6 +22,7 @@ struct AssignmentTable: ReportAggregate {
 
     private let sql: StatementCache
     private let added: RowBatch
+    var leads: LeadTable { LeadTable(sql: sql) }
     /// How far long histories were read. An assignment never changes, even through erasure.
     private var itemsRead: [SessionID: (count: Int64, recorder: AssignmentRecorder)] = [:]
 
@@ -37,11 +39,13 @@ struct AssignmentTable: ReportAggregate {
         var (start, recorder) = itemsRead.removeValue(forKey: id) ?? (0, AssignmentRecorder())
         if start > history.count { (start, recorder) = (0, AssignmentRecorder()) }
         var records: [AssignmentRecord] = []
+        var decisions: [Int64: Decision] = [:]
         if let project = change.project {
             var ordinal = start
             try history.forEach(from: start) { item in
                 if let record = recorder.take(item, ordinal: ordinal, of: id, in: project) {
                     records.append(record)
+                    if record.isLead { decisions[ordinal] = item.decision }
                 }
                 ordinal += 1
             }
@@ -53,8 +57,12 @@ struct AssignmentTable: ReportAggregate {
             try sql.run(
                 "DELETE FROM assignments WHERE session = ? AND ordinal >= ?",
                 [id.rawValue, stored[kept].position.ordinal])
+            for record in stored[kept...] where record.isLead { try leads.remove(record) }
         }
-        for record in records[kept...] { try insert(record) }
+        for record in records[kept...] {
+            try insert(record)
+            if record.isLead { try leads.insert(record, decisions[record.position.ordinal]!) }
+        }
         guard history.count >= Self.longHistory else { return }
         if itemsRead.count >= Self.maxLongHistories { itemsRead.removeAll() }
         itemsRead[id] = (history.count, recorder)

@@ -30,6 +30,11 @@ enum CustomerSQL {
                 "EXISTS(SELECT 1 FROM customer_outcomes o WHERE o.project = c.project AND o.user ="
                     + " c.user AND +o.type IN \(list(filter.outcomeNumbers.map { "\($0)" })))")
         }
+        switch filter.dedicatedAgent {
+        case .agent(let id): all.append(has("number = 0 AND value = '\(id.rawValue)'"))
+        case .nobody: all.append("NOT " + has("number = 0"))
+        case nil: break
+        }
         all += filter.tags.map { has("number = -\($0.number)") }
         all += filter.withoutTags.map { "NOT " + has("number = -\($0.number)") }
         return all
@@ -93,7 +98,7 @@ enum CustomerSQL {
     static func hasRemovedValue(in schema: CustomerSchema) -> String {
         let others = schema.fields.filter { $0.kind != .choice }.map { "\($0.number)" }
         let known =
-            ["+number IN \(list(others + schema.tags.map { "-\($0.number)" }))"]
+            ["+number IN \(list(["0"] + others + schema.tags.map { "-\($0.number)" }))"]
             + schema.fields.filter { $0.kind == .choice }.map {
                 "+number = \($0.number) AND \(isOne(of: $0.choices))"
             }

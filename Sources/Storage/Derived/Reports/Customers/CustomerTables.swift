@@ -22,6 +22,8 @@ public struct CustomerRecord: Hashable, Sendable {
     fileprivate let isKnown: Bool
     /// Read it through the project's schema.
     public fileprivate(set) var profile = CustomerProfile()
+    /// It is not part of `profile` here.
+    public fileprivate(set) var dedicatedAgent: AgentID?
 }
 
 extension CustomerRecord {
@@ -55,7 +57,7 @@ struct CustomerTables: ReportAggregate {
         "CREATE UNIQUE INDEX customers_by_user ON customers(project, user)",
         "CREATE INDEX customers_by_activity ON customers(project, active)",
         "CREATE INDEX customers_with_profile ON customers(project) WHERE profiled",
-        // `number` is a field's number, or a tag's number negated.
+        // `number` is a field's number, a tag's number negated, or 0 for the dedicated agent.
         "CREATE TABLE customer_values(session INTEGER, number INTEGER, value TEXT, words TEXT,"
             + " PRIMARY KEY(session, number)) WITHOUT ROWID",
         "CREATE TABLE customer_outcomes(session INTEGER, type INTEGER, project INTEGER,"
@@ -96,7 +98,7 @@ struct CustomerTables: ReportAggregate {
         ) { (record: CustomerRecord($0), hasProfile: $0.integer(9) != 0) }
         guard var old = known?.record else { return try insert(session, isNew: source.isNew) }
         guard old.session <= id else { return }
-        if known?.hasProfile == true { old.profile = try profile(of: old.session) }
+        if known?.hasProfile == true { try readProfile(of: &old) }
         let new = CustomerRecord.of(session)
         // Most changes are messages, which leave the indexed words as they are.
         guard new.differsOnlyInActivity(from: old) else {
@@ -144,23 +146,29 @@ struct CustomerTables: ReportAggregate {
             record.isKnown ? 1 : 0)
         let insert = "INSERT INTO customer_values VALUES(?, ?, ?, ?)"
         for tag in record.profile.tags { try sql.run(insert, [id, -Int64(tag)], ["", ""]) }
+        if let agent = record.dedicatedAgent {
+            try sql.run(insert, [id, 0], [Text("\(agent)"), ""])
+        }
         for value in record.profile.values {
             try sql.run(
                 insert, [id, Int64(value.field)], [value.text, words.scannable(value.text)])
         }
     }
 
-    private func profile(of id: SessionID) throws(StorageError) -> CustomerProfile {
+    private func readProfile(of record: inout CustomerRecord) throws(StorageError) {
+        var agent: AgentID?
         var (tags, values) = ([UInt32](), [CustomerProfile.Value]())
         try sql.run(
             "SELECT number, value FROM customer_values WHERE session = ? ORDER BY number",
-            [id.rawValue]
+            [record.session.rawValue]
         ) { row in
+            if row.integer(0) == 0 { return agent = AgentID(row.integer(1)) }
             let number = UInt32(clamping: row.integer(0).magnitude)
             if row.integer(0) < 0 { return tags.append(number) }
             values.append(CustomerProfile.Value(field: number, text: Text(row.bytes(1))))
         }
-        return CustomerProfile(tags: tags.reversed(), values: values)
+        record.profile = CustomerProfile(tags: tags.reversed(), values: values)
+        record.dedicatedAgent = agent
     }
 
     // MARK: Reading. `source` is the SQL after FROM.
@@ -173,9 +181,7 @@ struct CustomerTables: ReportAggregate {
             if isWanted(TelegramID($0.integer(1))) { records.append(CustomerRecord($0)) }
             return records.count < limit
         }
-        for place in records.indices {
-            records[place].profile = try profile(of: records[place].session)
-        }
+        for place in records.indices { try readProfile(of: &records[place]) }
         return records
     }
 
@@ -233,6 +239,7 @@ extension CustomerRecord {
         guard session.hasProfile else { return record }
         let stored = session.profile
         record.profile = CustomerProfile(tags: stored.tags, values: stored.values)
+        record.dedicatedAgent = stored.dedicatedAgent
         return record
     }
 
@@ -248,6 +255,7 @@ extension CustomerRecord {
     fileprivate func differsOnlyInActivity(from old: CustomerRecord) -> Bool {
         (session, link, language, name, username, profile)
             == (old.session, old.link, old.language, old.name, old.username, old.profile)
-            && (isReachable, isKnown) == (old.isReachable, old.isKnown)
+            && (isReachable, isKnown, dedicatedAgent)
+                == (old.isReachable, old.isKnown, old.dedicatedAgent)
     }
 }

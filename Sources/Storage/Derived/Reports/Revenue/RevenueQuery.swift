@@ -8,6 +8,13 @@ package struct RevenueQuery: Sendable {
         case first, last
     }
 
+    /// Which of a customer's agents is credited.
+    package enum AgentCredit: String, CaseIterable, Sendable {
+        case serving, dedicated
+
+        fileprivate var column: String { self == .serving ? "agent" : "dedicated" }
+    }
+
     /// What a row's `value` is.
     package enum Grouping: Sendable {
         case property(ClickProperty)
@@ -43,6 +50,7 @@ package struct RevenueQuery: Sendable {
     }
 
     package let touch: Touch
+    private let agentCredit: AgentCredit
     private let scope: LinkQuery.Scope
     private let links: [LinkID]
     private let others: Set<ProjectID>
@@ -52,8 +60,9 @@ package struct RevenueQuery: Sendable {
     /// it also covers the outcomes of `others` that credit one of `links`.
     package init(
         _ scope: LinkQuery.Scope, in span: Range<Int64>, touch: Touch, links: [LinkID],
-        others: Set<ProjectID>
+        others: Set<ProjectID>, agentCredit: AgentCredit = .serving
     ) {
+        self.agentCredit = agentCredit
         (self.scope, self.span, self.touch) = (scope, span, touch)
         (self.links, self.others) = (links, others)
     }
@@ -64,8 +73,8 @@ package struct RevenueQuery: Sendable {
         by grouping: Grouping?, in store: ReportStore, _ visit: (Row) -> Void
     ) throws(StorageError) {
         let columns =
-            "type, kind, currency, exponent, agent, \(touch)_link, \(value(grouping)), count, high,"
-            + " low, at"
+            "type, kind, currency, exponent, \(agentCredit.column), \(touch)_link,"
+            + " \(value(grouping)), count, high, low, at"
         try read(columns, where: "at >= ? AND at < ?", [span.lowerBound, span.upperBound], store) {
             if let row = Self.row($0, grouping) { visit(row) }
         }

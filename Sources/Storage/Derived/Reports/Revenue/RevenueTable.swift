@@ -17,7 +17,7 @@ struct RevenueTable: ReportAggregate {
                 + " count INTEGER, high INTEGER, low INTEGER, first_link INTEGER,"
                 + " last_link INTEGER, first_epoch INTEGER, first_sequence INTEGER,"
                 + " last_epoch INTEGER, last_sequence INTEGER, customer INTEGER,"
-                + " first_at INTEGER, last_at INTEGER, currency TEXT,"
+                + " first_at INTEGER, last_at INTEGER, dedicated INTEGER, currency TEXT,"
                 + " PRIMARY KEY(project, at, source, part, place)) WITHOUT ROWID",
             "CREATE INDEX revenue_by_source ON revenue(source, part)",
         ]
@@ -27,7 +27,7 @@ struct RevenueTable: ReportAggregate {
     /// The number of bits in `low`.
     static let lowBits = 32
     private static let insert =
-        "INSERT INTO revenue VALUES(\(String(repeating: "?, ", count: 21))?)"
+        "INSERT INTO revenue VALUES(\(String(repeating: "?, ", count: 22))?)"
 
     let sql: StatementCache
 
@@ -75,6 +75,7 @@ struct RevenueTable: ReportAggregate {
         }
         numbers.append(customer)
         numbers += [credit.firstTouch, credit.lastTouch].map { $0?.clickedAt.milliseconds ?? at }
+        numbers.append(key.dedicatedAgent?.rawValue ?? 0)
         try sql.run(Self.insert, numbers, [key.currency?.code ?? ""])
     }
 }

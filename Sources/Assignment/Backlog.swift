@@ -1,0 +1,101 @@
+import RoutingModel
+import Wire
+
+/// The leads that arrived while nobody was receiving, in the mode `fairShare`.
+///
+/// A night brings more leads than one agent's share of a day, so no balance could make up for the
+/// first agent taking them all. For a period, each member is therefore limited to their share.
+package struct Backlog: Equatable, Sendable {
+    /// The share of one pool's leads that each member may take.
+    package struct Limit: Sendable {
+        fileprivate var leads: Int
+        fileprivate var totalWeight: Int
+        fileprivate var taken: [AgentID: Int]
+
+        /// A share is rounded up, so that the shares cover all leads.
+        package func isReached(by member: Team.Member) -> Bool {
+            taken[member.agent, default: 0] * totalWeight >= leads * Int(member.weight)
+        }
+    }
+
+    /// Nothing is held unless nobody was receiving for this many periods.
+    private static let minPeriodsUnstaffed: Int64 = 3
+
+    /// Identifies the present backlog in its sessions; 0 if there is none. A session of an earlier
+    /// backlog is never held again.
+    package private(set) var id: Int64 = 0
+    /// The start of the period, once an agent has arrived. That may be before opening time.
+    package private(set) var periodStart: LogTime?
+    /// When the last agent left; nil if that is not known.
+    package var lastStaffedAt: LogTime?
+    /// The leads that each agent has had, by pool.
+    private var taken: [PoolID?: [AgentID: Int]] = [:]
+
+    package init() {}
+
+    /// The first lead of a backlog arrives in the log entry `index`.
+    package mutating func open(at index: Int64) { id = index }
+
+    /// When the period ends, or would if an agent arrived now; nil if nothing is held. `opening` is
+    /// the start of the present or next business hours, if there are any.
+    package func periodEnd(length: Int64, opening: LogTime?, now: LogTime) -> LogTime? {
+        guard id != 0, length > 0 else { return nil }
+        if let periodStart { return periodStart.adding(milliseconds: length) }
+        let shortBreak = lastStaffedAt?.adding(milliseconds: Self.minPeriodsUnstaffed * length)
+        let end = (opening ?? now).adding(milliseconds: length)
+        return now < end && shortBreak ?? now <= now ? end : nil
+    }
+
+    /// An agent is there, so the period begins if it has not. Until it does, it follows the hours.
+    package mutating func beginPeriod(length: Int64, opening: LogTime?, now: LogTime) {
+        guard periodEnd(length: length, opening: opening, now: now) != nil else { return close() }
+        if periodStart.map({ now < $0 }) ?? true { periodStart = opening ?? now }
+    }
+
+    /// Releases the leads that still wait.
+    package mutating func close() { (id, periodStart, taken) = (0, nil, [:]) }
+
+    /// The limit for the leads of a pool, of which `waiting` are still in the queue. Absent members
+    /// have a share too.
+    package func limit(in pool: PoolID?, waiting: Int, _ team: Team) -> Limit {
+        let (mask, taken) = (team.poolMask(pool), taken[pool] ?? [:])
+        let sharers = team.members.lazy.filter { $0.rules.isEmpty && $0.pools & mask != 0 }
+        return Limit(
+            leads: taken.values.reduce(waiting, +),
+            totalWeight: sharers.reduce(0) { $0 + Int($1.weight) }, taken: taken)
+    }
+
+    package mutating func count(for agent: AgentID, in pool: PoolID?) {
+        taken[pool, default: [:]][agent, default: 0] += 1
+    }
+
+    mutating func cap(at time: LogTime) {
+        periodStart = periodStart.map { min($0, time) }
+        lastStaffedAt = lastStaffedAt.map { min($0, time) }
+    }
+}
+
+extension Backlog: Coded {
+    package func encode(into writer: inout ByteWriter) {
+        writer.put(id)
+        writer.put(periodStart)
+        writer.put(lastStaffedAt)
+        writer.varint(UInt64(taken.values.reduce(0) { $0 + $1.count }))
+        for (pool, counts) in taken.sorted(by: { $0.key?.rawValue ?? 0 < $1.key?.rawValue ?? 0 }) {
+            for (agent, count) in counts.sorted(by: { $0.key < $1.key }) {
+                writer.put(pool)
+                writer.put(agent)
+                writer.varint(UInt64(count))
+            }
+        }
+    }
+
+    package init(from reader: inout ByteReader) throws(WireError) {
+        id = try reader.take()
+        (periodStart, lastStaffedAt) = (try reader.take(), try reader.take())
+        for _ in 0..<(try reader.count(limit: reader.remaining)) {
+            let (pool, agent): (PoolID?, AgentID) = (try reader.take(), try reader.take())
+            taken[pool, default: [:]][agent] = try reader.count(limit: Int(Int32.max))
+        }
+    }
+}

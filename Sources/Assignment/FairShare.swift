@@ -1,0 +1,171 @@
+import RoutingModel
+import Wire
+
+/// The state of the mode `fairShare`: one balance for each member, across all pools and tiers.
+///
+/// A lead costs its agent 1, and is credited by weight to all members who are receiving. So a
+/// balance says how many leads a member is behind their fair share, and the balances add up to 0.
+/// An absent member's balance rests, which is why nobody is flooded and no reset is needed.
+package struct FairShare: Equatable, Sendable {
+    /// One lead, in the unit of the balances.
+    private static let lead: Int64 = 1 << 24
+    /// The most leads that a member of the default weight can be behind or ahead.
+    private static let maxLeads: Int64 = 5
+    /// A member with this many `idleDays` has missed a whole working day.
+    private static let onLeave: UInt8 = 2
+    /// A backlog begins a new working day unless the last one began less than this long ago.
+    private static let minDayMilliseconds: Int64 = 20 * 3_600_000
+
+    /// These three are in the team's order.
+    private var agents: [AgentID] = []
+    private var balances: [Int32] = []
+    /// The working days that have begun since each member was last present, up to `onLeave`.
+    private var idleDays: [UInt8] = []
+    private var dayStart: LogTime?
+    package var backlog = Backlog()
+
+    package init() {}
+
+    // MARK: Choosing
+
+    /// Whether one member is further behind than another, for their weights. Subtracting half a
+    /// lead rounds each share to the nearest lead, as the Sainte-Laguë method does with seats.
+    @inline(__always) func order(in team: Team) -> (Int, Int) -> Bool {
+        { [balances, members = team.members] a, b in
+            (Int64(balances[a]) - Self.lead / 2) * Int64(members[b].weight)
+                > (Int64(balances[b]) - Self.lead / 2) * Int64(members[a].weight)
+        }
+    }
+
+    // MARK: Counting
+
+    /// Who earns a share of a lead for the member at `position`. `group` has that member and all
+    /// who could have had it. Nobody was receiving when a backlog's lead arrived, so every member
+    /// who is not on leave earns a share of it.
+    func share(
+        for position: Int, among group: [Int], _ candidates: [Candidate], in team: Team,
+        isBacklog: Bool
+    ) -> LeadShare {
+        var weights = team.members.indices.map { member -> UInt32 in
+            let reasons = candidates[member].reasons
+            let isWorking =
+                reasons.isDisjoint(with: .presence)
+                || (isBacklog && idleDays[member] < Self.onLeave)
+            let earns = isWorking && team.members[member].rules.isEmpty
+            return earns && !reasons.contains(.atCapacity) ? team.members[member].weight : 0
+        }
+        for member in group { weights[member] = team.members[member].weight }
+        let tenths =
+            (Int64(balances[position]) * 10 + Self.lead / 2) >> Self.lead.trailingZeroBitCount
+        return LeadShare(weights: weights, tenthsBehind: tenths, isBacklog: isBacklog)
+    }
+
+    /// Charges a lead to the member at `position`, and credits those who earn a share of it.
+    ///
+    /// A specialist can get more than their share for ever. To keep the balances bounded, members
+    /// outside the `tier` earn nothing once they or the lead's agent have reached the bound.
+    package mutating func count(_ share: LeadShare, for position: Int, tier: [Int], in team: Team) {
+        let isFarAhead = balances[position] <= -Self.bound(team.members[position])
+        var weights = share.weights
+        for member in weights.indices
+        where isFarAhead || balances[member] >= Self.bound(team.members[member]) {
+            weights[member] = 0
+        }
+        for member in tier { weights[member] = team.members[member].weight }
+        let charge = credit(Self.lead, by: weights)
+        balances[position] = Int32(clamping: Int64(balances[position]) - charge)
+        idleDays[position] = 0
+    }
+
+    /// Divides an amount by weight. Returns the part that remains after rounding down.
+    private mutating func credit(_ amount: Int64, by weights: [UInt32]) -> Int64 {
+        let total = weights.reduce(0) { $0 + Int64($1) }
+        guard total > 0 else { return 0 }
+        let perWeight = amount / total
+        for member in weights.indices {
+            let sum = Int64(balances[member]) + perWeight * Int64(weights[member])
+            balances[member] = Int32(clamping: sum)
+        }
+        return perWeight * total
+    }
+
+    private static func bound(_ member: Team.Member) -> Int32 {
+        Int32(maxLeads * Int64(max(member.weight, Member.defaultWeight)) * perDefaultWeight)
+    }
+
+    private static let perDefaultWeight = lead / Int64(Member.defaultWeight)
+
+    // MARK: Joining, leaving and leave
+
+    /// Follows a change of the team. A new member starts at 0.
+    package mutating func update(for team: Team) {
+        let old = Dictionary(zip(agents, zip(balances, idleDays))) { first, _ in first }
+        let sum = balances.reduce(0) { $0 + Int64($1) }
+        agents = team.members.map(\.agent)
+        idleDays = agents.map { old[$0]?.1 ?? 0 }
+        balances = team.members.map { member in
+            // Only a lower weight can have taken a balance this far.
+            let limit = 2 * Self.bound(member)
+            return min(max(old[member.agent]?.0 ?? 0, -limit), limit)
+        }
+        restore(sum: sum, in: team)
+    }
+
+    /// A member is present. Returns whether that changes anything.
+    package mutating func notePresence(of position: Int) -> Bool {
+        defer { idleDays[position] = 0 }
+        return idleDays[position] != 0
+    }
+
+    /// A new backlog begins. Whoever has missed a working day keeps a credit of at most one lead.
+    package mutating func beginDay(at time: LogTime, in team: Team, isPresent: (AgentID) -> Bool) {
+        if let dayStart, time < dayStart.adding(milliseconds: Self.minDayMilliseconds) { return }
+        dayStart = time
+        let sum = balances.reduce(0) { $0 + Int64($1) }
+        for (position, member) in team.members.enumerated() {
+            let days = isPresent(member.agent) ? 0 : min(idleDays[position] + 1, Self.onLeave)
+            idleDays[position] = days
+            guard days == Self.onLeave else { continue }
+            let oneLead = Int32(Int64(member.weight) * Self.perDefaultWeight)
+            balances[position] = min(balances[position], oneLead)
+        }
+        restore(sum: sum, in: team)
+    }
+
+    /// Spreads what the balances have lost or gained over the members who are not on leave.
+    private mutating func restore(sum: Int64, in team: Team) {
+        let weights = zip(team.members, idleDays).map { member, days in
+            member.rules.isEmpty && days < Self.onLeave ? member.weight : 0
+        }
+        _ = credit(balances.reduce(sum) { $0 - Int64($1) }, by: weights)
+    }
+
+    /// Log time was set back.
+    package mutating func cap(at time: LogTime) {
+        dayStart = dayStart.map { min($0, time) }
+        backlog.cap(at: time)
+    }
+}
+
+// MARK: The row, which every lead rewrites
+
+extension FairShare {
+    package func encoded() -> [UInt8] {
+        var writer = ByteWriter(capacity: 64 + 5 * balances.count)
+        balances.map(\.littleEndian).withUnsafeBytes { writer.raw(Array($0)) }
+        writer.raw(idleDays)
+        writer.put(dayStart)
+        writer.put(backlog)
+        return writer.bytes
+    }
+
+    /// Decodes the row of a project with these members.
+    package init(value: [UInt8], members: [AgentID]) throws(WireError) {
+        var reader = ByteReader(value)
+        agents = members
+        for _ in members { balances.append(Int32(bitPattern: try reader.u32())) }
+        idleDays = try reader.raw(count: members.count)
+        (dayStart, backlog) = (try reader.take(), try reader.take())
+        try reader.expectEnd()
+    }
+}

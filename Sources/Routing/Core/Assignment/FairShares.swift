@@ -1,0 +1,167 @@
+import Assignment
+import Wire
+
+// Keeps a project's `FairShare` and its `Backlog` up to date (level 7). The policy is in the module
+// `Assignment`.
+extension RoutingState {
+    /// The mode, the settings or the members have changed. Leaving the mode forgets its state.
+    mutating func updateFairShare(in slot: Int) {
+        guard rooms[slot].project.settings.mode == .fairShare else {
+            guard rooms[slot].fairShare != nil else { return }
+            rooms[slot].fairShare = nil
+            return noteFairShare(slot)
+        }
+        var fairShare = rooms[slot].fairShare ?? FairShare()
+        fairShare.update(for: rooms[slot].team)
+        rooms[slot].fairShare = fairShare
+        noteFairShare(slot)
+    }
+
+    /// Charges the lead of a decision that has a `share` to its agent.
+    mutating func countLead(_ choice: Router.Choice, _ session: inout Session, in slot: Int) {
+        let (agent, team) = (choice.decision.chosen!, rooms[slot].team)
+        let isClaim = choice.decision.way == .named
+        // An agent who claims is there, even if they are not receiving.
+        if isClaim { beginBacklogPeriod(in: slot) }
+        if isInPresentBacklog(session.lead.backlog, in: slot) {
+            rooms[slot].fairShare!.backlog.count(for: agent, in: choice.decision.pool)
+        }
+        if isClaim, !rooms[slot].isStaffed {
+            rooms[slot].fairShare!.backlog.lastStaffedAt = now.time
+        }
+        rooms[slot].fairShare!.count(
+            choice.decision.share!, for: team.positions[agent]!, tier: choice.tier, in: team)
+        session.lead.count(for: agent)
+        noteFairShare(slot)
+    }
+
+    /// A member is present, so they are not on leave.
+    mutating func noteWorking(_ agent: AgentID, in slot: Int) {
+        guard let position = rooms[slot].team.positions[agent],
+            rooms[slot].fairShare?.notePresence(of: position) == true
+        else { return }
+        noteFairShare(slot)
+    }
+
+    private mutating func noteFairShare(_ slot: Int) {
+        draft.fairShares.note(slot)
+        scheduleBacklog(in: slot)
+    }
+
+    mutating func writeFairShares() {
+        for slot in draft.fairShares {
+            draft.applied.write(
+                .fairShare, rooms[slot].project.id.rawValue, as: rooms[slot].fairShare?.encoded())
+        }
+        draft.fairShares.removeAll(keepingCapacity: true)
+    }
+
+    /// Log time was set back.
+    mutating func resetFairShare(in slot: Int) {
+        guard rooms[slot].fairShare != nil else { return }
+        rooms[slot].fairShare!.cap(at: now.time)
+        noteFairShare(slot)
+    }
+}
+
+// MARK: The backlog
+
+extension RoutingState {
+    /// When a waiting session's backlog is released; nil unless it is in one whose period runs.
+    public func backlogEnd(of session: Session) -> LogTime? {
+        guard let slot = roomSlots[session.project],
+            isInPresentBacklog(session.lead.backlog, in: slot)
+        else { return nil }
+        return expiries[.backlog(session.project)]
+    }
+
+    /// A session that has just opened must wait. It joins the backlog if nobody is receiving.
+    mutating func joinBacklog(_ session: inout Session, in slot: Int) {
+        guard var fairShare = rooms[slot].fairShare, staffing(of: slot) != .staffed else { return }
+        if fairShare.backlog.id == 0 {
+            fairShare.backlog.open(at: now.index)
+            fairShare.beginDay(at: now.time, in: rooms[slot].team) {
+                rooms[slot].timers.attendance(of: $0).absentSince == nil
+            }
+            rooms[slot].fairShare = fairShare
+            noteFairShare(slot)
+        }
+        session.lead.backlog = fairShare.backlog.id
+    }
+
+    func isInPresentBacklog(_ id: Int64, in slot: Int) -> Bool {
+        id != 0 && id == rooms[slot].fairShare?.backlog.id
+    }
+
+    /// The limit for the backlog's leads of a pool; nil if nothing is held.
+    func backlogLimit(for pool: PoolID?, in slot: Int, at time: LogTime) -> Backlog.Limit? {
+        guard let backlog = rooms[slot].fairShare?.backlog,
+            backlog.periodEnd(
+                length: rooms[slot].project.settings.backlogMilliseconds,
+                opening: openingTime(in: slot, at: time), now: time) != nil
+        else { return nil }
+        let team = rooms[slot].team
+        let active = team.activePool(pool)?.id
+        let waiting = rooms[slot].queue.classes.lazy.filter {
+            $0.kind.terms.backlog == backlog.id && team.activePool($0.kind.pool)?.id == active
+        }.reduce(0) { $0 + $1.places.count }
+        return backlog.limit(in: active, waiting: waiting, team)
+    }
+
+    /// Whether an agent has had their share of the backlog's sessions with a pool and these terms.
+    func hasHadShare(
+        _ agent: AgentID, of pool: PoolID?, _ terms: WaitingQueue.Terms, in slot: Int,
+        at time: LogTime
+    ) -> Bool {
+        guard isInPresentBacklog(terms.backlog, in: slot), !terms.ownAgents.contains(agent),
+            let member = rooms[slot].team.member(agent)
+        else { return false }
+        return backlogLimit(for: pool, in: slot, at: time)?.isReached(by: member) ?? false
+    }
+
+    /// The project's staffing or hours may have changed. Call it before its timer clock follows.
+    mutating func updateBacklog(in slot: Int, isStaffed: Bool) {
+        guard let before = rooms[slot].fairShare?.backlog else { return }
+        if rooms[slot].isStaffed, !isStaffed {
+            rooms[slot].fairShare!.backlog.lastStaffedAt = now.time
+        }
+        if isStaffed || before.periodStart != nil { beginBacklogPeriod(in: slot) }
+        if rooms[slot].fairShare!.backlog != before { noteFairShare(slot) }
+    }
+
+    private mutating func beginBacklogPeriod(in slot: Int) {
+        let length = rooms[slot].project.settings.backlogMilliseconds
+        let opening = openingTime(in: slot, at: now.time)
+        rooms[slot].fairShare!.backlog.beginPeriod(length: length, opening: opening, now: now.time)
+    }
+
+    /// The start of the present business hours, or else of the next. Nil if the project has none,
+    /// or is open around the clock.
+    private func openingTime(in slot: Int, at time: LogTime) -> LogTime? {
+        guard let times = rooms[slot].openTimes else { return nil }
+        if let next = times.opens(after: time) { return next }
+        guard let span = times.spans.last(where: { $0.from <= time }), time < span.to,
+            span.to < span.from.adding(milliseconds: 86_400_000)
+        else { return nil }
+        // A manager may have opened early by changing the hours.
+        return max(span.from, rooms[slot].timers.clock.holds.lastEnd(at: time) ?? span.from)
+    }
+
+    mutating func scheduleBacklog(in slot: Int) {
+        let length = rooms[slot].project.settings.backlogMilliseconds
+        let end = rooms[slot].fairShare?.backlog.periodStart?.adding(milliseconds: length)
+        expiries.set(.backlog(rooms[slot].project.id), end)
+    }
+
+    mutating func endBacklogPeriod(of project: ProjectID) {
+        let slot = roomSlots[project]!
+        rooms[slot].fairShare!.backlog.close()
+        noteFairShare(slot)
+        noteDrain(slot)
+    }
+}
+
+extension ProjectRoom {
+    /// Whether a member was present when the timer clock was last updated.
+    fileprivate var isStaffed: Bool { timers.clock.time.since != nil }
+}
