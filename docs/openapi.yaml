@@ -2650,12 +2650,15 @@ paths:
       tags: [sessions]
       summary: Transfer a session
       description: |
-        Assigns the session to another agent. The caller must be a manager, or the assigned agent with the `transfer`
-        permission. A manager can also assign an unassigned session.
+        Assigns the session to another agent, or restricts it to a pool. The caller must be a manager, or the assigned
+        agent with the `transfer` permission. A manager can also assign an unassigned session.
 
         A named agent must be active and have the `reply` permission and a seat. Agent scope and pools do not apply to a
         named agent. With `"to": "any"`, the routing rules choose the agent. If no other agent is eligible, the request
         fails with 409 `no_candidate`, and the error's `candidates` say why.
+
+        With `pool`, the routing rules choose another member of that pool. If none is eligible, the session joins the
+        queue. The request fails with 409 `no_candidate` only if no other member of the pool takes part in routing.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -3159,7 +3162,7 @@ paths:
       tags: [sessions]
       summary: Change a customer's profile
       description: >-
-        Changes only the tags and fields that the body names, either all of them or none. Requires access to the profile
+        Changes only the parts that the body names, either all of them or none. Requires access to the profile
         and the `reply` or `manage` permission. Only a manager can create the profile of a customer who has never
         written; it is kept in a completed session without messages. An API token needs the `sessions` or `manage`
         scope. Requires feature level 4.
@@ -4791,9 +4794,9 @@ paths:
           description: >-
             A JSON object that gives columns their targets, such as `{"Town":"fields.city","#5":"ignore"}`. A key is a
             header, or `#` and a column's number. A target is `telegramId`, `name`, `firstName`, `lastName`, `username`,
-            `language`, `tags`, `unsubscribed`, `subscribed`, `lastActiveAt` (feature level 6), `ignore`, `fields.KEY`
-            or, for a new field that is not text, `fields.KEY:TYPE`. The other columns are mapped by their headers and
-            values.
+            `language`, `tags`, `unsubscribed`, `subscribed`, `lastActiveAt` (feature level 6), `dedicatedAgent` (with
+            `dedicatedAgents`), `ignore`, `fields.KEY` or, for a new field that is not text, `fields.KEY:TYPE`. The other
+            columns are mapped by their headers and values.
           schema: {type: string}
         - name: optOutValues
           in: query
@@ -4888,10 +4891,11 @@ paths:
         - name: format
           in: query
           description: >-
-            `csv` returns all matching customers in order of `id`, with a column `fields.KEY` for each field and a last
+            `csv` returns all matching customers in order of `id`, with a column `fields.KEY` for each field and a
             column `unsubscribed`. It ignores `order`, `limit` and `cursor`. It writes an audit entry first, so it
             needs a quorum and feature level 4. A project with Business accounts or groups has three more columns:
-            `chatKind`, `chatTitle` and `chatCustomerId`.
+            `chatKind`, `chatTitle` and `chatCustomerId`. With `dedicatedAgents`, the last column is `dedicatedAgent`,
+            which has the agent's login.
           schema: {type: string, enum: [json, csv], default: json}
         - {$ref: '#/components/parameters/Zone'}
         - {$ref: '#/components/parameters/BOM'}
@@ -4940,7 +4944,7 @@ paths:
     post:
       operationId: startCustomerAction
       tags: [administration]
-      summary: Tag, untag or unsubscribe the customers of a filter
+      summary: Change the customers of a filter
       description: >-
         The cluster goes through the customers in the order of their IDs, and tests each against the filter
         when their turn comes. It continues after a failover. Repeating an action changes only the customers who still
@@ -6064,6 +6068,30 @@ paths:
         '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/transfer-pools:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: listTransferPools
+      tags: [sessions]
+      summary: List the pools that accept transfers
+      description: Every member of the project can read this list.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: All pools with `acceptsTransfers`, oldest first.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/TransferPools'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
 
   /api/v1/pools/{id}:
     parameters:
@@ -7793,6 +7821,49 @@ paths:
         '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/projects/{id}/fair-shares:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: listFairShares
+      tags: [administration]
+      summary: Compare each agent's leads with their fair share
+      description: >-
+        Covers the leads that the mode `fairShare` counted, until retention deletes their sessions. Requires the
+        `manage` permission.
+      parameters:
+        - name: from
+          in: query
+          description: The start of the time range, inclusive, as an RFC 3339 timestamp.
+          schema: {type: string}
+        - name: to
+          in: query
+          description: The end of the time range, exclusive, as an RFC 3339 timestamp.
+          schema: {type: string}
+        - name: format
+          in: query
+          description: '`csv` has the columns `agentId`, `agent`, `leads` and `fairShare`.'
+          schema: {type: string, enum: [json, csv], default: json}
+        - {$ref: '#/components/parameters/CalendarZone'}
+        - {$ref: '#/components/parameters/BOM'}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/CalendarRange'}
+      responses:
+        '200':
+          description: All agents who had a lead or earned a share of one, most leads first.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/FairShares'}}
+            text/csv: {schema: {type: string}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/projects/{id}/numbers:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -7930,6 +8001,7 @@ paths:
             Without `to`, the series ends now. A series covers at most 10,000 days, or 10,000 hours if hourly.
           schema: {type: string, enum: [hour, day, week, month]}
         - {$ref: '#/components/parameters/Touch'}
+        - {$ref: '#/components/parameters/AgentCredit'}
         - {$ref: '#/components/parameters/IgnoreCase'}
         - {name: format, in: query, schema: {type: string, enum: [json, csv], default: json}}
         - name: what
@@ -7998,6 +8070,7 @@ paths:
             Without `to`, the series ends now. A series covers at most 10,000 days, or 10,000 hours if hourly.
           schema: {type: string, enum: [hour, day, week, month]}
         - {$ref: '#/components/parameters/Touch'}
+        - {$ref: '#/components/parameters/AgentCredit'}
         - {$ref: '#/components/parameters/IgnoreCase'}
         - {name: format, in: query, schema: {type: string, enum: [json, csv], default: json}}
         - name: what
@@ -8262,6 +8335,13 @@ components:
       in: query
       description: Whether `outcomes` credits a customer's first or last link.
       schema: {type: string, enum: [first, last], default: last}
+    AgentCredit:
+      name: agentCredit
+      in: query
+      description: >-
+        Whether the `agents` of `outcomes` credit the agent who served the customer, or the customer's dedicated agent
+        when the outcome happened.
+      schema: {type: string, enum: [serving, dedicated], default: serving}
     BOM:
       name: bom
       in: query
@@ -8649,16 +8729,32 @@ components:
           need no entry.
     Mode:
       type: string
-      enum: [roundRobin, onlineFirst]
+      enum: [roundRobin, onlineFirst, fairShare]
       description: >-
         How routing chooses among the eligible agents. `roundRobin` (the default) takes turns in member list order.
-        `onlineFirst` uses the `balance` setting. The mode also determines the default of `assignOffline`.
+        `onlineFirst` uses the `balance` setting. `fairShare` (feature level 7) shares new leads by each member's
+        `weight` and time receiving. The mode also determines the default of `assignOffline`.
     Balance:
       type: string
       enum: [roundRobin, leastLoaded, random]
       description: >-
         How the `onlineFirst` mode chooses an agent: in turn (`roundRobin`, the default), by fewest open sessions
         (`leastLoaded`), or at random (`random`).
+    BacklogSeconds:
+      type: integer
+      minimum: 0
+      maximum: 86400
+      description: >-
+        In `fairShare` mode, the period for which each agent gets only their share of the leads that arrived while nobody
+        was receiving; see docs/concepts/routing.md#the-backlog. 0 turns this off. Defaults to 1,800. Requires feature
+        level 7.
+    HeadStart:
+      type: integer
+      minimum: 0
+      maximum: 86400
+      description: >-
+        The seconds by which a session is queued as if it had waited longer; see docs/concepts/routing.md#head-starts.
+        Responses omit 0. Requires feature level 7.
     Scope:
       type: string
       enum: [allAgents, specifiedAgents]
@@ -9383,15 +9479,24 @@ components:
       minimum: 0
       maximum: 9007199254740991
     Transfer:
-      description: Send either the `version` field or an `If-Match` header.
+      description: Needs `to` or `pool`. Send either the `version` field or an `If-Match` header.
       type: object
-      required: [to]
       properties:
         version: {$ref: '#/components/schemas/Version'}
         to:
           type: string
           pattern: '^([1-9][0-9]{0,17}|any)$'
           description: The ID of the receiving agent, or `any` to let the routing rules choose.
+        pool:
+          $ref: '#/components/schemas/ID'
+          description: >-
+            A pool with `acceptsTransfers`, to which the session is restricted until it is completed. `to` must be `any`
+            or absent. Requires feature level 7.
+        passCustomer:
+          type: boolean
+          description: >-
+            If true, the agent named in `to` becomes the customer's dedicated agent. The project needs `dedicatedAgents`.
+            If the customer has a dedicated agent, the caller must be that agent or a manager.
         remark: {type: string, maxLength: 4096, description: 'A team note about the transfer, up to 4,096 bytes.'}
         confirm:
           type: boolean
@@ -9835,7 +9940,10 @@ components:
             time. A reply, a claim or a transfer clears the alert.
         pool:
           $ref: '#/components/schemas/MaybeNamed'
-          description: The pool to which a magic link restricted the session, or null.
+          description: The pool to which the session is restricted, or null.
+        headStartSeconds:
+          $ref: '#/components/schemas/HeadStart'
+          description: The queue is ordered by `waitingSince` minus these seconds, and then by ID. Absent if 0.
         replyLanguage: {$ref: '#/components/schemas/ReplyLanguage'}
         spokenLanguage:
           type: string
@@ -9924,6 +10032,9 @@ components:
             opensAt: {$ref: '#/components/schemas/Time', description: When a closed project opens. Absent if unknown.}
             ahead: {type: integer, maximum: 100, description: "The sessions ahead in the queue, counted up to 100."}
             assignable: {type: boolean, description: Whether an agent is available and the queue is being assigned.}
+            backlogUntil:
+              $ref: '#/components/schemas/Time'
+              description: When the backlog is released. Present only if the session is in a backlog whose period runs.
     CustomerContext:
       type: object
       required: [utm, earlier, hasMore]
@@ -10058,7 +10169,7 @@ components:
             `notReceiving`, and the agent is then eligible if no colleague at a console is.
           type: string
           enum: [deactivated, cannotReply, overSeat, notInScope, linkRestricted, atCapacity, rateLimited, excluded,
-            unopened, away, notReceiving, offline, neverSignedIn, onPhone]
+            unopened, backlogShare, away, notReceiving, offline, neverSignedIn, onPhone]
         text: {type: string, description: A human-readable explanation.}
         count: {type: integer, description: "Open sessions for `atCapacity`, or new sessions for `rateLimited`."}
         limit: {type: integer, description: "The limit for `atCapacity` and `rateLimited`, or the seats for `overSeat`."}
@@ -10111,11 +10222,12 @@ components:
             - `offline`: No eligible agent was online, and `assignOffline` applied.
             - `lastAgent`: The session returned to its previous agent.
             - `previousAgent`: `preferPreviousAgent` chose the agent of the customer's previous session.
+            - `dedicatedAgent`: The session went to the customer's dedicated agent.
             - `manual`: A person chose the agent.
             - `none`, `queued`, `closed`: No agent was chosen, earlier sessions were waiting, or the project was outside
               business hours.
           type: string
-          enum: [mode, phone, offline, lastAgent, previousAgent, manual, none, queued, closed]
+          enum: [mode, phone, offline, lastAgent, previousAgent, dedicatedAgent, manual, none, queued, closed]
         pool:
           $ref: '#/components/schemas/Named'
           description: The pool that restricted the decision. Absent if no pool applied.
@@ -10137,6 +10249,19 @@ components:
           type: boolean
           description: Whether a manual assignment overrode the agent's presence or session limits.
         candidates: {type: array, items: {$ref: '#/components/schemas/Candidate'}}
+        fairShare:
+          description: Present if the mode `fairShare` counted the session as a lead for the chosen agent, also after a claim.
+          type: object
+          required: [weight, behind, backlog, text]
+          properties:
+            weight: {type: integer, description: The agent's weight.}
+            behind:
+              type: number
+              description: >-
+                By how many leads the agent was behind their fair share before this one, to one decimal. Negative if they
+                were ahead.
+            backlog: {type: boolean, description: Whether the lead arrived while nobody was receiving.}
+            text: {type: string, description: A human-readable explanation.}
     HistoryItem:
       description: A message or event in a session. Optional fields are present only where they apply.
       type: object
@@ -10166,6 +10291,8 @@ components:
             - `claimed`, `gaveBack`, `completed`, `reopened`: `agent` claimed, unassigned, completed or reopened the
               session.
             - `transferred`: `agent` transferred the session to the agent in `to`.
+            - `transferredToPool`: `agent` transferred the session to `pool`. `to` is present if one of its members got
+              the session at once.
             - `tookOver`: The manager in `agent` took over the session. `text` is the name of the previous agent, if
               any.
             - `requeued`, `handedOver`: `agent` was deactivated, was removed or lost the `reply` permission. The session
@@ -10201,7 +10328,7 @@ components:
           enum: [message, revised, deleted, edited, callback, assigned, claimed, transferred, gaveBack, requeued, completed, reopened,
             blocked, unblocked, unreachable, rerouted, alerted, autoCompleted, tookOver, handedOver, barred, unbarred, flooded,
             noted, remarked, snoozed, woke, tagged, moderated, reaction, replyTarget, handover, returnedToBot, botEnded,
-            refused, broadcast, menu, outcome, translation, rating, messagesDeleted]
+            refused, broadcast, menu, outcome, translation, rating, messagesDeleted, transferredToPool]
         from:
           type: string
           enum: [customer, agent, system, bot, staff]
@@ -10414,6 +10541,7 @@ components:
           type: boolean
           description: True if a manual assignment overrode the agent's presence or session limits.
         remark: {type: string, description: The team note attached to a transfer.}
+        pool: {$ref: '#/components/schemas/Named', description: 'In `transferredToPool`, the pool.'}
         mentions:
           type: array
           items: {$ref: '#/components/schemas/Named'}
@@ -10735,6 +10863,12 @@ components:
         link: {$ref: '#/components/schemas/ID', description: The first magic link that brought the customer.}
         activeWithinDays: {type: integer, minimum: 1, maximum: 3660, description: The last message is at most this old.}
         inactiveForDays: {type: integer, minimum: 1, maximum: 3660, description: 'The last message is older, or there is none.'}
+        dedicatedAgent:
+          type: string
+          pattern: '^([1-9][0-9]{0,17}|none)$'
+          description: >-
+            The ID of the customer's dedicated agent, who may have left, or `none` for customers without one. Requires
+            feature level 7.
     CustomerList:
       type: object
       required: [index, items, next, total]
@@ -10767,6 +10901,9 @@ components:
               tags: {type: array, items: {type: string}}
               fields: {type: object, additionalProperties: {type: [string, number, boolean]}}
               unsubscribedBy: {$ref: '#/components/schemas/Unsubscriber'}
+              dedicatedAgent:
+                $ref: '#/components/schemas/MaybeNamed'
+                description: Present only if the project has `dedicatedAgents`.
     Unsubscriber:
       type: [string, 'null']
       enum: [customer, staff, import, null]
@@ -10790,9 +10927,12 @@ components:
       properties:
         action:
           type: string
-          enum: [addTag, removeTag, unsubscribe, resubscribe]
-          description: '`resubscribe` changes only the customers whose `unsubscribedBy` is `staff`.'
+          enum: [addTag, removeTag, unsubscribe, resubscribe, setDedicatedAgent, clearDedicatedAgent]
+          description: >-
+            `resubscribe` changes only the customers whose `unsubscribedBy` is `staff`. The last two need the project
+            setting `dedicatedAgents`.
         tag: {type: string, description: 'The name of a customer tag, for `addTag` and `removeTag`.'}
+        agent: {$ref: '#/components/schemas/ID', description: 'For `setDedicatedAgent`, a member with the `reply` permission.'}
         filter: {$ref: '#/components/schemas/CustomerFilter'}
         segment: {$ref: '#/components/schemas/ID', description: Use the filter that this segment has now.}
         text: {type: string, maxLength: 200, description: 'Words to search for, as in the list of customers.'}
@@ -10802,8 +10942,9 @@ components:
       required: [id, action, tag, state, total, examined, changed, by, startedAt]
       properties:
         id: {$ref: '#/components/schemas/ID'}
-        action: {type: string, enum: [addTag, removeTag, unsubscribe, resubscribe]}
+        action: {type: string, enum: [addTag, removeTag, unsubscribe, resubscribe, setDedicatedAgent, clearDedicatedAgent]}
         tag: {type: [string, 'null'], description: "The tag's present name; null if there is none, or it was removed."}
+        agent: {$ref: '#/components/schemas/Named', description: 'For `setDedicatedAgent`, the new dedicated agent.'}
         state:
           type: string
           enum: [running, done, cancelled, interrupted]
@@ -11313,6 +11454,9 @@ components:
         poolId: {type: [string, 'null'], description: 'For `handover`, the ID of the pool to route the session in.'}
         tags: {type: array, items: {type: string}, description: 'For `handover`, session tags to add.'}
         language: {type: string, description: 'For `handover`, the language to route by, such as `pt-br`.'}
+        headStartSeconds:
+          $ref: '#/components/schemas/HeadStart'
+          description: For `handover`, a head start that replaces the link's. If it is 0 or omitted, the link's applies.
         whenClosed:
           $ref: '#/components/schemas/MenuTarget'
           description: >-
@@ -11500,7 +11644,7 @@ components:
 
         - `never`: The session waits in the queue.
         - `{"afterSeconds": n}`: After `n` seconds, the session is assigned to an agent who is hidden, away or offline.
-        - `default`: The same as `never` in `roundRobin` mode, and as 0 seconds in `onlineFirst` mode.
+        - `default`: The same as 0 seconds in `onlineFirst` mode, and as `never` in the other modes.
       oneOf:
         - {type: string, enum: [never, default]}
         - type: object
@@ -11531,6 +11675,7 @@ components:
         intake: {$ref: '#/components/schemas/Intake'}
         mode: {$ref: '#/components/schemas/Mode'}
         balance: {$ref: '#/components/schemas/Balance'}
+        backlogSeconds: {$ref: '#/components/schemas/BacklogSeconds'}
         assignOffline: {$ref: '#/components/schemas/AssignOffline'}
         scope: {$ref: '#/components/schemas/Scope'}
         seats:
@@ -11569,6 +11714,12 @@ components:
           description: >-
             If true, a returning customer's new session goes to the agent of their previous one, provided that this agent
             is eligible and no agent whom a link or customer tag prefers is. Defaults to false. Requires feature level 4.
+        dedicatedAgents:
+          type: boolean
+          description: >-
+            If true, the first assigned agent who answers a customer becomes their dedicated agent, and gets their later
+            sessions whenever eligible; see docs/concepts/routing.md#dedicated-agents. Defaults to false. Requires feature
+            level 7.
         claimOnly:
           type: boolean
           description: >-
@@ -11962,6 +12113,7 @@ components:
       properties:
         mode: {$ref: '#/components/schemas/Mode'}
         balance: {$ref: '#/components/schemas/Balance'}
+        backlogSeconds: {$ref: '#/components/schemas/BacklogSeconds'}
         assignOffline: {$ref: '#/components/schemas/AssignOffline'}
         scope: {$ref: '#/components/schemas/Scope'}
         seats: {$ref: '#/components/schemas/Limit'}
@@ -12074,15 +12226,19 @@ components:
           maximum: 604800
           description: >-
             How long a session waits for the pool before all members of the project become eligible, not counting the
-            time for which the project holds its sessions. The default of -1 keeps the restriction indefinitely.
+            time for which the project holds its sessions. After a transfer to the pool, the time starts at the transfer.
+            The default of -1 keeps the restriction indefinitely.
+        acceptsTransfers:
+          type: boolean
+          description: Whether agents can transfer sessions to the pool. Defaults to false. Requires feature level 7.
     NewPool:
       allOf: [{$ref: '#/components/schemas/PoolChange'}]
       type: object
       required: [name, only]
     Pool:
-      description: A subset of a project's members to which a magic link can restrict its sessions.
+      description: A subset of a project's members to which a link, customer tag, handover or transfer can restrict a session.
       type: object
-      required: [id, project, name, only, untilSeconds, manned, members]
+      required: [id, project, name, only, untilSeconds, acceptsTransfers, manned, members]
       properties:
         etag: {$ref: '#/components/schemas/ETag'}
         id: {$ref: '#/components/schemas/ID'}
@@ -12093,6 +12249,7 @@ components:
           type: [integer, 'null']
           description: >-
             How long a session waits for the pool before all members become eligible. Null means indefinitely.
+        acceptsTransfers: {type: boolean}
         manned:
           type: boolean
           description: >-
@@ -12108,6 +12265,13 @@ components:
         index: {$ref: '#/components/schemas/Index'}
         items: {type: array, items: {$ref: '#/components/schemas/Pool'}}
         next: {$ref: '#/components/schemas/Next'}
+    TransferPools:
+      type: object
+      required: [items]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        items: {type: array, items: {$ref: '#/components/schemas/Named'}}
+        next: {$ref: '#/components/schemas/Next', description: Always null.}
     Checkup:
       type: object
       required: [index, project, at, verdict, checks, deliveries, clocks]
@@ -12236,7 +12400,7 @@ components:
       required: [name, botUsername]
     Member:
       type: object
-      required: [agent, permissions, inScope, tags, staleSince]
+      required: [agent, permissions, inScope, tags, weight, staleSince]
       properties:
         agent: {$ref: '#/components/schemas/Named'}
         permissions: {type: array, items: {$ref: '#/components/schemas/Permission'}}
@@ -12244,6 +12408,7 @@ components:
           type: boolean
           description: Whether routing considers this member when the project's `scope` is `specifiedAgents`.
         tags: {$ref: '#/components/schemas/Tags'}
+        weight: {type: integer, description: The member's weight in `fairShare` mode.}
         staleSince:
           description: >-
             If the member's visible console tabs are stale, the time at which they stopped displaying new assignments.
@@ -12263,6 +12428,13 @@ components:
         tags:
           $ref: '#/components/schemas/Tags'
           description: The member's skills and languages. If omitted, an existing member keeps their tags.
+        weight:
+          type: integer
+          minimum: 1
+          maximum: 1000
+          description: >-
+            In `fairShare` mode, a member with twice the weight gets twice the leads per hour. If omitted, an existing
+            member keeps their weight, and a new one gets 100. Another value requires feature level 7.
     Project:
       description: >-
         A Telegram bot with its members and routing settings. See `ProjectChange` for the meaning of each setting. A
@@ -12285,12 +12457,14 @@ components:
         intake: {$ref: '#/components/schemas/Intake'}
         mode: {$ref: '#/components/schemas/Mode'}
         balance: {$ref: '#/components/schemas/Balance'}
+        backlogSeconds: {type: integer}
         assignOffline: {$ref: '#/components/schemas/AssignOffline'}
         scope: {$ref: '#/components/schemas/Scope'}
         seats: {type: integer, description: Absent if there is no seat limit.}
         claim: {$ref: '#/components/schemas/Claim'}
         claimOnly: {type: boolean}
         preferPreviousAgent: {type: boolean}
+        dedicatedAgents: {type: boolean}
         pushNotifications: {type: boolean}
         phoneAvailabilitySeconds: {type: [integer, 'null']}
         phoneOpenSeconds: {type: [integer, 'null']}
@@ -12498,8 +12672,8 @@ components:
           `session.assigned`.
         - `session.reopened`: The customer or an agent reopened a completed session.
         - `session.tagged`: A session's tags changed.
-        - `customer.updated`: A customer's profile changed. `session` is their latest session, `tags` has the customer's
-          tags, and `changedFields` the keys of the fields that changed.
+        - `customer.updated`: A customer's tags, fields or dedicated agent changed. `session` is their latest session,
+          `tags` has the customer's tags, and `changedFields` the keys of the fields that changed.
         - `message.received`: A customer's message was stored. Edits, reactions, button presses and the messages of a
           customer whom the team has blocked do not trigger this event, except for an edit that is stored as a message.
         - `message.sent`: Telegram accepted a message of an agent, the project or the bot program. Edits and deletions
@@ -12662,9 +12836,9 @@ components:
             cause:
               type: string
               description: >-
-                For `session.unassigned`: `new`, `reopen`, `giveBack`, `leaving`, `gone`, `unopened` or `handover`. For
-                `bot.handover`: the `cause` of a history item's `handover`. For a block or a subscription, who made the
-                change: `customer`, `staff` or `import`.
+                For `session.unassigned`: `new`, `reopen`, `giveBack`, `leaving`, `gone`, `unopened`, `handover` or
+                `transfer`. For `bot.handover`: the `cause` of a history item's `handover`. For a block or a subscription,
+                who made the change: `customer`, `staff` or `import`.
             message:
               type: object
               required: [ordinal, from, kind]
@@ -12691,6 +12865,12 @@ components:
                   $ref: '#/components/schemas/ID'
                   description: Only for a notice. Each of its parts has the `outbox` ID that its sender got.
             changedFields: {type: array, items: {type: string}}
+            dedicatedAgent:
+              $ref: '#/components/schemas/MaybeNamed'
+              description: For `customer.updated`, the new dedicated agent. Absent unless the event changed it.
+            previousDedicatedAgent:
+              $ref: '#/components/schemas/MaybeNamed'
+              description: The dedicated agent before that change. Present only together with `dedicatedAgent`.
             fields:
               $ref: '#/components/schemas/ProfileFields'
               description: For `customer.updated`, the customer's values at delivery. Requires `includeContent`.
@@ -12982,6 +13162,9 @@ components:
           description: >-
             The BCP 47 language used to route the link's sessions. An empty string means the customer's Telegram
             language.
+        headStartSeconds:
+          $ref: '#/components/schemas/HeadStart'
+          description: The head start of the link's sessions. If omitted, the link keeps its own.
         utm: {$ref: '#/components/schemas/LinkUTM'}
         rules:
           type: array
@@ -13042,6 +13225,11 @@ components:
           maxLength: 35
           description: >-
             The BCP 47 language used to route the session. If empty or omitted, the rule does not set a language.
+        headStartSeconds:
+          $ref: '#/components/schemas/HeadStart'
+          description: >-
+            A head start that replaces the link's, read when the customer presses Start. If it is 0 or omitted, the rule
+            does not set one.
     ClickProperty:
       description: >-
         A property by which clicks are grouped. `source`, `medium`, `campaign`, `term` and `content` are UTM parameters.
@@ -13218,7 +13406,9 @@ components:
               value: {type: string}
               figures: {$ref: '#/components/schemas/RevenueFigures'}
         agents:
-          description: The credited agents. `agent` is null for the outcomes of customers whom no agent served.
+          description: >-
+            The credited agents. `agent` is null for the outcomes of customers whom no agent served or, with
+            `agentCredit=dedicated`, who had no dedicated agent.
           type: array
           items:
             type: object
@@ -13482,6 +13672,11 @@ components:
         previousName: {type: string, description: 'Only in requests. Renames that tag, which its customers keep.'}
         pool: {type: [string, 'null'], description: The ID of one of the project's pools.}
         prefer: {$ref: '#/components/schemas/MemberRule'}
+        headStartSeconds:
+          $ref: '#/components/schemas/HeadStart'
+          description: >-
+            The head start of the tag's customers; the largest of a customer's tags applies. If omitted, an existing tag
+            keeps its own.
     CustomerSchemaChange:
       type: object
       properties:
@@ -13650,6 +13845,7 @@ components:
               fields: {type: object, additionalProperties: {type: [string, number, boolean]}}
               unsubscribed: {type: boolean}
               lastActiveAt: {$ref: '#/components/schemas/Time'}
+              dedicatedAgent: {type: string, description: "The agent's name, or `(none)`. Absent if the row does not set it."}
         newTags: {type: array, items: {type: string}}
         newFields:
           type: array
@@ -13706,7 +13902,7 @@ components:
             id_in_scientific_notation, duplicate_id, extra_cells, too_long,
             lost_characters, scientific_notation, invalid_username, invalid_language, invalid_boolean, invalid_number,
             ambiguous_number, invalid_date, ambiguous_date, short_year, invalid_link, invalid_name, too_many_tags,
-            too_many_choices, profile_full]
+            too_many_choices, profile_full, unknown_agent]
         detail: {type: string, description: 'What is wrong, and what to do.'}
         firstLine: {type: integer, description: 'For `duplicate_id`, the line that is imported.'}
     SpendResult:
@@ -13918,6 +14114,10 @@ components:
         chatTags: {type: array, items: {type: string}, description: The tags of the account or group. Absent if none.}
         tags: {type: array, items: {type: string}}
         fields: {$ref: '#/components/schemas/ProfileFields'}
+        dedicatedAgent:
+          $ref: '#/components/schemas/MaybeNamed'
+          description: >-
+            Present only if the project has `dedicatedAgents`, except that a customer's export always has a stored one.
         updatedAt: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
         revision: {type: [string, 'null'], description: Changes with the profile. Null if the profile is empty.}
     ProfileChange:
@@ -13937,6 +14137,12 @@ components:
           description: Replaces all tags. Cannot be combined with `addTags` or `removeTags`.
         addTags: {type: array, maxItems: 100, items: {type: string}}
         removeTags: {type: array, maxItems: 100, items: {type: string}}
+        dedicatedAgent:
+          type: string
+          pattern: '^([1-9][0-9]{0,17})?$'
+          description: >-
+            The ID of a member with the `reply` permission, or an empty string for none. Requires the `manage` permission
+            and the project setting `dedicatedAgents`.
     CustomerData:
       type: object
       required: [index, project, user, isBarred, whole, next, sessions]
@@ -14393,6 +14599,7 @@ components:
         rules: {type: array, items: {$ref: '#/components/schemas/LinkRule'}}
         addresses: {type: string, enum: [whole, truncated, dropped]}
         programStart: {type: string, description: Absent if the link has none.}
+        headStartSeconds: {$ref: '#/components/schemas/HeadStart'}
     Links:
       type: object
       required: [index, items, next]
@@ -14411,12 +14618,12 @@ components:
           description: |
             How a new session without a pool or a preference would be assigned now:
 
-            - `inTurn`, `leastLoaded`, `random`: To an eligible agent, by that strategy.
+            - `inTurn`, `leastLoaded`, `random`, `fairShare`: To an eligible agent, by that strategy.
             - `phone`: To an agent on their phone, because no agent at a console is eligible.
-            - `offline`: In turn to agents who are not online, because no eligible agent is.
+            - `offline`: To agents who are not online, because no eligible agent is.
             - `claimOnly`, `closed`, `nobody`: It would wait for a claim, for business hours or for an eligible agent.
           type: string
-          enum: [inTurn, leastLoaded, random, phone, offline, claimOnly, closed, nobody]
+          enum: [inTurn, leastLoaded, random, fairShare, phone, offline, claimOnly, closed, nobody]
         waiting: {type: integer, description: The number of waiting sessions.}
         waitingSince: {type: [string, 'null'], description: The start of the longest wait in the queue.}
         unanswered: {type: integer, description: 'The number of customers who wait for an answer, in the queue or assigned.'}
@@ -14509,16 +14716,31 @@ components:
               method:
                 description: How the agent was chosen; see `method` of a `Decision`.
                 type: string
-                enum: [mode, phone, offline, lastAgent, previousAgent, manual]
+                enum: [mode, phone, offline, lastAgent, previousAgent, dedicatedAgent, manual]
               mode:
                 description: The project's routing mode, also if `method` says that it did not choose. Null if a person did.
-                enum: [roundRobin, onlineFirst, null]
+                enum: [roundRobin, onlineFirst, fairShare, null]
               previous:
                 $ref: '#/components/schemas/MaybeNamed'
                 description: The agent who had the session until then, or until it joined the queue.
               actor: {$ref: '#/components/schemas/MaybeNamed', description: The person who made the assignment.}
               override: {type: boolean, description: Whether the assignment overrode the agent's presence or limits.}
               onPhone: {type: boolean, description: Present and true if the agent was available only on their phone.}
+              isLead: {type: boolean, description: Present and true if the mode `fairShare` counted it as a lead.}
+    FairShares:
+      type: object
+      required: [index, items]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        items:
+          type: array
+          items:
+            type: object
+            required: [agent, leads, fairShare]
+            properties:
+              agent: {$ref: '#/components/schemas/Named'}
+              leads: {type: integer, description: The leads that were counted for the agent.}
+              fairShare: {type: number, description: "The agent's share of all leads in the time range, to one decimal."}
     CertificateExpiry:
       type: string
       format: date-time
