@@ -12267,7 +12267,7 @@ components:
         next: {$ref: '#/components/schemas/Next'}
     TransferPools:
       type: object
-      required: [items]
+      required: [index, items, next]
       properties:
         index: {$ref: '#/components/schemas/Index'}
         items: {type: array, items: {$ref: '#/components/schemas/Named'}}
