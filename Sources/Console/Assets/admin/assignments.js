@@ -8,6 +8,7 @@ import { loadTexts, t } from '../lib/i18n.js';
 import { loadingNote, trouble } from '../lib/notice.js';
 import { reasonTexts } from '../lib/words.js';
 import { project as projectOf } from '../state/store.js';
+import { fairShareTable } from './fairshares.js';
 import {
     empty, managedProjects, pageHead, parameter, pill, projectFilter, setParameters,
 } from './page.js';
@@ -36,17 +37,20 @@ export async function openAssignments(page) {
         return;
     }
     const accounts = (await get('/agents?status=all')).data.items;
+    const shares = fairShareTable(
+        () => ({ path: `/projects/${project.id()}/fair-shares`, query: range.query() }));
     const records = pagedTable({
         label: title, filename: 'assignments.csv', row, source,
         columns: [t('assignments.time'), t('common.customer'), t('common.agent'),
             t('assignments.cause'), t('assignments.method'), ''],
         whenEmpty: [t('assignments.none'), t('assignments.noneHint')],
+        loaded: ({ items }) => shares.show(items.some((each) => each.isLead)),
     });
     const project = projectFilter(() => {
         listAgents('');
         filtered();
     });
-    const range = rangeFilter(records.reload);
+    const range = rangeFilter(reload);
     const agent = h('select', { onchange: filtered });
     const cause = select(
         [['', t('assignments.allCauses')], ...CAUSES.map((c) => [c, causeName(c)])],
@@ -68,7 +72,12 @@ export async function openAssignments(page) {
 
     function filtered() {
         setParameters({ agent: agent.value, cause: cause.value });
-        records.reload();
+        reload();
+    }
+
+    function reload() {
+        shares.show(projectOf(project.id()).mode === 'fairShare');
+        return records.reload();
     }
 
     function source() {
@@ -83,13 +92,14 @@ export async function openAssignments(page) {
     page.replaceChildren(pageHead(title, t('assignments.intro'), records.download),
         h('div.filters.recordfilters', project.node, field(t('common.agent'), agent),
             field(t('assignments.cause'), cause), range.nodes),
-        records.node);
-    await records.reload();
+        shares.node, records.node);
+    await reload();
 }
 
 const customerName = ({ customer }) => customer?.name ?? t('assignments.erased');
 
 function method({ mode, actor, method: way }) {
+    if (way === 'dedicatedAgent') return t('common.dedicatedAgent');
     if (way === 'lastAgent' || way === 'previousAgent') return t('assignments.previousAgent');
     if (!mode) return actor ? t('assignments.by', actor) : t('assignments.handOver');
     const name = t(`assignments.mode.${mode}`);

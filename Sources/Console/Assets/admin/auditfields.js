@@ -12,6 +12,7 @@ await loadTexts('audit');
 
 const LIST = new Intl.ListFormat(locale, { type: 'conjunction', style: 'narrow' });
 const WEEKDAY = new Intl.DateTimeFormat(locale, { weekday: 'short', timeZone: 'UTC' });
+const WEIGHT = /(?:^| )weight=(\d+)$/;
 const PERMISSIONS = ['view', 'reply', 'transfer', 'manage', 'broadcast', 'inScope'];
 
 const word = (value) => textOr(`audit.value.${value}`, value);
@@ -23,6 +24,13 @@ const agents = (value, names) => LIST.format(value.split(' ').map((id) => names.
 const projectName = (id) => state.me.projects.find((each) => each.id === id)?.name ?? id;
 const permissions = (value) => LIST.format(value.split(' ')
     .map((each) => (PERMISSIONS.includes(each) ? word(each) : each)));
+/** Permissions and tags, followed by the weight unless it is the default. */
+function member(value) {
+    const [ending, weight] = WEIGHT.exec(value) ?? [];
+    if (!weight) return permissions(value);
+    return [permissions(value.slice(0, -ending.length)), t('audit.weight', { weight })]
+        .filter(Boolean).join(' · ');
+}
 /** Permissions by project ID, such as "1: reply transfer, 2: view". */
 const grants = (value) => value.split(', ').map((each) => each.split(': '))
     .map(([id, words = '']) => `${projectName(id)}: ${permissions(words)}`).join(' · ');
@@ -39,27 +47,32 @@ function hours(value) {
 }
 
 const COMPARISON = '(\\w+) (is|isNot|contains|atLeast|atMost|isSet|isNotSet)\\b ?';
-const CRITERION = '(language|link|outcome|activeWithinDays|inactiveForDays) ';
+const CRITERION = '(language|link|outcome|dedicatedAgent|activeWithinDays|inactiveForDays) ';
 /** Tags and values can contain commas too. */
 const BETWEEN_CONDITIONS = new RegExp(`, (?=[+-]|${COMPARISON}|${CRITERION})`, 'g');
 
 /** One condition of a segment, such as "+vip", "plan is gold" or "language de". */
-function condition(text) {
+function condition(text, names) {
     const [start, field, op] = new RegExp(`^${COMPARISON}`).exec(text) ?? [];
     if (op) return t(`audit.filter.${op}`, { field, value: text.slice(start.length) });
     const [, kind, value] = /^([+-]|\w+(?= )) ?(.*)$/s.exec(text) ?? [];
+    if (kind === 'dedicatedAgent') {
+        return value === 'none' ? t('audit.filter.noDedicatedAgent')
+            : t('audit.filter.dedicatedAgent', { value: agents(value, names) });
+    }
     const name = { '+': 'tag', '-': 'withoutTag' }[kind] ?? kind;
     if (!has(`audit.filter.${name}`)) return text;
     return t(`audit.filter.${name}`,
         { value: name === 'language' ? languageName(value) : value, count: Number(value) });
 }
 
-const filter = (value) => (value === '*' ? t('audit.filter.all')
-    : value.replace(BETWEEN_CONDITIONS, '\0').split('\0').map(condition).join(' · '));
+const filter = (value, names) => (value === '*' ? t('audit.filter.all')
+    : value.replace(BETWEEN_CONDITIONS, '\0').split('\0')
+        .map((each) => condition(each, names)).join(' · '));
 
 /** How to show the values of a field. The values of other fields are text that users wrote. */
 const FORMATS = new Map([
-    [word, ['preferPreviousAgent',
+    [word, ['preferPreviousAgent', 'dedicatedAgents', 'acceptsTransfers',
         'isAdmin', 'isActive', 'enabled', 'claimOnly', 'intake', 'mode', 'balance', 'scope',
         'claim', 'open', 'addresses', 'holiday', 'closure', 'status', 'twoFactor',
         'twoFactorRequired', 'includeContent', 'botProgram', 'duringHandover', 'ratings',
@@ -68,11 +81,12 @@ const FORMATS = new Map([
     [word, ['chatStatus', 'automaticMessages', 'signsReplies', 'mentionsOnly',
         'anonymousAdministrators']],
     [(value) => textOr(`audit.answeredBy.${value}`, value), ['answeredBy']],
-    [seconds, ['assignOffline']],
+    [seconds, ['assignOffline', 'customerTagHeadStart']],
     [moment, ['ends', 'expires', 'happenedAt', 'startAt']],
     [(value) => seconds(value === 'never' ? 'unlimited' : value), ['sessionRetentionSeconds']],
     [limit, ['seats', 'openLimit', 'newPerMinute', 'messagesPerMinute', 'clickRetentionDays']],
     [agents, ['agent', 'colleagueAgents', 'members', 'only', 'prefer', 'customerTagPrefer']],
+    [agents, ['actionAgent']],
     [hours, ['hours']],
     [(value) => zoned(value), ['from', 'to', 'restoredTo']],
     [filter, ['segment']],
@@ -89,7 +103,8 @@ const FORMATS = new Map([
     [projectName, ['project']],
     [(value) => LIST.format(value.split(', ').map(word)),
         ['rule', 'wallet', 'walletAction', 'features', 'chats']],
-    [permissions, ['member', 'ssoProject']],
+    [member, ['member']],
+    [permissions, ['ssoProject']],
     [grants, ['ssoRule']],
     [word, ['passwords', 'emergencyAdmin']],
     [(value) => textOr(`audit.method.${value}`, value), ['method']],

@@ -18,8 +18,10 @@ const DAY = 86_400_000;
 const TIMEOUT = 600_000;
 /** The longest delay before an offline agent is assigned, in seconds. */
 const MAX_DELAY = 604_800;
+const MAX_BACKLOG_MINUTES = 1440;
+const MAX_WEIGHT = 1000;
 const CHOICES = {
-    mode: ['roundRobin', 'onlineFirst'],
+    mode: ['roundRobin', 'onlineFirst', 'fairShare'],
     balance: ['roundRobin', 'leastLoaded', 'random'],
     scope: ['allAgents', 'specifiedAgents'],
     assignOffline: ['default', 'never', 'after'],
@@ -48,8 +50,8 @@ export async function openWhatIf(page) {
 
 function form(project) {
     const span = spanFields();
-    const rules = ruleFields(project);
     const members = memberFields(project);
+    const rules = ruleFields(project, members.showWeights);
     const said = h('p.said', { role: 'alert' });
     const button = h('button.primary', { type: 'submit' }, t('whatif.run'));
     const report = h('div.whatif-report');
@@ -134,7 +136,7 @@ function spanFields() {
 }
 
 /** The routing settings. Those left unchanged are not sent. */
-function ruleFields(project) {
+function ruleFields(project, showWeights) {
     const choice = (name) => select([['', t('whatif.unchanged')],
         ...CHOICES[name].map((code) => [code, t(`whatif.choice.${name}.${code}`)])], '');
     const limit = (name) => h('input', {
@@ -150,15 +152,43 @@ function ruleFields(project) {
     const delay = delayField();
     inputs.assignOffline.addEventListener('change',
         () => delay.show(inputs.assignOffline.value === 'after'));
+    const backlog = backlogField(project);
+    const followMode = () => {
+        const isFairShare = (inputs.mode.value || project.mode) === 'fairShare';
+        backlog.show(isFairShare);
+        showWeights(isFairShare);
+    };
+    inputs.mode.addEventListener('change', followMode);
+    followMode();
     const sent = ({ type, value }) => {
         if (type === 'number') return Number(value);
         return value === 'after' ? { afterSeconds: delay.seconds() } : value;
     };
     return {
         fields: [Object.entries(inputs).map(([name, input]) => field(t(`whatif.field.${name}`),
-            input, input.type === 'number' && t('whatif.zeroHint'))), delay.node],
-        changes: () => Object.fromEntries(Object.entries(inputs)
-            .filter(([, input]) => input.value !== '').map(([name, input]) => [name, sent(input)])),
+            input, input.type === 'number' && t('whatif.zeroHint'))), delay.node, backlog.node],
+        changes: () => ({
+            ...Object.fromEntries(Object.entries(inputs).filter(([, input]) => input.value !== '')
+                .map(([name, input]) => [name, sent(input)])),
+            ...backlog.changes(),
+        }),
+    };
+}
+
+function backlogField({ backlogSeconds }) {
+    const input = h('input', {
+        type: 'number', min: 0, max: MAX_BACKLOG_MINUTES,
+        placeholder: t('whatif.unchangedFrom', { value: number(backlogSeconds / 60) }),
+    });
+    const node = field(t('whatif.backlog'), input, t('whatif.backlogHint'));
+    return {
+        node,
+        show: (isShown) => {
+            node.hidden = !isShown;
+            input.disabled = !isShown;
+        },
+        changes: () => !input.disabled && input.value !== ''
+            && { backlogSeconds: input.valueAsNumber * 60 },
     };
 }
 
@@ -180,7 +210,7 @@ function delayField() {
     return { node, show, seconds: () => Math.round(amount.value * unit.value) };
 }
 
-/** The agents in the simulation, with their order and account limits. */
+/** The agents in the simulation, with their order, weights and account limits. */
 function memberFields(project) {
     let isEdited = false;
     const list = h('ol.whatif-members',
@@ -188,6 +218,9 @@ function memberFields(project) {
     const collect = (read) => [...list.children].map(read).filter(Boolean);
     return {
         node: h('div.whatif-wide', h('p.hint', t('whatif.teamHint')), list),
+        showWeights: (isShown) => {
+            for (const row of list.children) row.showWeight(isShown);
+        },
         changes: () => {
             const limits = collect((row) => row.limits());
             return {
@@ -198,7 +231,7 @@ function memberFields(project) {
     };
 }
 
-function memberRow({ agent, permissions, inScope, tags }, edited) {
+function memberRow({ agent, permissions, inScope, tags, weight }, edited) {
     const { name } = agent;
     const takesPart = h('input', { type: 'checkbox', checked: true, onchange: edited });
     const limit = (setting) => h('input', {
@@ -206,13 +239,24 @@ function memberRow({ agent, permissions, inScope, tags }, edited) {
         'aria-label': t(`whatif.memberLabel.${setting}`, { name }),
     });
     const inputs = { openLimit: limit('openLimit'), newPerMinute: limit('newPerMinute') };
+    const newWeight = h('input', {
+        type: 'number', min: 1, max: MAX_WEIGHT, oninput: edited,
+        placeholder: t('whatif.weight', { weight }), 'aria-label': t('whatif.weightOf', { name }),
+    });
     const move = (label, isUp) => h('button.bare', {
         type: 'button', 'aria-label': label, onclick: () => step(node, isUp ? -1 : 1) && edited(),
     }, icon(isUp ? 'up' : 'lower'));
     const node = h('li', h('label.check', takesPart, name),
-        h('span.whatif-limits', Object.values(inputs)),
+        h('span.whatif-limits', newWeight, Object.values(inputs)),
         move(t('whatif.moveUp', { name }), true), move(t('whatif.moveDown', { name }), false));
-    node.member = () => takesPart.checked && { agent: agent.id, permissions, inScope, tags };
+    node.showWeight = (isShown) => {
+        newWeight.hidden = !isShown;
+        newWeight.disabled = !isShown;
+    };
+    node.member = () => takesPart.checked && {
+        agent: agent.id, permissions, inScope, tags,
+        weight: (!newWeight.disabled && newWeight.valueAsNumber) || weight,
+    };
     node.limits = () => {
         const given = Object.entries(inputs).filter(([, input]) => input.value !== '')
             .map(([setting, input]) => [setting, Number(input.value)]);

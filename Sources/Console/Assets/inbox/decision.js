@@ -33,12 +33,25 @@ function candidate({ agent, chosen, reasons = [] }) {
             isRefused && h('ul.reasons', reasonTexts(reasons).map((text) => h('li', text)))));
 }
 
+/** Why fair share chose or counted the agent, and how the agent stood before this lead. */
+function fairShareLines({ fairShare: { weight, behind }, chosen, method, tier }) {
+    const reason = { manual: 'claimed', offline: 'offline' }[method]
+        ?? (tier === undefined ? 'next' : 'nextInTier');
+    const standing = behind > 0 ? 'behind' : behind < 0 ? 'ahead' : 'level';
+    const values = { name: chosen?.name, weight, count: Math.abs(behind) };
+    return [h('p', t(`why.fairShare.${reason}`, values)),
+        h('p.hint', t(`why.fairShare.${standing}`, values))];
+}
+
 /** A decision in full. */
 export function decisionCard(decision) {
     const method = `why.method.${decision.method}`;
+    // Of the general sentences, only that about phones adds to the fair share's own.
+    const showsMethod = has(method) && (!decision.fairShare || decision.method === 'phone');
     return h('div.decision',
         h('p.cause', causeText(decision)),
-        has(method) && h('p', t(method, { mode: modeName(decision.mode) })),
+        showsMethod && h('p', t(method, { mode: modeName(decision.mode) })),
+        decision.fairShare && fairShareLines(decision),
         decision.customerTag && h('p.hint', t('why.customerTag', { tag: decision.customerTag })),
         decision.pool && h('p.hint', t('why.pool', { pool: decision.pool.name })),
         decision.tier !== undefined

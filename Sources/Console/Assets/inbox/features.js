@@ -7,10 +7,10 @@ import { changed, project, state } from '../state/store.js';
 
 /**
  * Returns a function of a project's ID that gives { data, module, loading, retry }, all absent
- * while the project lacks the property `revisionName`. `retry` is set after a failure, and a
- * reconnection repeats a failed request.
+ * while `revisionOf(project)` is empty. `retry` is set after a failure, and a reconnection repeats
+ * a failed request.
  */
-function projectFeature(revisionName, resource, loadModule) {
+function projectFeature(revisionOf, resource, loadModule) {
     const entries = new Map();
 
     async function load(id, entry) {
@@ -25,7 +25,7 @@ function projectFeature(revisionName, resource, loadModule) {
     }
 
     return (id) => {
-        const revision = project(id)[revisionName];
+        const revision = revisionOf(project(id));
         if (!revision) return {};
         const known = entries.get(id);
         if (known?.revision !== revision || (known.retry && known.link !== state.link)) {
@@ -37,10 +37,11 @@ function projectFeature(revisionName, resource, loadModule) {
     };
 }
 
-/** A project's customer fields and tags, and the module of the profile card. */
-export const profileFeature = projectFeature('customerSchemaRevision', 'customer-schema',
+/** A project's customer fields and tags, and the profile card. It also has the dedicated agent. */
+export const profileFeature = projectFeature(
+    (each) => each.customerSchemaRevision ?? each.dedicatedAgents, 'customer-schema',
     () => queued(() => import('./details/profile.js')));
 
 /** A project's outcome types, and the module of the outcomes card. */
-export const outcomesFeature = projectFeature('outcomeTypesRevision', 'outcome-types',
+export const outcomesFeature = projectFeature((each) => each.outcomeTypesRevision, 'outcome-types',
     () => queued(() => import('./outcomes/card.js')));

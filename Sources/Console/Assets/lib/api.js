@@ -12,7 +12,7 @@ const SPECIFIC = ['invalid', 'telegram', 'text_blocked', 'confirm_text', 'accoun
     'sso_code_rejected', 'sso_invalid_token', 'sso_weak_sign_in'];
 
 /** The title, detail and hint of a failure in the page's language. Status 0 is the console's. */
-function describe(status, { code, title, detail, hint, moderation, obstacle }) {
+function describe(status, { code, title, detail, hint, moderation, obstacle, reasons }) {
     const key = status ? `error.${code}` : `failure.${code}`;
     if (!has(`${key}.title`)) {
         const fallback = status ? t('failure.status', { status: String(status) }) : '';
@@ -21,6 +21,12 @@ function describe(status, { code, title, detail, hint, moderation, obstacle }) {
     if (code === 'cannot_reply') {
         const { text, advice } = obstacleWords({ code: obstacle, text: detail, advice: hint });
         return { title: t(`${key}.title`), detail: text, hint: advice };
+    }
+    if (code === 'refused' && reasons?.some((each) => each.code === 'backlogShare')) {
+        return {
+            title: t(`${key}.title`), detail: t('why.reason.backlogShare'),
+            hint: t('why.backlogRefused'),
+        };
     }
     const isEnglish = language === 'en';
     const ownHint = has(`${key}.hint`) ? t(`${key}.hint`) : '';

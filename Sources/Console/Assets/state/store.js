@@ -452,7 +452,9 @@ const belongs = {
 
 const lastAt = (each) => Date.parse(each.lastMessage?.at ?? each.openedAt);
 const activeAt = (each) => Math.max(lastAt(each), Date.parse(each.openedAt));
-const queueKey = (each) => [0, Date.parse(each.waitingSince ?? each.openedAt), Number(each.id)];
+const queuedAt = (each) => (
+    Date.parse(each.waitingSince ?? each.openedAt) - (each.headStartSeconds ?? 0) * 1000);
+const queueKey = (each) => [0, queuedAt(each), Number(each.id)];
 const wakeKey = (each) => [0, Date.parse(each.snoozedUntil), Number(each.id)];
 const activityKey = (each) => [1, -activeAt(each), -Number(each.id)];
 const ownKey = (each) => (

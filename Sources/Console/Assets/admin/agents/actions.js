@@ -1,7 +1,9 @@
 // What an administrator can do with an account. Each action calls `done` after a change.
 
 import { passwordInput, showNewLink } from './invite.js';
+import { KEEP, fixedChoices, passCustomers } from '../customers/successor.js';
 import { confirmDeletion } from '../lifecycle.js';
+import { activeProjects } from '../page.js';
 import { twoFactorActions } from '../security/policy.js';
 import { showSignIns } from '../security/signins.js';
 import { arePasswordsOff, companyActions } from '../sso/agents.js';
@@ -88,6 +90,17 @@ function activate(agent, done) {
         t('agents.activate.done', { name: agent.name }), done);
 }
 
+/** Who gets the agent's customers, for each of their projects that has dedicated agents. */
+function customerSuccessors(agent, others) {
+    const isIn = ({ members }, { id }) => members.some((each) => each.id === id);
+    return activeProjects().filter((project) => project.dedicatedAgents && isIn(project, agent))
+        .map((project) => ({
+            project,
+            control: select([...fixedChoices(), ...others.filter((each) => isIn(project, each))
+                .map((each) => [each.id, `${each.name} (${each.login})`])], KEEP),
+        }));
+}
+
 function deactivate(agent, done, agents) {
     const { name } = agent;
     const others = agents.filter((each) => each.isActive && each.id !== agent.id);
@@ -95,17 +108,23 @@ function deactivate(agent, done, agents) {
         ['', t('agents.deactivate.queue')],
         ...others.map((each) => [each.id, `${each.name} (${each.login})`]),
     ], '');
+    const customers = customerSuccessors(agent, others);
     formDialog(t('agents.deactivate.title', { name }), [
         h('p', t('agents.deactivate.text', {
             count: agent.openSessions + agent.snoozedSessions,
         })),
         field(t('agents.deactivate.successor'), successor, t('agents.deactivate.hint')),
+        customers.map(({ project, control }) => field(
+            t('agents.customers.label', { project: project.name }), control,
+            t('agents.customers.hint'))),
     ], {
         verb: t('agents.deactivate.action'),
         isDanger: true,
         submit: async () => {
             await put(`/agents/${agent.id}`,
                 { isActive: false, handOver: successor.value || undefined });
+            await Promise.all(customers.map(({ project, control }) =>
+                passCustomers(project.id, [agent], control.value)));
             tell(t('agents.deactivate.done', { name }));
             done();
         },

@@ -5,7 +5,7 @@ import { h, icon, loadStyles } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { inform, loadingNote, trouble } from '../../lib/notice.js';
 import { menuStepName } from '../../lib/words.js';
-import { broadcastProjects } from '../../state/store.js';
+import { broadcastProjects, project as projectOf } from '../../state/store.js';
 import { listAll } from '../agents/accounts.js';
 import { empty, pageHead, parameter, projectFilter, setParameters } from '../page.js';
 import { addressedAudience } from './audience.js';
@@ -66,11 +66,14 @@ async function loadChoices(project) {
         = await Promise.all([
             get(pathOf(project)), get(`${path}/customer-schema`),
             listAll(`${path}/broadcast-links`), get(`${path}/outcome-types`)]);
+    const { dedicatedAgents, members } = projectOf(project);
     return {
         menuSteps: new Map(menuSteps.map((step) =>
             [step, menuStepName({ step, name: menuStepNames[step] })])),
         fields: schema.fields,
-        filterChoices: { schema, links, outcomeTypes: outcomes.data.types },
+        filterChoices: {
+            schema, links, outcomeTypes: outcomes.data.types, agents: dedicatedAgents && members,
+        },
     };
 }
 

@@ -6,11 +6,13 @@ import { h, set, setText } from '../../lib/dom.js';
 import { number } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { alertOf } from '../../lib/notice.js';
+import { project as projectOf } from '../../state/store.js';
 
 await loadTexts('customers');
 
 const WITH_TAG = ['addTag', 'removeTag'];
 const WITHOUT_TAG = ['unsubscribe', 'resubscribe'];
+const OF_DEDICATED_AGENT = ['setDedicatedAgent', 'clearDedicatedAgent'];
 /** The pause between two reads of a running action, in milliseconds. */
 const POLL = 1_000;
 
@@ -37,7 +39,8 @@ export function customerActions(project, { tags }, ended) {
         const isRunning = state === 'running';
         node.hidden = false;
         const name = t(`customers.action.${action.action}`);
-        setText(title, action.tag ? `${name} · ${action.tag}` : name);
+        const object = action.tag ?? action.agent?.name;
+        setText(title, object ? `${name} · ${object}` : name);
         setText(status, t(`customers.action.state.${state}`, {
             count: changed, examined: number(examined), total: number(Math.max(total, examined)),
         }));
@@ -71,19 +74,27 @@ export function customerActions(project, { tags }, ended) {
     }
 
     function open(selection, count) {
-        const kinds = [...(tags.length > 0 ? WITH_TAG : []), ...WITHOUT_TAG];
+        const { dedicatedAgents, members } = projectOf(project);
+        const kinds = [...(tags.length > 0 ? WITH_TAG : []),
+            ...(dedicatedAgents ? OF_DEDICATED_AGENT : []), ...WITHOUT_TAG];
         const kind = select([['', t('customers.choose')],
             ...kinds.map((each) => [each, t(`customers.action.${each}`)])], '',
         { required: true, onchange: follows });
         const tag = select([['', t('customers.choose')], ...tags.map(({ name }) => [name, name])],
             '', { required: true, onchange: follows });
         const tagField = field(t('customers.tag'), tag);
+        const agent = select([['', t('customers.choose')],
+            ...members.map(({ id, name }) => [id, name])], '',
+        { required: true, onchange: follows });
+        const agentField = field(t('common.agent'), agent);
         const effect = h('p', { 'aria-live': 'polite' });
         let key = null;
 
         function follows() {
             tag.disabled = !WITH_TAG.includes(kind.value);
             tagField.hidden = tag.disabled;
+            agent.disabled = kind.value !== 'setDedicatedAgent';
+            agentField.hidden = agent.disabled;
             setText(effect, kind.value ? t(`customers.action.${kind.value}Text`) : '');
             effect.hidden = !kind.value;
             key = newKey();
@@ -92,13 +103,14 @@ export function customerActions(project, { tags }, ended) {
         follows();
         formDialog(t('customers.action.title', { count }), [
             field(t('customers.action.label'), kind, !tags.length && t('customers.action.noTags')),
-            tagField, effect, h('p.hint', t('customers.action.hint')),
+            tagField, agentField, effect, h('p.hint', t('customers.action.hint')),
         ], {
             verb: t('customers.action.apply', { count }),
             late: (problem) => alertOf(problem),
             submit: async () => {
                 const body = { ...selection, action: kind.value };
                 if (!tag.disabled) body.tag = tag.value;
+                if (!agent.disabled) body.agent = agent.value;
                 try {
                     show((await call('POST', path, body, { key })).data);
                 } catch (problem) {

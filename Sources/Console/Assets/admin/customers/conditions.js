@@ -112,6 +112,20 @@ export function linkCondition(links, id = '') {
     return { title, controls: [named(control, 'value', title)], read, part: () => 'link' };
 }
 
+/** An agent who has left is no error, because customers can still have one. */
+export function dedicatedAgentCondition(agents, id = '') {
+    const title = t('common.dedicatedAgent');
+    const options = [['none', t('common.noDedicatedAgent')],
+        ...agents.map((agent) => [agent.id, labelled(agent)])];
+    if (id && !options.some(([key]) => key === id)) {
+        options.push([id, t('customers.agentNumber', { id })]);
+    }
+    const { control, read } = picker(options, id);
+    return {
+        title, controls: [named(control, 'value', title)], read, part: () => 'dedicatedAgent',
+    };
+}
+
 /** Matches any of the checked types. A type that is no longer on offer is an error. */
 export function outcomeCondition(types, keys = []) {
     const title = t('customers.outcome');

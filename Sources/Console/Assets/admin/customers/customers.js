@@ -6,7 +6,7 @@ import { h, icon, loadStyles } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { queued } from '../../lib/modules.js';
 import { inform, loadingNote, trouble } from '../../lib/notice.js';
-import { broadcastProjects } from '../../state/store.js';
+import { broadcastProjects, project as projectOf } from '../../state/store.js';
 import { listAll } from '../agents/accounts.js';
 import {
     empty, managedProjects, pageHead, parameter, projectFilter, setParameters,
@@ -58,15 +58,23 @@ export async function openCustomers(page, item) {
     };
 }
 
+/** The agents whom customers can have: the members, and then the accounts that may have left. */
+async function dedicatedAgentsOf({ dedicatedAgents, members }) {
+    if (!dedicatedAgents) return undefined;
+    const isMember = ({ id }) => members.some((each) => each.id === id);
+    return (await listAll('/agents', 'all')).sort((a, b) => isMember(b) - isMember(a));
+}
+
 async function loadProject(id) {
-    const [schema, segments, links, outcomes] = await Promise.all([
+    const [schema, segments, links, outcomes, agents] = await Promise.all([
         get(`/projects/${id}/customer-schema`), listAll(`/projects/${id}/segments`),
         listAll('/links', 'all'), get(`/projects/${id}/outcome-types`),
+        dedicatedAgentsOf(projectOf(id)),
     ]);
     const leadsHere = (link) => [link, ...link.rules ?? []].some((each) => each.project === id);
     return {
         id, schema: schema.data, segments, links: links.filter(leadsHere),
-        outcomeTypes: outcomes.data.types,
+        outcomeTypes: outcomes.data.types, agents,
     };
 }
 

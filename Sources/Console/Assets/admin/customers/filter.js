@@ -3,8 +3,8 @@
 import { h, icon, set } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import {
-    activityCondition, fieldCondition, languageCondition, linkCondition, outcomeCondition,
-    tagCondition,
+    activityCondition, dedicatedAgentCondition, fieldCondition, languageCondition, linkCondition,
+    outcomeCondition, tagCondition,
 } from './conditions.js';
 
 await loadTexts('customers');
@@ -20,6 +20,7 @@ const SHAPES = new Map(Object.entries({
     tags: listOf(isText), withoutTags: listOf(isText), language: isText, link: isText,
     fields: listOf((each) => isText(each?.key) && isText(each.op)),
     outcomes: listOf(isText), activeWithinDays: Number.isInteger, inactiveForDays: Number.isInteger,
+    dedicatedAgent: isText,
 }));
 
 /** The filter in a page's address, or null if the text is no filter. */
@@ -37,8 +38,9 @@ export function parseFilter(text) {
 /**
  * `changed(isTyping)` is called after each edit. Returns { node, fill, read, focusFault }.
  * `read` marks the errors and returns { filter, error }, without the incomplete conditions.
+ * `agents` is absent in a project without dedicated agents.
  */
-export function filterEditor({ schema, links, outcomeTypes }, changed) {
+export function filterEditor({ schema, links, outcomeTypes, agents }, changed) {
     const conditions = new Map();
     const list = h('ul.customers-conditions', {
         'aria-label': t('customers.conditions'),
@@ -91,6 +93,7 @@ export function filterEditor({ schema, links, outcomeTypes }, changed) {
                 && item(tagCondition(schema), count('tags', 'withoutTags') >= MAX_PER_LIST),
             single(languageCondition()), links.length > 0 && single(linkCondition(links)),
             outcomeTypes.length > 0 && single(outcomeCondition(outcomeTypes)),
+            agents && single(dedicatedAgentCondition(agents)),
             ...ACTIVITY.map((part) => single(activityCondition(part))),
             schema.fields.length > 0 && h('hr'),
             ...schema.fields.map(({ key }) =>
@@ -102,7 +105,8 @@ export function filterEditor({ schema, links, outcomeTypes }, changed) {
     }
 
     function fill({
-        tags = [], withoutTags = [], fields = [], outcomes = [], language, link, ...activity
+        tags = [], withoutTags = [], fields = [], outcomes = [], language, link, dedicatedAgent,
+        ...activity
     }) {
         conditions.clear();
         list.replaceChildren();
@@ -112,6 +116,7 @@ export function filterEditor({ schema, links, outcomeTypes }, changed) {
         if (outcomes.length > 0) append(outcomeCondition(outcomeTypes, outcomes));
         if (language) append(languageCondition(language));
         if (link) append(linkCondition(links, link));
+        if (dedicatedAgent) append(dedicatedAgentCondition(agents ?? [], dedicatedAgent));
         for (const part of ACTIVITY) {
             if (part in activity) append(activityCondition(part, activity[part]));
         }

@@ -1,10 +1,11 @@
 // The customers who match a filter: their number, the table and the CSV export.
 
 import { face, h, set, setText } from '../../lib/dom.js';
-import { languageName } from '../../lib/format.js';
+import { labelled, languageName } from '../../lib/format.js';
 import { loadTexts, locale, t } from '../../lib/i18n.js';
 import { storedValue, valueText } from '../../lib/profiles.js';
 import { isWebURL } from '../../lib/rules.js';
+import { project as projectOf } from '../../state/store.js';
 import { pill } from '../page.js';
 import { chatPlace } from '../../lib/words.js';
 import { pagedTable } from '../paged.js';
@@ -40,13 +41,15 @@ function fieldCell(field, customer) {
 }
 
 /** The columns after the customer's name, as [name, function that gives a customer's cell]. */
-function columnsOf(schema, filter) {
+function columnsOf(project, schema, filter) {
     const time = new Intl.DateTimeFormat(locale,
         { dateStyle: 'medium', timeStyle: 'short', timeZone: zone() });
     return [
         schema.tags.length > 0 && [t('customers.tags'), ({ tags }) => tags.length > 0
             && h('span.customers-tags', tags.map((tag) => pill(tag)))],
         ...shownFields(schema, filter).map((each) => [each.label, (one) => fieldCell(each, one)]),
+        projectOf(project).dedicatedAgents && [t('common.dedicatedAgent'),
+            ({ dedicatedAgent: agent }) => agent && h('bdi.customers-value', labelled(agent))],
         [t('panel.language'), ({ language }) => language && languageName(language)],
         [t('customers.link'), ({ link }) => link && h('span.customers-value', { dir: 'auto' },
             link.name || t('customers.linkNumber', link))],
@@ -73,7 +76,7 @@ export function customerResults(project, schema) {
         asked = [filter, text, unsubscribed];
         // Until the count has arrived, the button would act on other customers than those shown.
         act.onclick = null;
-        const columns = columnsOf(schema, filter);
+        const columns = columnsOf(project, schema, filter);
         const isFiltered = Object.keys(filter).length > 0;
         let total = null;
         const table = pagedTable({

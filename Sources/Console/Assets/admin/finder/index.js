@@ -25,15 +25,16 @@ export const TAB_CONTENTS = {
     privacy: { cards: ['privacy.lookup', 'privacy.erasures'] },
     routing: {
         cards: ['projects.section.assignment', 'projects.section.queue', 'projects.section.phones'],
-        rows: ['claimOnly', 'mode', 'balance', 'preferPreviousAgent', 'assignOffline',
-            'offlineDelay', 'hiddenGraceSeconds', 'claim', 'messagesPerMinute', 'pushNotifications',
-            'phoneAvailabilitySeconds', 'phoneOpenSeconds'],
+        rows: ['claimOnly', 'mode', 'balance', 'backlogSeconds', 'dedicatedAgents',
+            'preferPreviousAgent', 'assignOffline', 'offlineDelay', 'hiddenGraceSeconds', 'claim',
+            'messagesPerMinute', 'pushNotifications', 'phoneAvailabilitySeconds',
+            'phoneOpenSeconds'],
     },
     team: {
         cards: ['projects.team.members', 'projects.team.limits'],
-        rows: ['scope', 'seats', 'openLimit', 'newPerMinute'], further: ['handOver'],
+        rows: ['scope', 'seats', 'openLimit', 'newPerMinute'], further: ['handOver', 'customersTo'],
     },
-    pools: { further: ['poolName', 'poolTags', 'untilSeconds'] },
+    pools: { further: ['poolName', 'poolTags', 'untilSeconds', 'acceptsTransfers'] },
     hours: {
         cards: ['projects.hours.week', 'projects.hours.holidays', 'projects.hours.closures'],
         rows: ['hours', 'zone', 'outside'],

@@ -10,6 +10,7 @@ import { tell } from '../../lib/notice.js';
 import { guardEdits } from '../../lib/unsaved.js';
 import { state } from '../../state/store.js';
 import { agentTags, agentTagsField } from '../agenttags.js';
+import { headStartField } from '../headstart.js';
 import { languagePicker } from '../languagepicker.js';
 import { codeInput, explainTakenCode } from './linkparts.js';
 import { keeping, rulesField } from './linkrules.js';
@@ -27,6 +28,7 @@ export async function linkForm(link, reload) {
     ]);
     const inputs = basics(link, pools);
     const preferred = preference(link, project, deleted);
+    const headStart = headStartField(link.headStartSeconds, t('link.form.headStartHint'));
     const utm = UTM.map((key) => h('input', { maxlength: 100, value: link.utm?.[key] ?? '' }));
     const rules = rulesField(link, projects, poolsOf);
     const start = project.botProgram?.enabled || link.programStart
@@ -38,6 +40,7 @@ export async function linkForm(link, reload) {
         enabled: inputs.enabled.checked, open: inputs.open.value,
         expires: momentOf(inputs.expires.value, link.expires),
         pool: inputs.pool.value, prefer: inputs.pool.value ? NOBODY : preferred.value(),
+        headStartSeconds: headStart.value(),
         language: inputs.language.value, addresses: inputs.addresses.value,
         utm: Object.fromEntries(UTM.map((key, at) => [key, utm[at].value.trim()])),
         rules: rules.value(), programStart: start?.value.trim(),
@@ -55,7 +58,7 @@ export async function linkForm(link, reload) {
     start && field(t('link.form.programStart'), start, t('link.form.programStartHint')),
     h('h2', t('link.form.routing')),
     h('p.hint.link-wide', t('link.form.routingHint', { project: project.name })),
-    field(t('link.pool'), inputs.pool, t('link.form.poolHint')),
+    field(t('link.pool'), inputs.pool, t('link.form.poolHint')), headStart.node,
     field(t('link.by.language'), inputs.language),
     preferred.node,
     h('h2', t('link.form.utm')), h('p.hint.link-wide', t('link.form.utmHint')),

@@ -4,6 +4,7 @@ import { field, select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { labelled, number } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
+import { project as projectOf } from '../../state/store.js';
 import { barChart, funnelChart } from '../charts/barchart.js';
 import { timeChart } from '../charts/timechart.js';
 import { COUNT, SHARE } from '../charts/units.js';
@@ -22,12 +23,13 @@ const PROPERTIES = ['source', 'medium', 'campaign', 'term', 'content', 'referrer
     'language', 'browser', 'system', 'device', 'node'];
 const STEPS = ['clicks', 'starts', 'assigned', 'firstReplies', 'completed'];
 const TOUCHES = ['last', 'first'];
+const AGENT_CREDITS = ['serving', 'dedicated'];
 const UNIQUE_HOURS = { usual: 24, most: 8784 };
 
 /** Fills the page with `head` and a link's report. Returns a function that stops it. */
 export function linkReport(page, head, link) {
     const view = report(() => `/links/${link.id}/report`, (data) => data.items, {
-        home: link.project,
+        home: link.project, projectID: () => link.project,
     });
     return showReport(page, head, view);
 }
@@ -40,12 +42,12 @@ export function projectReport(page, head) {
     }
     const project = projectFilter(() => view.draw());
     const view = report(() => `/projects/${project.id()}/links/report`, (data) => data.groups,
-        { footer: linkTable });
+        { footer: linkTable, projectID: project.id });
     return showReport(page, head, view, project.node);
 }
 
 /** `home` is the project of a link's report. */
-function report(pathOf, groupsOf, { footer, home }) {
+function report(pathOf, groupsOf, { footer, home, projectID }) {
     const changed = (values) => {
         setParameters(values);
         view.draw();
@@ -65,6 +67,12 @@ function report(pathOf, groupsOf, { footer, home }) {
         TOUCHES.find((name) => name === parameter('touch')) ?? 'last', {
             'aria-label': t('link.revenue.credit'), onchange: () => changed({ touch: touch.value }),
         });
+    const agentCredit = select(
+        AGENT_CREDITS.map((name) => [name, t(`link.revenue.agentCredit.${name}`)]),
+        AGENT_CREDITS.find((name) => name === parameter('agentCredit')) ?? 'serving', {
+            'aria-label': t('link.revenue.agentCreditLabel'),
+            onchange: () => changed({ agentCredit: agentCredit.value }),
+        });
     const unique = h('input', {
         type: 'number', min: 1, max: UNIQUE_HOURS.most, required: true, value: parameter('unique'),
         onchange: () => unique.reportValidity() && changed({ unique: unique.value }),
@@ -74,6 +82,8 @@ function report(pathOf, groupsOf, { footer, home }) {
         const [path, by] = [pathOf(), property.value];
         const asked = { uniqueHours: unique.valueAsNumber, ignoreCase: 1 };
         if (touch.value === 'first') asked.touch = 'first';
+        const { dedicatedAgents } = projectOf(projectID());
+        if (dedicatedAgents && agentCredit.value === 'dedicated') asked.agentCredit = 'dedicated';
         const [data, before, earlier] = await Promise.all([
             read(path, current, asked, { interval, by }), read(path, comparable, asked),
             read(path, previous, asked, { interval })]);
@@ -86,7 +96,7 @@ function report(pathOf, groupsOf, { footer, home }) {
             data.outcomes && returnsSection(data.outcomes, address({ what: 'revenue' }), !home),
             data.outcomes && revenueSection(data.outcomes, {
                 before: before.outcomes, gap, isProject: Boolean(data.project), touch,
-                property: revenueProperty,
+                property: revenueProperty, agentCredit: dedicatedAgents && agentCredit,
                 overTime: revenueOverTime(data, earlier, (what) => address({ what })),
                 by: { name: t(`link.by.${by}`), label: (value) => valueLabel(value, by) },
                 address: (what) => address({ what, by }),

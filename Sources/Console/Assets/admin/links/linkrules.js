@@ -1,12 +1,16 @@
-// What query parameters of a click decide: the project, a pool of it, and the language.
+// What query parameters of a click decide: the project, a pool, a head start and the language.
 
 import { field, select } from '../../lib/dialog.js';
 import { h, icon } from '../../lib/dom.js';
 import { labelled } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
+import { headStartField } from '../headstart.js';
 import { languagePicker } from '../languagepicker.js';
 
 await loadTexts('link');
+
+/** The head start field of each rule's row. */
+const headStarts = new WeakMap();
 
 /** The rules in their order: { node, value() }. `poolsOf` gives a project's pools as choices. */
 export function rulesField(link, projects, poolsOf) {
@@ -51,6 +55,7 @@ function row(rule, names, poolsOf) {
         { hidden: rule.name !== 'lang' && rule.match !== 'language' },
         h('input', { type: 'checkbox', name: 'variants', checked: rule.match === 'language' }),
         t('link.rule.variants'));
+    const headStart = headStartField(rule.headStartSeconds);
     const node = h('li',
         field(t('link.rule.name'), h('input', {
             name: 'name', value: rule.name, required: true, maxlength: 100, spellcheck: 'false',
@@ -59,12 +64,13 @@ function row(rule, names, poolsOf) {
         field(t('link.rule.value'), h('input', {
             name: 'value', value: rule.value, maxlength: 100, spellcheck: 'false',
         })),
-        field(t('common.project'), project), field(t('link.pool'), pool),
+        field(t('common.project'), project), field(t('link.pool'), pool), headStart.node,
         field(t('link.by.language'),
             languagePicker(rule.language, { name: 'language', none: t('link.rule.sameLanguage') })),
         h('button.bare', {
             type: 'button', 'aria-label': t('link.rule.remove'), onclick: () => node.remove(),
         }, icon('close')), variants);
+    headStarts.set(node, headStart);
     return node;
 }
 
@@ -72,6 +78,7 @@ function ruleOf(node) {
     const of = (name) => node.querySelector(`[name="${name}"]`).value.trim();
     const rule = { name: of('name'), value: of('value'), project: of('project') };
     if (of('pool')) rule.pool = of('pool');
+    rule.headStartSeconds = headStarts.get(node).value() || undefined;
     if (of('language')) rule.language = of('language');
     if (node.querySelector('.link-variants:not([hidden]) :checked')) rule.match = 'language';
     return rule;

@@ -31,13 +31,14 @@ const countOf = (figures, { key }) => Object.hasOwn(figures.counts, key) ? figur
  * The section for a report's `outcomes`. `before` has those of the comparable period. `touch` and
  * `property` are the controls, `by` is { name, label(value) } for the chosen property, and
  * `address(part)` returns the address of a CSV file. `overTime` has the charts by period.
+ * `agentCredit` is a control too, but only in a project with dedicated agents.
  */
 export function revenueSection(outcomes, options) {
-    const { before, gap, isProject, touch, property, by, address, overTime } = options;
-    const chart = (name, part, heading, rows, control) =>
+    const { before, gap, isProject, touch, property, agentCredit, by, address, overTime } = options;
+    const chart = (name, part, heading, rows, control, hint = name) =>
         revenueChart(outcomes, heading, rows, {
             name: `revenue-${name}`, title: t(`link.revenue.by.${name}`),
-            hint: t(`link.revenue.hint.${name}`), href: address(part), control,
+            hint: t(`link.revenue.hint.${hint}`), href: address(part), control,
         });
     const label = (value) =>
         (value === '(unattributed)' ? t('link.revenue.noLink') : by.label(value));
@@ -54,7 +55,8 @@ export function revenueSection(outcomes, options) {
                 outcomes.groups.map(({ value, figures }) => [label(value), figures]), property),
             chart('agent', 'revenueAgents', t('link.revenue.agent'),
                 outcomes.agents.map(({ agent, figures }) =>
-                    [agent ? labelled(agent) : t('link.revenue.noAgent'), figures]))));
+                    [agent ? labelled(agent) : t('link.revenue.noAgent'), figures]),
+                agentCredit, agentCredit?.value === 'dedicated' ? 'dedicatedAgent' : 'agent')));
 }
 
 function keyFigures({ currencies, types, total }, before, gap) {

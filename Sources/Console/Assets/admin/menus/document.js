@@ -19,8 +19,10 @@ const OWN_FIELDS = {
         allowBack: step.allowBack, allowSkip: step.allowSkip,
         skipLabel: step.allowSkip ? plain(step.skipLabel) : undefined,
     }),
-    handover: ({ poolId, tags, language, whenClosed }) =>
-        ({ poolId: poolId || null, tags, language, whenClosed: whenClosed?.id }),
+    handover: ({ poolId, tags, language, whenClosed, headStartSeconds }) => ({
+        poolId: poolId || null, tags, language, whenClosed: whenClosed?.id,
+        headStartSeconds: headStartSeconds || undefined,
+    }),
     end: () => ({}),
 };
 

@@ -51,7 +51,7 @@ export function newStep(step) {
         answer: step.answer ?? 'text', field: step.field ?? '', next: null,
         retry: versions(step.retry), contactLabel: versions(step.contactLabel),
         poolId: step.poolId ?? '', tags: step.tags ?? [], language: step.language ?? '',
-        whenClosed: null,
+        whenClosed: null, headStartSeconds: step.headStartSeconds ?? 0,
     };
 }
 

@@ -5,6 +5,7 @@ import { h, icon, iconButton } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { isStepID } from '../../lib/rules.js';
 import { plain } from '../../lib/typed.js';
+import { headStartField } from '../headstart.js';
 import { languagePicker } from '../languagepicker.js';
 import { checked, validate } from '../projects/validation.js';
 import {
@@ -133,11 +134,23 @@ function tagChoice(editor, step) {
         }), editor.tags.includes(name) ? name : t('menu.removedChoice', { name })))));
 }
 
+/** The step keeps its last valid head start. */
+function headStart(step) {
+    const { node, input, value } = headStartField(
+        step.headStartSeconds, t('menu.handover.headStartHint'));
+    input.dataset.field = 'headStartSeconds';
+    node.addEventListener('input', () => {
+        if (validate(node)) step.headStartSeconds = value();
+    });
+    return node;
+}
+
 function handoverFields(editor, step) {
     return editor.live(() => [
         field(t('menu.handover.pool'), choiceControl(step, 'poolId',
             [['', t('menu.noChange')], ...editor.pools.map(({ id, name }) => [id, name])]),
         settingsLink(editor, 'pools', t('menu.handover.managePools'))),
+        headStart(step),
         targetField(editor, step, 'whenClosed', t('menu.way.whenClosed'), {
             none: t('menu.handover.anyway'),
             hint: !editor.settings.hours && [t('menu.handover.noHours'), ' ',

@@ -4,6 +4,7 @@ import { field } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { agentTags, agentTagsField } from '../agenttags.js';
+import { headStartField } from '../headstart.js';
 import { choice, line, rowList } from './controls.js';
 import { textError } from './validation.js';
 
@@ -46,8 +47,9 @@ function tagRow(stored, names, { members }, pools) {
         ...pools.map((pool) => [pool.id, t('schema.routing.pool', pool)]),
         ...(isPoolGone ? [[stored.pool, t('schema.routing.deletedPool')]] : []),
     ], stored.pool ?? (isPreferring ? PREFER : ''), { oninput: update });
-    const node = h('div.schema-row', field(t('schema.tagName'), name.node),
-        field(t('schema.routing.label'), routing.node));
+    const headStart = headStartField(stored.headStartSeconds);
+    const node = h('div.schema-row.schema-tag', field(t('schema.tagName'), name.node),
+        field(t('schema.routing.label'), routing.node), headStart.node);
     /** Built on demand, because it lists every member. */
     let preferred = null;
 
@@ -63,7 +65,7 @@ function tagRow(stored, names, { members }, pools) {
     return {
         node,
         value: () => ({
-            name: name.value(),
+            name: name.value(), headStartSeconds: headStart.value(),
             ...(stored.name && stored.name !== name.value() && { previousName: stored.name }),
             ...(routing.value() === PREFER
                 ? { prefer: preferred.value() } : routing.value() && { pool: routing.value() }),

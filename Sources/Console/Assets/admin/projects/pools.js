@@ -8,7 +8,7 @@ import { t } from '../../lib/i18n.js';
 import { tell } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
 import { agentTags, tagName } from '../agenttags.js';
-import { DAY, line, period } from './controls.js';
+import { DAY, line, period, toggle } from './controls.js';
 import { deleteDialog, section, settingsDialog } from './form.js';
 import { reject, textError } from './validation.js';
 
@@ -37,6 +37,7 @@ function edit(project, pool, refresh) {
         fields.row('poolTags', { ...tags, node: h('div', tags.input, tags.languages) }),
         fields.row('untilSeconds',
             period(pool?.untilSeconds, { max: 7 * DAY, off: [-1, t('projects.never')] })),
+        fields.row('acceptsTransfers', toggle(pool ? pool.acceptsTransfers : true)),
     ], {
         verb: pool ? t('common.save') : t('projects.pools.create'),
         reload: refresh,
@@ -44,6 +45,7 @@ function edit(project, pool, refresh) {
             const body = {
                 name: name.value(), only: { agents: chosen(), tags: tags.value() },
                 untilSeconds: fields.value('untilSeconds'),
+                acceptsTransfers: fields.value('acceptsTransfers'),
             };
             try {
                 await (pool ? put(`/pools/${pool.id}`, body, pool.etag)

@@ -8,7 +8,7 @@ import { settingsForm } from './form.js';
 export const options = (group, values) =>
     values.map((value) => [value, t(`projects.option.${group}.${value}`)]);
 
-export const MODES = options('mode', ['roundRobin', 'onlineFirst']);
+export const MODES = options('mode', ['roundRobin', 'onlineFirst', 'fairShare']);
 export const BALANCES = options('balance', ['roundRobin', 'leastLoaded', 'random']);
 export const SCOPES = options('scope', ['allAgents', 'specifiedAgents']);
 export const OFFLINE = options('offline', ['default', 'never', 'after']);

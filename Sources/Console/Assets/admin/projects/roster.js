@@ -3,13 +3,15 @@
 import { empty, pill } from '../page.js';
 import { face, h, icon, iconButton, set, setText } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { digits } from '../../lib/typed.js';
 import { agentTags } from '../agenttags.js';
-import { announceEdit } from './controls.js';
+import { announceEdit, line } from './controls.js';
 import { facts } from './form.js';
 import { reorderable, step } from './reorder.js';
 
 const PERMISSIONS = ['reply', 'transfer', 'view', 'manage', 'broadcast'];
 const MAX_TAGS = 64;
+const WEIGHT = { usual: 100, max: 1000 };
 
 /** A member's tags as two fields. `countError` checks the number of tags in the whole project. */
 function tagFields(name, tags, countError) {
@@ -23,7 +25,17 @@ function tagFields(name, tags, countError) {
     };
 }
 
-function memberRow(member, account, { moved, removed, countError }) {
+/** A member's weight in the mode Fair share. */
+function weightField(name, weight = WEIGHT.usual) {
+    const label = t('projects.team.weight');
+    const read = (text) => Number(digits(text));
+    const { input } = line(weight, (text) => !(read(text) >= 1 && read(text) <= WEIGHT.max)
+        && t('projects.error.weight', { max: WEIGHT.max }),
+    { inputmode: 'numeric', 'aria-label': t('projects.team.fieldOf', { name, label }) });
+    return { node: h('label.check.ps-weight', label, input), value: () => read(input.value) };
+}
+
+function memberRow(member, account, { moved, removed, countError }, hasWeights) {
     const { name } = account;
     const box = (key, isChecked) => {
         const label = t(`projects.permission.${key}`);
@@ -36,6 +48,7 @@ function memberRow(member, account, { moved, removed, countError }) {
     const boxes = PERMISSIONS.map((key) => box(key, member.permissions.includes(key)));
     const scope = box('inScope', member.inScope);
     const tags = tagFields(name, member.tags, countError);
+    const weight = hasWeights ? weightField(name, member.weight) : null;
     const handle = iconButton('list', t('projects.team.reorder', { name }));
     handle.classList.add('ps-handle');
     const move = (direction) => () => step(node, direction) && moved(node, name);
@@ -47,11 +60,12 @@ function memberRow(member, account, { moved, removed, countError }) {
         h('div.ps-member', handle, place, face(name, account.id),
             h('div.ps-name', h('span.title', name), note), up, down,
             iconButton('close', t('projects.team.remove', { name }), () => removed(node))),
-        h('div.ps-boxes', boxes.map((each) => each.node), scope.node), tags.node);
+        h('div.ps-boxes', boxes.map((each) => each.node), scope.node, weight?.node), tags.node);
     reorderable(node, handle, () => moved(node, name));
     const value = () => ({
         agent: account.id, inScope: scope.input.checked, tags: tags.value(),
         permissions: boxes.filter(({ input }) => input.checked).map(({ key }) => key),
+        weight: weight?.value(),
     });
     const show = ({ number, isLast, isScoped, remark }) => {
         setText(place, String(number));
@@ -64,8 +78,11 @@ function memberRow(member, account, { moved, removed, countError }) {
     return { node, value, show };
 }
 
-/** Returns { node, value(), update(scope, seats) }. `accounts` maps IDs to all accounts. */
-export function roster(members, accounts) {
+/**
+ * Returns { node, value(), update(scope, seats) }. `accounts` maps IDs to all accounts. Without
+ * `hasWeights`, the value has no weights, so that the server keeps the stored ones.
+ */
+export function roster(members, accounts, hasWeights) {
     const rows = new WeakMap();
     const list = h('ol.ps-roster', { 'aria-label': t('projects.team.members') });
     const none = empty(t('projects.team.none'), t('projects.team.noneText'));
@@ -99,7 +116,7 @@ export function roster(members, accounts) {
     };
 
     function append(member, id) {
-        const row = memberRow(member, accounts.get(id), events);
+        const row = memberRow(member, accounts.get(id), events, hasWeights);
         rows.set(row.node, row);
         list.append(row.node);
     }
@@ -138,6 +155,7 @@ export function roster(members, accounts) {
                 .map((key) => [t(`projects.permission.${key}`), t(`projects.allows.${key}`)]),
             [t('projects.team.languages'), t('projects.team.languagesText')],
             [t('projects.team.skills'), t('projects.team.skillsText')],
+            [t('projects.team.weight'), hasWeights && t('projects.team.weightText')],
         ]));
     return {
         node: h('div.ps-list', help, list, none, status, h('div.ps-inline', adder, add)),

@@ -11,13 +11,18 @@ function build(fields, project) {
     const delay = project.assignOffline?.afterSeconds;
     const offline = delay === undefined ? project.assignOffline ?? 'default' : 'after';
     const isAutomatic = () => !fields.value('claimOnly');
+    // Fair share also counts and limits claims, so it applies without automatic assignment too.
+    const isFairShare = () => fields.value('mode') === 'fairShare';
     const hasPush = () => fields.value('pushNotifications');
     return [
         section(t('projects.section.assignment'), t('projects.section.assignmentText'),
             fields.row('claimOnly', toggle(project.claimOnly)),
-            fields.row('mode', choice(MODES, project.mode), isAutomatic),
+            fields.row('mode', choice(MODES, project.mode), () => isAutomatic() || isFairShare()),
             fields.row('balance', choice(BALANCES, project.balance),
                 () => isAutomatic() && fields.value('mode') === 'onlineFirst'),
+            fields.row('backlogSeconds', period(project.backlogSeconds || null,
+                { max: DAY, off: [0, t('projects.notShared')] }), isFairShare),
+            fields.row('dedicatedAgents', toggle(project.dedicatedAgents)),
             fields.row('preferPreviousAgent', toggle(project.preferPreviousAgent), isAutomatic),
             fields.row('assignOffline', choice(OFFLINE, offline), isAutomatic),
             fields.row('offlineDelay', period(delay ?? 300, { max: 7 * DAY }),

@@ -9,6 +9,7 @@ import { t } from '../../lib/i18n.js';
 const SETTINGS = {
     roundRobin: { mode: 'roundRobin', claimOnly: false },
     onlineFirst: { mode: 'onlineFirst', claimOnly: false },
+    fairShare: { mode: 'fairShare', claimOnly: false },
     claimOnly: { claimOnly: true },
 };
 

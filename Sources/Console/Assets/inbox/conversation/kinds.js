@@ -71,6 +71,7 @@ const RENDERERS = {
     tagged: (row) => eventLine(row, 'list', tagged(row.item)),
     tookOver: line('person', (item) => item.text && 'tookOverFrom'),
     transferred: line('transfer', (item) => nameOf(item.to) && 'transferredTo'),
+    transferredToPool: line('transfer', (item) => nameOf(item.to) && 'transferredToPoolMember'),
     translation: null, // It is shown in the item that it translates.
     unbarred: line('info'),
     unblocked: line('info'),
@@ -104,7 +105,7 @@ function sentence(name, item, to = nameOf(item.to)) {
     return t(`event.kind.${name}`, {
         agent: actor(item), to, text: item.text, link: item.source, author: authorName(item),
         time: item.snooze?.until && dayAndTime(item.snooze.until),
-        mentions: item.mentions?.map(nameOf).join(', '),
+        mentions: item.mentions?.map(nameOf).join(', '), pool: item.pool?.name,
     });
 }
 

@@ -1,42 +1,55 @@
 // The dialog that transfers or assigns a session.
 
+import { get } from '../../lib/api.js';
 import { field, formDialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { tell } from '../../lib/notice.js';
-import { project, state } from '../../state/store.js';
-import { noCandidateTexts, presenceName, reasonTexts } from '../../lib/words.js';
+import { isMe, manages, project, state } from '../../state/store.js';
+import { noCandidateTexts, reasonTexts } from '../../lib/words.js';
+import { recipientPicker } from './recipients.js';
 
 /**
- * Asks for the receiving agent and a note. `send` takes the fields and the dialog, and returns its
+ * Asks for the recipient and a note. `send` takes the fields and the dialog, and returns its
  * success. `late` gets a problem that arrives after the dialog was closed.
  */
 export function openTransfer(session, verb, send, late) {
     const { name } = session.customer;
     const isWaiting = !session.owner;
-    const people = colleagues(session);
-    const choices = h('div.choices', { role: 'radiogroup', 'aria-label': t('common.agent') },
-        option('any', t('transfer.anyone'), t('transfer.anyoneHint'), 'any'),
-        people.map((each) => option(
-            each.id, each.name, presenceName(each), each.presence ?? 'offline')));
+    const picker = recipientPicker(colleagues(session), () => {
+        warning?.remove();
+        warning = null;
+        node.querySelector('button[type=submit]').textContent = verb;
+        offerPassing();
+    });
+    const passes = h('input', { type: 'checkbox' });
+    const passing = h('label.check', { hidden: true }, passes, t('transfer.passCustomer'));
     const note = h('textarea', { rows: 2, maxlength: 500, dir: 'auto' });
     let warning = null;
+    let mayPass = false;
+
+    function offerPassing() {
+        passing.hidden = !mayPass || picker.chosen()?.kind !== 'agent';
+    }
+
     const title = isWaiting ? t('transfer.assignTitle', { name }) : t('transfer.title', { name });
     const node = formDialog(title, [
-        choices, field(t('transfer.note'), note, t('transfer.noteHint')),
+        picker.node, passing, field(t('transfer.note'), note, t('transfer.noteHint')),
     ], {
         verb, late, subject: session.id,
-        submit: async ({ form, button, said }) => {
-            const to = new FormData(form).get('to');
-            const agent = people.find((each) => each.id === to)?.name;
+        submit: async ({ button, said }) => {
+            const to = picker.chosen();
+            if (!to) {
+                picker.focus();
+                return false;
+            }
             try {
                 const isDone = await send({
-                    to, remark: note.value.trim() || undefined, confirm: warning ? true : undefined,
+                    ...(to.kind === 'pool' ? { to: 'any', pool: to.id } : { to: to.id }),
+                    passCustomer: (!passing.hidden && passes.checked) || undefined,
+                    remark: note.value.trim() || undefined, confirm: warning ? true : undefined,
                 }, node);
-                if (isDone) {
-                    tell(agent ? t('transfer.done', { name, agent })
-                        : t('transfer.doneAnyone', { name }), { subject: session.id });
-                }
+                if (isDone) tell(doneText(name, to), { subject: session.id });
                 return true;
             } catch (problem) {
                 if (!node.open) throw problem;
@@ -44,7 +57,7 @@ export function openTransfer(session, verb, send, late) {
                     said.replaceChildren(t('transfer.noCandidate'),
                         ...noCandidateTexts(problem).map((text) => h('span.cause', text)));
                 } else if (problem.code === 'needs_confirmation') {
-                    warning = confirmation(agent, problem.body.reasons ?? []);
+                    warning = confirmation(to.name, problem.body.reasons ?? []);
                     said.before(warning);
                     button.textContent = isWaiting
                         ? t('transfer.assignAnyway') : t('transfer.anyway');
@@ -53,12 +66,28 @@ export function openTransfer(session, verb, send, late) {
             }
         },
     });
-    choices.addEventListener('change', () => {
-        warning?.remove();
-        warning = null;
-        node.querySelector('button[type=submit]').textContent = verb;
+    picker.focus();
+    get(`/projects/${session.project}/transfer-pools`).then(
+        ({ data }) => picker.addPools(data.items),
+        () => picker.node.append(h('p.hint', t('transfer.poolsNotLoaded'))));
+    mayPassCustomer(session).then((isAllowed) => {
+        mayPass = isAllowed;
+        offerPassing();
     });
-    choices.querySelector('input').focus();
+}
+
+/** Whether the signed-in agent may make the recipient the customer's dedicated agent. */
+async function mayPassCustomer({ project: id, customer }) {
+    if (!project(id).dedicatedAgents) return false;
+    if (manages(id)) return true;
+    return get(`/projects/${id}/customers/${customer.id}/profile`).then(
+        ({ data }) => !data.dedicatedAgent || isMe(data.dedicatedAgent), () => false);
+}
+
+function doneText(name, to) {
+    if (to.kind === 'pool') return t('transfer.donePool', { name, pool: to.name });
+    return to.kind === 'agent' ? t('transfer.done', { name, agent: to.name })
+        : t('transfer.doneAnyone', { name });
 }
 
 /** The project's other members, those who are online first. */
@@ -68,12 +97,6 @@ function colleagues(session) {
         .map((each) => ({ ...each, ...state.agents.get(each.id) }))
         .filter((each) => each.id !== session.owner?.id)
         .sort((a, b) => isOnline(b) - isOnline(a));
-}
-
-function option(value, name, text, presence) {
-    return h('label.choice',
-        h('input', { type: 'radio', name: 'to', value, checked: value === 'any' }),
-        h(`span.dot.${presence}`), h('span.name', name), h('span.text', text));
 }
 
 function confirmation(agent, reasons) {

@@ -2,7 +2,7 @@
 
 import { get } from '../../lib/api.js';
 import { face, h } from '../../lib/dom.js';
-import { calendarDate, full, labelled, languageName } from '../../lib/format.js';
+import { calendarDate, duration, full, labelled, languageName } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { inlineLines } from '../../lib/lines.js';
 import { retryButton } from '../../lib/notice.js';
@@ -43,7 +43,8 @@ export function customerCards(redraw) {
             profile: {
                 key: 'customer', part: () => profile(each, context?.utm),
                 stamp: JSON.stringify([each.customer, each.chat, each.source, context?.utm,
-                    each.spokenLanguage, project(each.project).name, mayChangeSubscription(each)]),
+                    each.spokenLanguage, project(each.project).name, mayChangeSubscription(each),
+                    each.pool, each.headStartSeconds]),
             },
             earlier: (hasFailed || context?.earlier.length > 0) && {
                 key: 'earlier', stamp: JSON.stringify(context),
@@ -83,6 +84,7 @@ function profile(each, utm) {
             utm && UTM.map((part) => fact(t(`panel.utm.${part}`), utm[part])),
             fact(t('panel.firstSource'), isOtherFirst && sourceText(firstSource)),
             fact(t('panel.pool'), each.pool?.name),
+            fact(t('common.headStart'), each.headStartSeconds && duration(each.headStartSeconds)),
             fact(t('common.project'), project(each.project).name),
             fact(t('panel.opened'), full(each.openedAt)),
             fact(t('panel.sessionID'), each.id)));

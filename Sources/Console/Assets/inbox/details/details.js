@@ -51,7 +51,7 @@ function decisionPart(each, decision, shown) {
         ? t('why.titleYou') : t('why.title', { name: chosen.name });
     const reason = {
         mode: modeName(decision.mode), previousAgent: t('why.previousAgent'),
-        phone: t('status.onPhone'),
+        phone: t('status.onPhone'), dedicatedAgent: t('common.dedicatedAgent'),
     }[decision.method] ?? causeText(decision);
     return h('section.card.why-card', h('details', {
         open: shown.isDecisionOpen,

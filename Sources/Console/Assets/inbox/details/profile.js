@@ -1,5 +1,5 @@
-// The card for a customer's tags and fields. Each change is saved on its own, so that two agents
-// who edit different parts do not overwrite each other.
+// The card for a customer's tags, dedicated agent and fields. Each change is saved on its own, so
+// that two agents who edit different parts do not overwrite each other.
 
 import { Problem, call, get } from '../../lib/api.js';
 import { h, loadStyles, reconcile, set, setText } from '../../lib/dom.js';
@@ -10,6 +10,7 @@ import { conclusively } from '../../state/outcome.js';
 import {
     changed, isInUse, isWritable, manages, may, project, state, watch, workOn,
 } from '../../state/store.js';
+import { dedicatedAgentRow } from './profileagent.js';
 import { fieldRow } from './profilefield.js';
 import { tagEditor } from './profiletags.js';
 import { editProfile } from '../../state/composer/changes.js';
@@ -82,6 +83,7 @@ export function profileCard({ id, project: projectID, customer }) {
     const failure = h('p.profile-failure', { hidden: true }, t('profile.notLoaded'), ' ',
         retryButton(load));
     const tags = tagEditor(save);
+    const dedicated = dedicatedAgentRow(save);
     const chatTags = h('p.hint');
     const list = h('div.profile-fields');
     const more = h('button.profile-more', {
@@ -92,7 +94,7 @@ export function profileCard({ id, project: projectID, customer }) {
         },
     });
     const node = h('section.card.profile', h('header', h('h2', t('profile.title')), status),
-        failure, tags.node, chatTags, list, more);
+        failure, tags.node, chatTags, dedicated.node, list, more);
 
     function absorb(answer) {
         if (!(known?.index > answer.index)) known = answer;
@@ -158,7 +160,9 @@ export function profileCard({ id, project: projectID, customer }) {
     function draw(each, schema) {
         // A changed schema can rename tags and drop values. A project event reports a chat's tags.
         const chatIndex = each.chat && project(projectID).index;
-        const wanted = `${revisionOf(each)} ${schema.etag} ${chatIndex} ${state.link}`;
+        const { dedicatedAgents, members } = project(projectID);
+        const wanted = [revisionOf(each), schema.etag, chatIndex, dedicatedAgents, state.link]
+            .join(' ');
         if (requested !== wanted && (!requested || state.link === 'live')) load();
         requested = wanted;
         const mayEdit = manages(projectID) || may(projectID, 'reply');
@@ -171,6 +175,7 @@ export function profileCard({ id, project: projectID, customer }) {
         tags.draw(schema.tags.map(({ name }) => name), known?.data.tags ?? [], isOff);
         chatTags.hidden = !known?.data.chatTags;
         setText(chatTags, t('profile.chatTags', { tags: known?.data.chatTags?.join(', ') }));
+        dedicated.draw(known?.data.dedicatedAgent, members, isOff || !manages(projectID));
         drawFields(schema.fields, isOff);
     }
 

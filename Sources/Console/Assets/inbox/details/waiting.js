@@ -3,6 +3,7 @@
 import { get } from '../../lib/api.js';
 import { select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
+import { duration } from '../../lib/format.js';
 import { has, locale, t } from '../../lib/i18n.js';
 import { about, inform, trouble } from '../../lib/notice.js';
 import { isAssignable, moment, reasonTexts } from '../../lib/words.js';
@@ -46,8 +47,9 @@ export function waitingCard(host, redraw) {
         const answer = await get(`/sessions/${inputs.id}`).catch((failure) => ({ failure }));
         if (mine !== turn) return;
         [detail, problem] = [answer.data, answer.failure];
-        const { version, blockers, releases, waiting } = detail ?? {};
-        stamp = JSON.stringify([version, blockers, releases, waiting, problem?.code]);
+        const { version, blockers, releases, waiting, headStartSeconds } = detail ?? {};
+        stamp = JSON.stringify(
+            [version, blockers, releases, waiting, headStartSeconds, problem?.code]);
         timer = setTimeout(load, REFRESH);
         redraw();
     }
@@ -101,7 +103,7 @@ function content(detail, view) {
     const releases = (detail.releases ?? [])
         .filter(({ code }) => code !== 'time' || !waiting.closed || waiting.opensAt);
     return [
-        h('div.why-summary', summary(blockers, waiting).map((text) => h('p', text))),
+        h('div.why-summary', summary(detail, waiting).map((text) => h('p', text))),
         isManager && directFix(detail, view),
         releases.length > 0 && releaseList(detail, releases, view),
         !releases.length && !waiting.assignable && blockers.length > 0
@@ -113,7 +115,8 @@ function content(detail, view) {
 }
 
 /** Every sentence that is true of the wait. */
-function summary(blockers, { claimOnly, closed, opensAt, ahead, assignable }) {
+function summary({ blockers, headStartSeconds }, waiting) {
+    const { claimOnly, closed, opensAt, ahead, assignable, backlogUntil } = waiting;
     const isAnyoneFree = assignable || blockers.some(({ reasons }) => !reasons.length);
     return [
         !blockers.length && t('why.noMembers'),
@@ -122,6 +125,8 @@ function summary(blockers, { claimOnly, closed, opensAt, ahead, assignable }) {
         claimOnly && t('why.claimOnly'),
         assignable && t('why.assignable'),
         !isAnyoneFree && blockers.length > 0 && t('why.nobodyAvailable'),
+        backlogUntil && t('why.backlog', { time: moment(backlogUntil) }),
+        headStartSeconds > 0 && t('why.headStart', { time: duration(headStartSeconds) }),
         ahead > 0 && t(ahead < MAX_AHEAD ? 'why.ahead' : 'why.aheadMany', { count: ahead }),
     ].filter(Boolean);
 }

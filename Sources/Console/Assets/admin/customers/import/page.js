@@ -3,6 +3,7 @@
 import { get } from '../../../lib/api.js';
 import { h } from '../../../lib/dom.js';
 import { loadTexts, t } from '../../../lib/i18n.js';
+import { project as projectOf } from '../../../state/store.js';
 import { columnChooser, columnName } from '../../import/columns.js';
 import { importPage } from '../../import/page.js';
 import { keyFor } from '../../projects/keys.js';
@@ -31,6 +32,7 @@ async function editor(project, changed) {
     /** @type {{key: string, label: string, type: string}[]} */
     const existing = (await get(`/projects/${project}/customer-schema`)).data.fields;
     const taken = existing.map(({ key }) => key);
+    const parts = projectOf(project).dedicatedAgents ? [...PARTS, 'dedicatedAgent'] : PARTS;
 
     /** @type {Parameters<typeof columnChooser>[0]} */
     function targets(column, all) {
@@ -38,7 +40,7 @@ async function editor(project, changed) {
             ?? keyFor(column.header, [...taken, ...all.map(newKeyOf)], 'field');
         taken.push(key);
         return [
-            ...PARTS.map((part) => h('option', { value: part }, t(`importing.part.${part}`))),
+            ...parts.map((part) => h('option', { value: part }, t(`importing.part.${part}`))),
             group(t('schema.fields'), existing.map((each) => [`fields.${each.key}`, each.label])),
             group(t('importing.newFields'), TYPES.map((type) => [`fields.${key}:${type}`,
                 t('importing.newField', { type: t(`schema.type.${type}`) })])),

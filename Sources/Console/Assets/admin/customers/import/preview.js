@@ -22,6 +22,8 @@ function sampleTable(sample, fields) {
         [t('importing.part.language'), ({ language }) => language && languageName(language)],
         [t('importing.part.tags'), ({ tags }) => tags.length > 0
             && h('span.customers-tags', tags.map((tag) => pill(tag)))],
+        [t('importing.part.dedicatedAgent'),
+            ({ dedicatedAgent }) => dedicatedAgent && h('bdi', dedicatedAgent)],
         ...fields.map((each) => [each.label, (row) => {
             const text = valueText(each, storedValue(row, each.key));
             return text && h('span.customers-value', { dir: 'auto', title: text }, text);
