@@ -129,7 +129,8 @@ def stored_files(world: World, op: Operation) -> None:
 
 
 def pool_body(world: World) -> Json:
-    return {"name": f"{next(world.numbers)}".ljust(100, "p"), "only": world.member_rule()}
+    return {"name": f"{next(world.numbers)}".ljust(100, "p"), "only": world.member_rule(),
+            "acceptsTransfers": True}
 
 
 @functools.cache
@@ -153,6 +154,12 @@ def create_pool(world: World, op: Operation) -> None:
 def list_pools(world: World, op: Operation) -> None:
     pools(world)
     full_page(op, "48 pools of 1,000 agents", world.project)
+
+
+@case("listTransferPools")
+def list_transfer_pools(world: World, op: Operation) -> None:
+    pools(world)
+    op.worst("48 pools", world.project)
 
 
 @case("pool", "updatePool", "removePool")

@@ -176,6 +176,17 @@ def assignments(world: World, op: Operation) -> None:
     op.over("501 records", world.project, query={"limit": 501})
 
 
+@case("listFairShares")
+def fair_shares(world: World, op: Operation) -> None:
+    project = world.new_project(
+        mode="fairShare", assignOffline={"afterSeconds": 0}, backlogSeconds=0)
+    for _ in range(250):
+        update = world.update(next(world.numbers), "Hello")
+        assert world.webhook(update, project)[0] == 200
+    op.worst("250 leads among 1,000 members", project)
+    op.worst("the same as CSV", project, query={"format": "csv"})
+
+
 @case("exportSessions")
 def export_sessions(world: World, op: Operation) -> None:
     world.prepare("sessions", "long_session")

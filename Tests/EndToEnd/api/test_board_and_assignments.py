@@ -132,7 +132,7 @@ def test_an_export_of_many_parts_is_complete_also_after_a_rebuild(new_cluster, s
 
 def test_only_managers_may_ask_and_bad_parameters_are_refused(new_desk):
     desk, other = new_desk("Ana"), new_desk("Wei", permissions=("manage",))
-    for name in ("board", "assignments"):
+    for name in ("board", "assignments", "fair-shares"):
         path = f"/api/v1/projects/{desk.id}/{name}"
         assert desk.browser("Ana").attempt("GET", path).status == 403
         assert other.browser("Wei").attempt("GET", path).status == 404

@@ -279,7 +279,8 @@ def test_a_configuration_goes_to_another_cluster_and_comes_twice_for_nothing(
     project = next(p for p in document["projects"] if p["botUsername"] == desk.bot)
     assert project["members"][0]["login"] == login(desk)
     assert project["pools"] == [
-        {"name": "vips", "only": {"logins": [login(desk)], "tags": []}, "untilSeconds": -1}]
+        {"name": "vips", "only": {"logins": [login(desk)], "tags": []}, "untilSeconds": -1,
+         "acceptsTransfers": False}]
     # Whatever the desk says goes along; how long people wait is not said but counted.
     hidden = ("expectedWaitSeconds", "etag")
     assert project["desk"] == {k: v for k, v in texts.items() if k not in hidden}

@@ -57,9 +57,12 @@ def facts_of(admin, project):
     texts = admin.get(f"{path}/desk")
     # Releases before level 4 lack this field.
     assert not texts.pop("translations", None)
+    members = admin.get(path)["members"]
+    # Releases before level 7 lack this field.
+    assert {member.pop("weight", 100) for member in members} == {100}
     return {
         "sessions": sessions,
-        "members": admin.get(path)["members"],
+        "members": members,
         "pools": [each["only"] for each in admin.get(f"{path}/pools")["items"]],
         "texts": texts,
         "rules": admin.get(f"{path}/moderation"),
