@@ -9723,6 +9723,7 @@ components:
         tags: {type: array, items: {type: string}, description: The tags available for the project's sessions.}
         hasBot: {type: boolean, description: Present and true while `botProgram` is enabled.}
         hasRatings: {type: boolean, description: Present and true while `ratings` is enabled.}
+        dedicatedAgents: {type: boolean, description: Present and true while the setting `dedicatedAgents` is on.}
         hasChats: {type: boolean, description: 'Present and true if `chats` has a kind turned on, or the project has an account or group.'}
         chatRequests: {type: integer, description: 'The accounts and groups that wait for approval. Only for managers, and absent if there are none.'}
         visibleFeatures:

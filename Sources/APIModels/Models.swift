@@ -109,6 +109,8 @@ package enum API {
             var hasBot: Bool?
             /// True while customers are asked for ratings.
             var hasRatings: Bool?
+            /// True while customers have dedicated agents.
+            var dedicatedAgents: Bool?
             /// True if Business accounts or groups are turned on, or the project has some.
             var hasChats: Bool?
             /// The accounts and groups that wait for approval; only for managers, and absent if 0.

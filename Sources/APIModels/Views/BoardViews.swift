@@ -60,7 +60,6 @@ extension RoutingState {
         let listed =
             agent.map { openSessions(of: $0, in: project.id, limit: limit) }
             ?? waiting(in: project.id, limit: limit)
-        let longest = waiting(in: project.id, limit: 1).first.flatMap(session)
         let all = unanswered(in: project.id)
         let lost = endedUndelivered(in: project.id, limit: limit)
         func views(_ ids: [SessionID]) -> [API.Session] {
@@ -68,7 +67,7 @@ extension RoutingState {
         }
         return API.Board(
             index: index, at: time.text, rule: rotation.rule.rawValue,
-            waiting: waitingCount(in: project.id), waitingSince: longest?.waitingSince?.text,
+            waiting: waitingCount(in: project.id), waitingSince: waitingSince(in: project.id)?.text,
             unanswered: all.count, unansweredSince: all.since?.text, agents: members,
             sessions: views(listed),
             unansweredSessions: views(unansweredSessions(of: agent, in: project.id, limit: limit)),

@@ -88,6 +88,7 @@ extension RoutingState {
             outcomeTypesRevision: outcomeTypesRevision(of: project.id),
             hasBot: hasBot(project.id) ? true : nil,
             hasRatings: project.settings.ratings.enabled ? true : nil,
+            dedicatedAgents: project.settings.dedicatedAgents ? true : nil,
             hasChats: usesConnectedChats(project) ? true : nil,
             chatRequests: chatRequests > 0 ? chatRequests : nil,
             translation: translates(project.id) ? true : nil,

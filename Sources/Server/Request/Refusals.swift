@@ -38,7 +38,9 @@ extension APICall {
             var problem = Problem(
                 409, "refused", "Agent not eligible",
                 detail: views.map { "The agent \($0.text)." }.joined(separator: " "),
-                hint: "Complete a session first, or ask a manager to change the limits.")
+                hint: reasons.contains(.backlogShare)
+                    ? "Claim a newer session, or wait until the backlog is released."
+                    : "Complete a session first, or ask a manager to change the limits.")
             problem.reasons = views
             return problem
         case .needsConfirmation(let reasons):

@@ -80,6 +80,10 @@ extension RoutingState {
     public func waitingCount(in project: ProjectID) -> Int {
         roomSlots[project].map { rooms[$0].queue.count } ?? 0
     }
+    /// The start of the longest wait. With head starts, that session may not be the first in line.
+    package func waitingSince(in project: ProjectID) -> LogTime? {
+        roomSlots[project].flatMap { rooms[$0].queue.waitingSince }
+    }
     /// Open sessions of a project that got no first reply, newest first, from the end or from
     /// before an id.
     public func alerted(
