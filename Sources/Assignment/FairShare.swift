@@ -40,17 +40,19 @@ package struct FairShare: Equatable, Sendable {
     // MARK: Counting
 
     /// Who earns a share of a lead for the member at `position`. `group` has that member and all
-    /// who could have had it. Nobody was receiving when a backlog's lead arrived, so every member
-    /// who is not on leave earns a share of it.
+    /// who could have had it.
+    ///
+    /// Usually the members who are receiving do. All who are not on leave earn a share of a
+    /// backlog's lead, and of one that only an early riser is there to take.
     func share(
         for position: Int, among group: [Int], _ candidates: [Candidate], in team: Team,
         isBacklog: Bool
     ) -> LeadShare {
+        let isForAll = isBacklog || (backlog.id != 0 && areFewReceiving(candidates, in: team))
         var weights = team.members.indices.map { member -> UInt32 in
             let reasons = candidates[member].reasons
             let isWorking =
-                reasons.isDisjoint(with: .presence)
-                || (isBacklog && idleDays[member] < Self.onLeave)
+                reasons.isDisjoint(with: .presence) || (isForAll && idleDays[member] < Self.onLeave)
             let earns = isWorking && team.members[member].rules.isEmpty
             return earns && !reasons.contains(.atCapacity) ? team.members[member].weight : 0
         }
@@ -58,6 +60,15 @@ package struct FairShare: Equatable, Sendable {
         let tenths =
             (Int64(balances[position]) * 10 + Self.lead / 2) >> Self.lead.trailingZeroBitCount
         return LeadShare(weights: weights, tenthsBehind: tenths, isBacklog: isBacklog)
+    }
+
+    /// Whether fewer than a third of the members who are not on leave are receiving.
+    private func areFewReceiving(_ candidates: [Candidate], in team: Team) -> Bool {
+        let working = team.members.indices.lazy.filter {
+            team.members[$0].rules.isEmpty && idleDays[$0] < Self.onLeave
+        }
+        return 3 * working.count { candidates[$0].reasons.isDisjoint(with: .presence) }
+            < working.count
     }
 
     /// Charges a lead to the member at `position`, and credits those who earn a share of it.
@@ -126,8 +137,7 @@ package struct FairShare: Equatable, Sendable {
             let days = isPresent(member.agent) ? 0 : min(idleDays[position] + 1, Self.onLeave)
             idleDays[position] = days
             guard days == Self.onLeave else { continue }
-            let oneLead = Int32(Int64(member.weight) * Self.perDefaultWeight)
-            balances[position] = min(balances[position], oneLead)
+            balances[position] = min(balances[position], Self.bound(member) / Int32(Self.maxLeads))
         }
         restore(sum: sum, in: team)
     }

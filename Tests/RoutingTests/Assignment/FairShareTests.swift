@@ -20,7 +20,8 @@ import Wire
         let first = day.newSessions(31)
         try day.check()
         day.world.state = try day.world.rebuilt()
-        #expect(day.counts(first + day.newSessions(29)) == [10, 20, 30])
+        let second = day.newSessions(29)
+        #expect(day.counts(first + second) == [10, 20, 30])
     }
 
     @Test func `Specialists get their own leads, and fewer of the others`() {
@@ -71,6 +72,17 @@ import Wire
         #expect(day.leads(10) == [4, 6])
     }
 
+    @Test func `An early riser makes up for the leads that nobody else was there to take`() {
+        var day = team(4)
+        for place in 0...3 { day.goOffline(place) }
+        day.pass(seconds: 6000)
+        _ = day.newSessions(4)
+        day.show(0)
+        #expect(day.leads(3) == [3, 0, 0, 0])
+        for place in 1...3 { day.show(place) }
+        #expect(day.leads(9) == [0, 3, 3, 3])
+    }
+
     @Test(arguments: ["unassign", "transfer", "miss"])
     func `Losing a lead refunds nothing`(action: String) {
         var day = team(3) { $0.timers.firstReplyMilliseconds = 60_000 }
@@ -113,9 +125,9 @@ import Wire
 
     @Test func `A decision says how far behind its agent was`() {
         var day = team(2)
-        day.setWeights([100, 300])
+        day.setWeights([100, 200])
         let shares = day.newSessions(3).map { day.world.decision($0).share! }
-        #expect(shares.map(\.tenthsBehind) == [0, 2, -5] && shares[0].weights == [100, 300])
+        #expect(shares.map(\.tenthsBehind) == [0, 3, 3] && shares[0].weights == [100, 200])
     }
 
     @Test func `Leads wait for a present agent unless offline agents may have them`() {
