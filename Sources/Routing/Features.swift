@@ -293,6 +293,10 @@ extension RoutingState {
     /// The agent who gets the sessions of a customer, given their latest.
     func dedicatedAgent(of session: Session) -> AgentID? { session.profile.dedicatedAgent }
 
+    func dedicatedAgent(of session: Session, at time: LogTime) -> AgentID? {
+        session.profile.dedicatedAgent(at: time)
+    }
+
     func refusalToPassCustomer(of session: Session, by agent: AgentID) -> Refusal? {
         refusalToPassDedication(of: session, by: agent)
     }

@@ -79,7 +79,7 @@ final class CustomerActionJob: Job {
             return node.state.needs(
                 action.change, chat, tags: record.profile.tags,
                 dedicatedAgent: record.dedicatedAgent)
-                && !(action.change.kind.changesProfile && node.repair.isLost(record.session))
+                && !(action.change.kind.needsLatestSession && node.repair.isLost(record.session))
         }.map(\.user)
         submit(
             .advance(CustomerBatch(of: action, page: page.map(\.user), changing: users)),

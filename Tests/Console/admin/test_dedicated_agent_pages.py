@@ -119,6 +119,8 @@ def test_an_import_sets_agents_and_rejects_unknown_ones(office: Office, project:
         {"name": "customers.csv", "mimeType": "text/csv", "buffer": content})
     page.get_by_label("Import Rep as").select_option(label="Dedicated agent")
     expect(page.locator(".import-rejected")).to_contain_text("not a member who can reply")
+    page.get_by_label("Which column marks an opt-out?").select_option(
+        label="None: nobody has opted out")
     page.get_by_role("button", name="Import 1 customer").click()
     expect(page.get_by_role("heading", name="Import finished")).to_be_visible()
     wait_for_agent(office, project, 584123456, "Ana")

@@ -81,6 +81,10 @@ struct NumbersWalk: Sendable {
         case .transferred(let from, let to, _, _):
             if let from { numbers.countHandOver(from, to, at) }
             give(to: to, isReceiving: item.decision?.choseReceiving ?? true, at, &numbers)
+        case .transferredToPool(let from, _, _, _):
+            if let from { numbers.countHandOver(from, nil, at) }
+            release(at, &numbers)
+            give(item.decision, at, &numbers)
         case .tookOver(_, let agent), .reopened(let agent):
             opening?.resolved = nil
             give(to: agent, isReceiving: true, at, &numbers)
@@ -240,11 +244,12 @@ extension ScannedNumbers {
         }
     }
 
-    fileprivate mutating func countHandOver(_ from: AgentID, _ to: AgentID, _ at: LogTime) {
+    fileprivate mutating func countHandOver(_ from: AgentID, _ to: AgentID?, _ at: LogTime) {
         guard span.contains(at) else { return }
         all.handedOn += 1
-        all.received += 1
         agents[from, default: .init()].handedOn += 1
+        guard let to else { return }
+        all.received += 1
         agents[to, default: .init()].received += 1
     }
 

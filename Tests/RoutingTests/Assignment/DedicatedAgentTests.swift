@@ -78,7 +78,8 @@ import Wire
         day.complete(day.answered())
         day.world.limit(day[0], open: 1)
         day.transfer(day.write(2), to: 0)
-        #expect(day.owner(day.write()) == 2)
+        let session = day.write()
+        #expect(day.owner(session) == 2)
     }
 
     @Test mutating func `Only a manager sets or clears it, also while the session waits`() throws {
@@ -104,7 +105,8 @@ import Wire
     @Test mutating func `With the setting off nothing is stored or followed`() {
         day.complete(day.answered())
         day.world.change(day.project) { ($0.dedicatedAgents, $0.reopenMilliseconds) = (false, 0) }
-        #expect(day.owner(day.write()) == 1)
+        let next = day.write()
+        #expect(day.owner(next) == 1)
         let other = day.answered(2)
         #expect(day.world.state.session(other)?.hasProfile == false)
         #expect(set(.nobody, by: 2) == .refused(RoutingState.noDedicatedAgents))

@@ -59,7 +59,7 @@ import Wire
         }
         #expect(fixture.assign() == [2])
         #expect(
-            Strategy.leastLoaded.order(of: [0, 1, 2, 3], from: 2, fixture.statuses) == [2, 3, 1, 0])
+            Strategy.leastLoaded.order(of: [0, 1, 2, 3], from: 2, fixture.router) == [2, 3, 1, 0])
     }
 
     @Test func `A draw depends only on the log index and the session, and reaches everybody`() {

@@ -126,7 +126,6 @@ private struct SalesWeek {
         var week = SalesWeek(seed: seed)
         let rates = try week.run()
         let median = rates.sorted()[rates.count / 2]
-        print("WEEK", seed, rates.map { Int($0 / median * 100) })
         for (place, rate) in rates.enumerated() {
             #expect(rate >= 0.85 * median, "agent \(place)")
             #expect(

@@ -168,7 +168,7 @@ extension Session {
         (session.recentBotMessages, session.packedUnshared) = (RecentBotMessages(), [])
         (session.changedAt, session.suggestion, session.awaitsColleague) = (nil, nil, false)
         (session.packedAgents, session.importedActiveAt) = ([], nil)
-        session.timer = ReassignmentTimer()
+        (session.timer, session.lead) = (ReassignmentTimer(), Lead())
         session.forgetHandover()
         return session
     }

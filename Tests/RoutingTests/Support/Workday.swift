@@ -80,7 +80,8 @@ struct Workday {
 
     /// New customers write. Returns how many of them each agent has then.
     mutating func leads(_ count: Int, language: (Int) -> Text = { _ in "en" }) -> [Int] {
-        counts(newSessions(count, language: language))
+        let sessions = newSessions(count, language: language)
+        return counts(sessions)
     }
 
     mutating func newSessions(_ count: Int, language: (Int) -> Text = { _ in "en" }) -> [SessionID]

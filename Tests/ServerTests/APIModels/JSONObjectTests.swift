@@ -16,7 +16,8 @@ import Wire
     private static let decision = API.Decision(
         index: "5", at: "at", cause: "new", mode: "mode", method: "turn", pool: named, tier: 1,
         customerTag: "t",
-        chosen: named, override: false, candidates: [candidate, candidate])
+        chosen: named, override: false, candidates: [candidate, candidate],
+        fairShare: API.FairShareDetails(weight: 50, behind: 0.5, backlog: false, text: "why"))
     private static let last = API.LastMessage(
         text: "a\nb", kind: "text", at: "at", from: "customer", summary: true, forwarded: false,
         author: "Ada")
@@ -63,7 +64,7 @@ import Wire
             customer: Self.customer, chat: Self.chat, source: Self.source, firstSource: Self.source,
             openedAt: "a",
             waitingSince: "b", lastMessage: Self.last, unread: 2, canClaim: false, isAlerted: true,
-            pool: Self.named, spokenLanguage: "en",
+            pool: Self.named, headStartSeconds: 60, spokenLanguage: "en",
             replyLanguage: API.ReplyLanguageView(detected: "de", chosen: "off"),
             tags: ["x", "y"], snoozedUntil: "c",
             wokeAt: "d", isUnopened: true, openDueAt: "o", reassignAt: "r", previous: "e",
@@ -89,7 +90,7 @@ import Wire
             repliedText: "L",
             unsupported: false, opening: "m", source: "n", delivery: "o", failure: "p",
             failureCode: "q", advice: "r", outbox: "s", of: "t", ofNumber: "u", changed: true,
-            deleted: true, override: false, remark: "v", mentions: [Self.named],
+            deleted: true, override: false, remark: "v", pool: Self.named, mentions: [Self.named],
             snooze: API.SnoozeDetails(until: "w"), handover: API.HandoverDetails(cause: "button"),
             menu: API.MenuDetails(
                 MenuVisit(step: "s", kind: .end, via: .answer, text: "t", field: "f", name: "n")),
@@ -122,7 +123,7 @@ import Wire
     @Test func `a missing value is null or omitted, as the API reference says`() {
         var decision = Self.decision
         (decision.pool, decision.tier, decision.chosen, decision.candidates) = (nil, nil, nil, [])
-        decision.customerTag = nil
+        (decision.customerTag, decision.fairShare) = (nil, nil)
         #expect(
             Text(JSON.encode([decision])).string
                 == #"[{"index":"5","at":"at","cause":"new","mode":"mode","method":"turn","#

@@ -59,7 +59,7 @@ public struct CustomerAction: Hashable, Sendable {
             self == .setDedicatedAgent || self == .clearDedicatedAgent
         }
         /// Whether the action changes profiles, and so needs the customers' latest sessions.
-        public var changesProfile: Bool { takesTag || isOfDedicatedAgent }
+        public var needsLatestSession: Bool { takesTag || isOfDedicatedAgent }
     }
 
     /// What happens to each customer.

@@ -34,7 +34,7 @@ extension CustomerActionCommand: CommandFamily {
     }
 
     var forJournal: Command {
-        guard case .advance(let batch) = self, batch.change.kind.changesProfile,
+        guard case .advance(let batch) = self, batch.change.kind.needsLatestSession,
             !batch.users.isEmpty
         else { return .advance }
         return .customerAction(
@@ -53,7 +53,9 @@ extension CustomerActionCommand: CommandFamily {
     }
 
     func evictedSessions(in state: RoutingState) -> [SessionID] {
-        guard case .advance(let batch) = self, batch.change.kind.changesProfile else { return [] }
+        guard case .advance(let batch) = self, batch.change.kind.needsLatestSession else {
+            return []
+        }
         return batch.users.prefix(CustomerAction.Limits.batch).compactMap {
             state.sessions.evicted.latest(of: Chat(project: batch.project, user: $0))
         }

@@ -79,7 +79,7 @@ extension RoutingState {
         return isManager(agent, of: project) ? lifecycle.refusal : .forbidden
     }
 
-    /// A session's profile with the tags, values and dedicated agent of a row; nil if it has them all.
+    /// A session's profile with a row's tags, values and dedicated agent; nil if it has them all.
     private func profile(
         of session: Session?, with customer: ImportedCustomer, in project: ProjectID
     ) throws(Refusal) -> CustomerProfile? {

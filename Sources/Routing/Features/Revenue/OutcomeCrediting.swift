@@ -50,11 +50,9 @@ extension RoutingState {
         if project(session.project)?.settings.dedicatedAgents == true {
             // Only the customer's latest session knows, and that may be evicted.
             let newest = latest[session.chat].flatMap { $0 == session.id ? session : sessions[$0] }
+            let moment = isPast ? time : LogTime(milliseconds: .max)
             credit.dedicatedAgent =
-                newest.map {
-                    $0.profile.dedicatedAgent(at: isPast ? time : LogTime(milliseconds: .max))
-                }
-                ?? outcome.credit.dedicatedAgent
+                newest.map { dedicatedAgent(of: $0, at: moment) } ?? outcome.credit.dedicatedAgent
         }
         if credit.agent == nil, outcome.source == .agent,
             outcome.dating == nil || session.openedAt <= time

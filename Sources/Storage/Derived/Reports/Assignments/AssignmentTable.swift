@@ -6,9 +6,9 @@ struct AssignmentTable: ReportAggregate {
     static let version = 4
     static let schema =
         [
-            "CREATE TABLE assignments(session INTEGER, ordinal INTEGER, at INTEGER, project INTEGER,"
-                + " agent INTEGER, kind INTEGER, details INTEGER, previous INTEGER, actor INTEGER,"
-                + " PRIMARY KEY(session, ordinal)) WITHOUT ROWID",
+            "CREATE TABLE assignments(session INTEGER, ordinal INTEGER, at INTEGER,"
+                + " project INTEGER, agent INTEGER, kind INTEGER, details INTEGER,"
+                + " previous INTEGER, actor INTEGER, PRIMARY KEY(session, ordinal)) WITHOUT ROWID",
             "CREATE INDEX assignments_by_time ON assignments(project, kind, at, session, ordinal)",
             "CREATE INDEX assignments_by_agent"
                 + " ON assignments(project, kind, agent, at, session, ordinal)",

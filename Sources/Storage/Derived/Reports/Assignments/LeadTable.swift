@@ -27,7 +27,8 @@ package struct LeadCount: Sendable {
 struct LeadTable {
     static let schema = [
         "CREATE TABLE leads(project INTEGER, at INTEGER, session INTEGER, ordinal INTEGER,"
-            + " agent INTEGER, shares TEXT, PRIMARY KEY(project, at, session, ordinal)) WITHOUT ROWID"
+            + " agent INTEGER, shares TEXT, PRIMARY KEY(project, at, session, ordinal))"
+            + " WITHOUT ROWID"
     ]
     private static let leadsPerRead: Int64 = 1000
 
