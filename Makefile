@@ -21,19 +21,21 @@ FAKED_CLOCK = $(if $(MIDNIGHT),--midnight '$(MIDNIGHT)')
 .PHONY: bench-compare bench-program bench-broadcast soak sizing test-long release-check
 .PHONY: bench-archive bench-group bench-import bench-instructions bench-sustained test-all venv-quick
 .PHONY: install uninstall package package-test tarball-test kubernetes-test translation-test
-.PHONY: clone-test
+.PHONY: clone-test manual
 
 define HELP
 Run
   make run              run a three-node demo with simulated customers; stop it with Ctrl-C
   make build            build the release binary: .build/release/roundhouse
+  make manual           build the manual's site, which nodes serve: .build/manual
   make clean            remove build products and all local clusters
 
 Develop
   make check            run the tests whose file, suite or name matches T=<pattern>;
                         OPTIMISED=1 uses the build of make test-all
   make format           format the Swift sources
-  make lint             run swift format and TidyTests, plus ruff, mypy, Biome and tsc for new files
+  make lint             run swift format and TidyTests, plus ruff, mypy, Biome and tsc for new files,
+                        and check the manual's links
   make test             run the quick tier: most Swift tests and each feature's main path;
                         OPTIMISED=1 uses the build of make test-all
   make test-all         run all tests except the long ones, on an optimised build
@@ -96,6 +98,9 @@ run:
 build:
 	@cluster/prepare build
 	@cluster/build
+
+manual:
+	@cluster/build-manual
 
 install:
 	@tree=$$(mktemp -d) && trap 'rm -rf "$$tree"' EXIT && \
