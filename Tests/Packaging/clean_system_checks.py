@@ -144,9 +144,11 @@ def test_make_install_from_a_clone_that_is_then_removed(system, tmp_path):
     output_of("git", "clone", "--quiet", ROOT, clone)
     (clone / ".build/release").mkdir(parents=True)
     shutil.copy(binary("roundhouse"), clone / ".build/release")
+    output_of("make", "-C", clone, "manual")
     shutil.copytree(clone, system.home / "clone", symlinks=True)
     system.run(f"{LIBRARIES} binutils make; sudo make -C clone install")
     shutil.rmtree(system.home / "clone")
+    system.run("test -s /usr/local/share/roundhouse/manual/index.html")
     route_a_customer(system.run, system.telegram, STEPS)
 
 
@@ -162,6 +164,7 @@ def test_the_tarball_with_the_example_configuration(system):
     for command in commands("A single node"):
         system.run(command.replace("/usr/share", "/usr/local/share"))
     assert get_status("127.0.0.1:8080", "/readyz") == get_status("127.0.0.1:90", "/readyz") == 200
+    assert get_status("127.0.0.1:8080", "/assets/manual/") == 200
     wait_until("a welcome link", lambda: "#/welcome/" in system.run("sudo journalctl"))
 
     uninstall = "sudo roundhouse-*/install --uninstall"
@@ -181,6 +184,7 @@ def test_the_last_stage_of_the_containerfile(prepared, tmp_path):
     as_user = f"setpriv --reuid {user} --regid {group} --clear-groups"
     script += [
         f"cd {stage['WORKDIR'][0]}", f"{as_user} touch data",
+        f"{as_user} test -r /usr/local/share/roundhouse/manual/index.html",
         f"{as_user} {json.loads(stage['ENTRYPOINT'][0])[0]} init --directory /etc/roundhouse one"]
     with clean_system.container_command() as nspawn:
         output_of(*nspawn, "--console=pipe", f"--bind-ro={tmp_path}:/image",

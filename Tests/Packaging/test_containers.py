@@ -65,6 +65,12 @@ def test_only_evictions_replace_kubernetes_pods():
     output_of(shell, "-n", CONTAINERS / script)
 
 
+def test_the_image_has_the_manual_where_the_binary_looks_for_it():
+    targets = dict(copy.split()[1:] for copy in last_stage()["COPY"])
+    prefix = Path(targets["/image/bin/roundhouse"]).parent.parent
+    assert Path(targets["/image/share/roundhouse"]) == prefix / "share/roundhouse"
+
+
 def test_the_build_context_has_every_source_and_the_manual_names_the_image():
     lines = (CONTAINERS / "Containerfile.dockerignore").read_text().splitlines()
     included = {line[1:] for line in lines if line.startswith("!")}

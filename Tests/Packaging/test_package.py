@@ -88,6 +88,15 @@ def test_the_man_page_and_the_completions_are_where_their_programs_look(usr):
     assert "complete" in (usr / "share/fish/vendor_completions.d/roundhouse.fish").read_text()
 
 
+def test_the_manual_is_of_the_binarys_version_and_has_the_themes_notices(usr):
+    manual = usr / "share/roundhouse/manual"
+    version = (manual / "version.txt").read_text()
+    assert output_of(usr / "bin/roundhouse", "version") == f"roundhouse {version}"
+    assert {"index.html", "search/search_index.json"} <= files_in(manual)
+    assert not list(manual.rglob("*.map"))
+    assert "Material for MkDocs" in (usr / "share/doc/roundhouse/copyright").read_text()
+
+
 def test_the_example_configuration_is_valid_and_drains(usr, tmp_path):
     example = json.loads((usr / "share/doc/roundhouse/examples/node.json").read_text())
     assert example["drainSeconds"] == 10
@@ -122,6 +131,7 @@ def test_uninstall_removes_what_install_staged_and_nothing_else(tmp_path, monkey
     assert "\nExecStart=/usr/local/bin/roundhouse serve " in unit
     output_of("make", "-C", ROOT, "uninstall", f"DESTDIR={stage}")
     assert files_in(stage) == {"usr/local/bin/other"}
+    assert not list(stage.rglob("*roundhouse*"))
 
 
 def test_the_tarball_installs_the_files_of_the_package(dist, usr, tmp_path):
@@ -213,3 +223,8 @@ def test_the_first_section_routes_a_customer_with_the_unpacked_package(usr, tmp_
           contextlib.ExitStack() as cleanup):
         machine = Unprivileged(usr, tmp_path, telegram, cleanup)
         route_a_customer(machine.run, telegram, commands(FIRST_SECTION))
+        settings = json.loads((tmp_path / "etc/node1/node.json").read_text())
+        port = settings["public"]["listen"].rpartition(":")[2]
+        assert "Roundhouse manual" in output_of(
+            "curl", "--silent", "--fail", "--cacert", tmp_path / "etc/ca/ca.pem",
+            f"https://localhost:{port}/assets/manual/")
