@@ -118,6 +118,7 @@ def main(swift_paths: list[str]) -> int:
         run("mypy", sys.executable, "-m", "mypy", f"--config-file={HERE}/mypy.ini", *typed),
         lint_javascript(new_files(ROOT, exempt, "javascript")),
         run("tsc", sys.executable, f"{HERE}/console_types.py", *console),
+        run("manual", str(ROOT / "cluster" / "build-manual")),
         run("swift format", "swift", "format", "lint", "--strict", "--recursive", "--parallel",
             *swift_paths),
         run("TidyTests", "swift", "test", "--disable-xctest", "--package-path", str(HERE),

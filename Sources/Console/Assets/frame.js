@@ -9,6 +9,7 @@ import { t } from './lib/i18n.js';
 import { queued } from './lib/modules.js';
 import { alertNotLoaded, inform } from './lib/notice.js';
 import { guestAdvice } from './state/guest.js';
+import { pageHelp } from './state/help.js';
 import { isLongVisit, leaveFor, otherNodes, readiness } from './state/move.js';
 import { chooseProject } from './state/sessions.js';
 import { isInUse, state, unansweredCount, watch } from './state/store.js';
@@ -23,16 +24,17 @@ export function openFrame(page, { signOut, blocked }) {
     const main = h('main', { id: 'main', tabindex: '-1' });
     const [side, status, outage] = [navigation(main), openStatus(), banner()];
     const [projects, warning, account] = [projectChoice(), blockWarning(blocked), menu(signOut)];
+    const help = pageHelp('barhelp');
     const bar = h('header.bar',
         h('button.skip', { type: 'button', onclick: () => main.focus() }, t('nav.skip')),
         h('button.bare.navopen', {
             type: 'button', popovertarget: 'navigation', 'aria-label': t('nav.open'),
         }, icon('list')),
-        projects.node, h('span.gap'), warning.node, status.node, account.node);
+        projects.node, h('span.gap'), warning.node, status.node, help.node, account.node);
     const certificates = certificateWarning();
     page.replaceChildren(h('div.shell', bar, side.node,
         h('div.banners', outage.node, certificates.node), main));
-    const parts = [side, status, outage, certificates, projects, warning, account];
+    const parts = [side, status, outage, certificates, projects, warning, help, account];
     const draw = () => {
         if (!state.me) return;
         for (const part of parts) part.draw();
@@ -168,12 +170,15 @@ function menu(signOut) {
     const [title, facts] = [h('p.title'), h('p.hint')];
     const item = (symbol, name, onclick) => h('button.item', { type: 'button', onclick },
         icon(symbol), name);
+    // A phone's top bar has no room for its own link.
+    const help = pageHelp('item');
     const list = h('div.menu', {
         id: 'menu', popover: true,
         onclick: (event) => event.target.closest('.item') && list.togglePopover(false),
     }, title, facts, h('hr'),
     h('a.item', { href: '#/admin/account' }, icon('person'), t('nav.page.account')),
     item('info', t('nav.shortcuts'), async () => (await import('./inbox/keys.js')).showKeys()),
+    help.node,
     item('back', t('nav.signOut'), signOut));
     const draw = whenDifferent(() => {
         const { id, name, login } = state.me.agent;
@@ -184,7 +189,7 @@ function menu(signOut) {
         setText(title, name);
         setText(facts, t('nav.signedInAs', { login, node }));
     });
-    return { node: [who, list], draw };
+    return { node: [who, list], draw: () => { draw(); help.draw(); } };
 }
 
 function outage() {

@@ -41,8 +41,11 @@ addEventListener('notificationclick', (event) => {
 });
 addEventListener('pushsubscriptionchange', (event) => event.waitUntil(resubscribe(event)));
 
-/** A script's API calls, which have no `destination`, already name the node in use. */
-const isRelayed = (path, { destination }) => path.startsWith('/assets/')
+/**
+ * A script's API calls, which have no `destination`, already name the node in use. The manual's
+ * pages do not answer, so each of their files would wait for ANSWER_TIMEOUT.
+ */
+const isRelayed = (path, { destination }) => /^\/assets\/(?!manual\/)/.test(path)
     || (path.startsWith('/api/') && destination !== '');
 
 async function relay(request, path, clientId) {

@@ -6,6 +6,7 @@ import { duration, full } from '../../lib/format.js';
 import { has, loadTexts, parts, t, textOr } from '../../lib/i18n.js';
 import { alertOf, trouble } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
+import { checkHelp } from '../../state/help.js';
 import { pill } from '../page.js';
 
 await Promise.all([loadStyles('/assets/admin/projects/checkup.css'), loadTexts('checkup')]);
@@ -93,7 +94,8 @@ function row(check, project, register) {
                 t(`checkup.open.${tab}`))),
             check.registerURL && h('button', {
                 type: 'button', onclick: () => register(check.registerURL),
-            }, t('checkup.register'))));
+            }, t('checkup.register')),
+            verdict !== 'ok' && checkHelp(check.id)));
 }
 
 function findingText({ code, values, text, agent, link, pool, session, chat }) {
