@@ -1,6 +1,6 @@
 // The cluster: a diagram of its nodes, recent elections and leadership transfer.
 
-import { get, post } from '../lib/api.js';
+import { call, post } from '../lib/api.js';
 import { formDialog } from '../lib/dialog.js';
 import { h, icon, loadStyles, set } from '../lib/dom.js';
 import { calendarDate, duration, full, number } from '../lib/format.js';
@@ -17,6 +17,8 @@ await Promise.all([loadStyles('/assets/admin/cluster.css'), loadTexts('cluster')
 const HIGH_LAG = 1000;
 /** A node logs a warning beyond this clock offset, in milliseconds. */
 const HIGH_SKEW = 5000;
+/** Without a response in this many milliseconds, as from a frozen node, the health is unknown. */
+const TIMEOUT = 4000;
 
 const nodeName = (node) => t('cluster.node', { node: String(node) });
 
@@ -36,8 +38,12 @@ export function openCluster(page) {
         h('div.clusterelections', h('h2', t('cluster.elections')),
             h('p.hint', t('cluster.electionsHint')), elections));
     let shownElections = null;
+    let latest = null;
 
+    /** With `isStale`, the overview is the last one known, and the present state is unknown. */
     function show(cluster) {
+        latest = cluster;
+        content.classList.toggle('isstale', Boolean(cluster.isStale));
         const [tone, text] = health(cluster);
         set(summary, { 'data-tone': tone });
         updateChildren(summary, icon(tone === 'good' ? 'check' : 'warn'), text);
@@ -60,7 +66,9 @@ export function openCluster(page) {
             [t('cluster.noElections'), t('cluster.noElectionsHint')]));
     }
 
-    const live = refreshing(content, async () => (await get('/cluster/overview')).data, show);
+    const load = async () => (
+        await call('GET', '/cluster/overview', null, { timeout: TIMEOUT })).data;
+    const live = refreshing(content, load, show, () => show({ ...latest, isStale: true }));
     page.replaceChildren(pageHead(t('nav.page.cluster'), t('cluster.intro')), live.node);
     return live.stop;
 }
@@ -93,10 +101,19 @@ const isSkewed = (member) => Math.abs(member.clockSkewMilliseconds) > HIGH_SKEW;
 const needsAttention = (member) => member.isReady === false || member.lag > HIGH_LAG
     || ['low', 'full'].includes(member.disk) || isSkewed(member) || member.certificateExpiresAt;
 
+/** A node still names a failed leader, or leads without a majority, until an election timeout. */
+function hasLeader({ node, leader, nodes }) {
+    const voters = nodes.filter(({ role }) => role !== 'learner');
+    const reachable = voters.filter((each) => each.isReachable);
+    if (leader === node) return reachable.length > voters.length / 2;
+    return leader !== null && !nodes.some((each) => each.node === leader && !each.isReachable);
+}
+
 function health(cluster) {
+    if (cluster.isStale) return ['warn', t('cluster.stale')];
     const down = cluster.nodes.filter((each) => !each.isReachable).length;
     const troubled = cluster.nodes.filter(needsAttention).length;
-    if (cluster.leader === null) {
+    if (!hasLeader(cluster)) {
         return ['bad', t(spareVoters(cluster) < 0 ? 'cluster.noQuorum' : 'cluster.electing')];
     }
     if (down) return ['warn', t('cluster.down', { count: down })];
@@ -108,10 +125,12 @@ function keyFigures(cluster) {
     const { nodes, level } = cluster;
     const count = nodes.filter((each) => each.isReachable).length;
     const supported = Math.min(...nodes.map((each) => each.newestLevel ?? 0));
+    const spare = Math.max(0, spareVoters(cluster));
+    const ifCurrent = (text) => (cluster.isStale ? t('cluster.unknown') : text);
     return [
         [t('common.name'), cluster.cluster],
-        [t('cluster.reachable'), t('cluster.ofTotal', { count, total: nodes.length })],
-        [t('cluster.tolerance'), t('cluster.spare', { count: Math.max(0, spareVoters(cluster)) })],
+        [t('cluster.reachable'), ifCurrent(t('cluster.ofTotal', { count, total: nodes.length }))],
+        [t('cluster.tolerance'), ifCurrent(t('cluster.spare', { count: spare }))],
         [t('cluster.level'), number(level),
             supported > level && t('cluster.levelAvailable', { level: supported })],
     ];
@@ -128,22 +147,25 @@ function nodeCard(reload) {
         id = member.node;
         node.classList.toggle('isdown', !member.isReachable);
         updateChildren(details,
-            h('div.clustertitle', icon('cluster'), h('h3', nodeName(id)), statusPill(member),
+            h('div.clustertitle', icon('cluster'), h('h3', nodeName(id)),
+                statusPill(member, cluster),
                 id === cluster.node && h('span.hint', t('cluster.thisNode'))),
             unreadyReason(member),
             h('dl', facts(member, cluster)
                 .map(([name, value]) => h('div', h('dt', name), h('dd', value)))));
-        button.hidden = member.role !== 'follower' || !member.isReachable || !cluster.leader
-            || Boolean(member.fault);
+        button.hidden = member.role !== 'follower' || !member.isReachable || !hasLeader(cluster)
+            || Boolean(member.fault || cluster.isStale);
         set(button, { 'aria-label': t('cluster.makeLeaderNamed', { name: nodeName(id) }) });
     }
 
     return { node, update };
 }
 
-function statusPill({ role, isReachable, isReady }) {
-    if (!isReachable) return pill(t('cluster.unreachable'), 'bad');
-    return [pill(t(`cluster.role.${role}`), role === 'leader' ? 'good' : 'plain'),
+function statusPill({ role, isReachable, isReady }, cluster) {
+    const status = t(isReachable ? `cluster.role.${role}` : 'cluster.unreachable');
+    if (cluster.isStale) return pill(t('cluster.lastKnown', { status }));
+    if (!isReachable) return pill(status, 'bad');
+    return [pill(status, role === 'leader' && hasLeader(cluster) ? 'good' : 'plain'),
         isReady === false && pill(t('cluster.notReady'), 'warn')];
 }
 
@@ -154,13 +176,13 @@ function unreadyReason({ isReachable, fault, reason }) {
         : parts('cluster.reason', { reason: h('span', { lang: 'en' }, reason) }));
 }
 
-function facts(member, { nodes }) {
+function facts(member, { nodes, isStale }) {
     const { version, peer, newestLevel, clockSkewMilliseconds: skew } = member;
     const isOlder = newestLevel && nodes.some((each) => each.newestLevel > newestLevel);
     const offset = { time: duration(Math.abs(skew) / 1000) };
     return [
-        [t('cluster.lag'), lagText(member)],
-        [t('cluster.disk'), diskText(member)],
+        [t('cluster.lag'), isStale ? t('cluster.unknown') : lagText(member)],
+        [t('cluster.disk'), diskText(member, member.isReachable && !isStale)],
         [t('cluster.version'), [version ?? t('cluster.unknown'), ' ',
             Boolean(isOlder) && pill(t('cluster.older'), 'warn')]],
         peer && [t('cluster.address'), peer],
@@ -183,8 +205,9 @@ function lagText({ lag, isReachable }) {
     return lag > HIGH_LAG ? pill(text, 'warn') : text;
 }
 
-function diskText({ disk, diskFreeBytes: bytes }) {
-    if (!disk) return t('cluster.unknown');
+/** An old warning stays, because it may explain why the node failed. */
+function diskText({ disk, diskFreeBytes: bytes }, isCurrent) {
+    if (!disk || (disk === 'ok' && !isCurrent)) return t('cluster.unknown');
     const state = t(`cluster.diskState.${disk}`);
     if (bytes === null) return state;
     const size = bytes < 2 ** 30 ? `${number(Math.round(bytes / 2 ** 20))} MiB`

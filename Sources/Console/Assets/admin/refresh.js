@@ -13,8 +13,9 @@ const PAUSE = 2_000;
  * Calls `load` repeatedly while the tab is visible, and passes each result to `show`, which updates
  * `content`. Returns { node, now(), reset(), stop() }. `node` wraps `content` with the loading and
  * error states. `now` reloads at once, and `reset` also hides the old content meanwhile.
+ * `showStale` is called when a request fails and the old content stays on the page.
  */
-export function refreshing(content, load, show) {
+export function refreshing(content, load, show, showStale) {
     const warning = h('p.alarm', { role: 'alert', hidden: true });
     const placeholder = h('div');
     let shownAt = null;
@@ -56,6 +57,7 @@ export function refreshing(content, load, show) {
         if (shownAt && ![403, 404].includes(problem.status)) {
             warning.hidden = false;
             setText(warning, t('refresh.stale', { time: clock(shownAt) }));
+            showStale?.();
         } else if (shownAt || !placeholder.querySelector('.trouble')) cover(trouble(problem, now));
     }
 
