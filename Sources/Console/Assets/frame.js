@@ -75,15 +75,22 @@ function whenDifferent(inputs, draw) {
     };
 }
 
-/** The sidebar. On a phone it is a drawer, which the browser's popover opens and closes. */
+/** The compact sidebar shows a name as a tooltip, which is fixed so that it is not clipped. */
+function placeNames({ currentTarget: sidebar }) {
+    for (const item of sidebar.querySelectorAll('a, button')) {
+        item.style.setProperty('--top', `${item.getBoundingClientRect().top}px`);
+    }
+}
+
+/** The sidebar. On a touch screen it opens as a drawer, which is the browser's popover. */
 function navigation(main) {
     const count = h('span.navcount');
-    const link = (href, name, symbol, ...more) => h('a', { href, title: name },
+    const link = (href, name, symbol, ...more) => h('a', { href },
         icon(symbol), h('span.navname', name), more);
     const inbox = link('#/mine', t('nav.inbox'), 'inbox', count);
     const groups = h('div');
     const find = h('button.navfind', {
-        type: 'button', title: t('nav.find'),
+        type: 'button',
         onclick: () => {
             node.togglePopover(false);
             openFinder();
@@ -91,6 +98,7 @@ function navigation(main) {
     }, icon('search'), h('span.navname', t('nav.find')));
     const node = h('nav.sidebar', {
         id: 'navigation', popover: true, 'aria-label': t('nav.label'),
+        onpointerover: placeNames, onfocusin: placeNames, onscroll: placeNames,
         onclick: (event) => {
             if (!event.target.closest('a')) return;
             node.togglePopover(false);

@@ -73,3 +73,41 @@ def test_a_phone_has_a_drawer_and_shows_the_status(office):
     expect(page.get_by_role("heading", name="Agents", level=1)).to_be_visible()
     expect(page.locator(".belief")).to_have_text("No project")
     expect(page.get_by_role("button", name="settings and sign-out")).to_be_in_viewport(ratio=1)
+
+
+def test_the_inbox_names_an_icon_under_the_pointer_or_with_the_focus(office):
+    page = office.desk_of_admin(height=420)
+    sidebar = page.get_by_role("navigation", name="Main")
+
+    def expect_named(item):
+        name = item.locator(".navname")
+        expect(name).to_have_css("clip-path", "none")
+        expect(name).to_be_in_viewport(ratio=1)
+        page.wait_for_function("""(name) => {
+            const [own, icon] = [name, name.parentNode].map((each) => each.getBoundingClientRect());
+            return own.left > icon.right && own.top >= icon.top && own.bottom <= icon.bottom;
+        }""", arg=name.element_handle())
+
+    notes = sidebar.get_by_role("link", name="My notes")
+    notes.hover()
+    expect_named(notes)
+    page.mouse.move(600, 300)
+    expect(notes.locator(".navname")).not_to_have_css("clip-path", "none")
+    notes.focus()
+    # The last icons are reached only by scrolling.
+    for link in sidebar.get_by_role("link").all()[2:]:
+        page.keyboard.press("Tab")
+        expect_named(link)
+    assert violations(page) == []
+
+
+def test_a_tablet_lists_the_names_of_the_inboxs_icons(office):
+    page = office.desk_of_admin(width=1024, height=768, has_touch=True)
+    place = page.locator("main").bounding_box()
+    page.get_by_role("button", name="Open navigation").tap()
+    link = page.get_by_role("link", name="Assignment records")
+    expect(link.locator(".navname")).to_have_css("clip-path", "none")
+    assert page.locator("main").bounding_box() == place
+    assert violations(page) == []
+    link.tap()
+    expect(page.get_by_role("heading", name="Assignment records", level=1)).to_be_visible()
