@@ -9,10 +9,10 @@ import { loadingNote, trouble } from '../lib/notice.js';
 import { reasonTexts } from '../lib/words.js';
 import { project as projectOf } from '../state/store.js';
 import { fairShareTable } from './fairshares.js';
+import { liveRecords } from './liverecords.js';
 import {
-    empty, managedProjects, pageHead, parameter, pill, projectFilter, setParameters,
+    empty, managedProjects, pageHead, parameter, pill, pollWhileShown, projectFilter, setParameters,
 } from './page.js';
-import { pagedTable } from './paged.js';
 import { rangeFilter } from './range.js';
 import { zoned } from './zone.js';
 
@@ -28,7 +28,7 @@ const CAUSES = [...REASONS, 'drain', 'claim'];
 
 const causeName = (cause) => t(`assignments.reason.${cause}`);
 
-/** Shows the records, newest first. */
+/** Shows the records, newest first, and adds new ones. Returns the function that stops it. */
 export async function openAssignments(page) {
     const title = t('nav.page.assignments');
     if (!managedProjects().length) {
@@ -39,12 +39,13 @@ export async function openAssignments(page) {
     const accounts = (await get('/agents?status=all')).data.items;
     const shares = fairShareTable(
         () => ({ path: `/projects/${project.id()}/fair-shares`, query: range.query() }));
-    const records = pagedTable({
+    const records = liveRecords({
         label: title, filename: 'assignments.csv', row, source,
         columns: [t('assignments.time'), t('common.customer'), t('common.agent'),
             t('assignments.cause'), t('assignments.method'), ''],
         whenEmpty: [t('assignments.none'), t('assignments.noneHint')],
         loaded: ({ items }) => shares.show(items.some((each) => each.isLead)),
+        arrived: (items) => items.some((each) => each.isLead) && shares.refresh(),
     });
     const project = projectFilter(() => {
         listAgents('');
@@ -88,12 +89,13 @@ export async function openAssignments(page) {
     }
 
     listAgents(parameter('agent'));
-    records.node.classList.add('assignmentlog');
     page.replaceChildren(pageHead(title, t('assignments.intro'), records.download),
         h('div.filters.recordfilters', project.node, field(t('common.agent'), agent),
             field(t('assignments.cause'), cause), range.nodes),
         shares.node, records.node);
+    pollWhileShown(records.node, async () => range.followToday());
     await reload();
+    return records.stop;
 }
 
 const customerName = ({ customer }) => customer?.name ?? t('assignments.erased');

@@ -6,9 +6,13 @@ import { labelled, number } from '../lib/format.js';
 import { loadTexts, t } from '../lib/i18n.js';
 import { loadingNote, trouble } from '../lib/notice.js';
 import { table } from './page.js';
+import { updateChildren } from './refresh.js';
 import { csvAddress } from './zone.js';
 
 await loadTexts('assignments');
+
+/** The totals scan the whole period, so they reload at most once in this many milliseconds. */
+const REFRESH = 5_000;
 
 /** @param {{agent: API.Named, leads: number, fairShare: number}} share */
 const row = ({ agent, leads, fairShare }) => [
@@ -30,6 +34,7 @@ export function fairShareTable(source) {
         h('p.hint', t('assignments.shares.hint')), body);
     /** @type {string | null} The address of the table that is shown or loading. */
     let shown = null;
+    let isRefreshDue = false;
 
     async function load() {
         const address = shown;
@@ -54,5 +59,25 @@ export function fairShareTable(source) {
         if (isNeeded) load();
     }
 
-    return { node, show };
+    async function update() {
+        const address = shown;
+        isRefreshDue = false;
+        if (!address || !node.isConnected) return;
+        // The table of records reports a lost connection.
+        const answer = await get(address).catch(() => address === shown && refresh());
+        if (!answer || address !== shown) return;
+        const fresh = table(title, columns, answer.data.items.map(row), whenEmpty);
+        const [rows, freshRows] = [body, fresh].map((each) => each.querySelector('tbody'));
+        if (rows && freshRows) updateChildren(rows, ...freshRows.children);
+        else body.replaceChildren(fresh);
+    }
+
+    /** Counts new leads soon, and keeps the table's focus and scroll position. */
+    function refresh() {
+        if (!isRefreshDue) setTimeout(update, REFRESH);
+        isRefreshDue = true;
+        show(true);
+    }
+
+    return { node, show, refresh };
 }

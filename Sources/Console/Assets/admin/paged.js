@@ -10,16 +10,26 @@ import { csvAddress } from './zone.js';
 
 /**
  * `source` returns the current { path, query }, and `row` the cells of a record. Returns
- * { node, download, reload() }; `download` is the link to all records that match the query.
- * `loaded` is called with each page.
+ * { node, download, reload(), continueWith(query, cursor) }; `download` is the link to all records
+ * that match the query. `loaded` is called with each page. A caller that keeps the rows itself
+ * passes `draw`, which takes each page and returns the whole table.
  */
-export function pagedTable({ label, columns, row, whenEmpty, source, filename, loaded }) {
+export function pagedTable({
+    label, columns, row, whenEmpty, source, filename, loaded, draw,
+}) {
     const body = h('div');
     const more = h('button', { type: 'button', hidden: true, onclick: loadMore },
         t('common.loadMore'));
     const download = h('a.button', { download: filename }, icon('download'),
         t('common.downloadCSV'));
     let list = null;
+
+    function append({ items }) {
+        const added = table(label, columns, drawEach(items, row), whenEmpty);
+        const shown = body.querySelector('tbody');
+        shown?.append(...added.querySelectorAll('tbody > tr'));
+        return shown ? body.firstChild : added;
+    }
 
     async function load(mine) {
         const query = new URLSearchParams(mine.query);
@@ -28,10 +38,8 @@ export function pagedTable({ label, columns, row, whenEmpty, source, filename, l
         if (mine !== list) return;
         mine.next = data.next;
         loaded?.(data);
-        const added = table(label, columns, drawEach(data.items, row), whenEmpty);
-        const shown = body.querySelector('tbody');
-        if (shown) shown.append(...added.querySelectorAll('tbody > tr'));
-        else body.replaceChildren(added);
+        const drawn = (draw ?? append)(data);
+        if (drawn !== body.firstChild) body.replaceChildren(drawn);
         if (!data.next && document.activeElement === more) {
             body.firstChild.focus({ preventScroll: true });
         }
@@ -59,5 +67,11 @@ export function pagedTable({ label, columns, row, whenEmpty, source, filename, l
         }
     }
 
-    return { node: h('div', body, h('div.actions', more)), download, reload };
+    /** Sets the page that "Load more" requests, after the caller has removed the last rows. */
+    function continueWith(query, next) {
+        list = { path: list.path, query, next };
+        more.hidden = false;
+    }
+
+    return { node: h('div', body, h('div.actions', more)), download, reload, continueWith };
 }

@@ -24,8 +24,9 @@ const isDate = (text) => /^(19[7-9]|2\d\d)\d-\d\d-\d\d$/.test(text) && Date.pars
 
 /**
  * The controls for a range and its time zone. Returns { nodes, days(), unit(), query(),
- * previous() }. `unit` is that of a calendar preset. `query` gives `from`, `to` and `zone` for the
- * API, and `previous` the same for the preceding unit, or otherwise for equally many days.
+ * previous(), followToday() }. `unit` is that of a calendar preset. `query` gives `from`, `to` and
+ * `zone` for the API, and `previous` the same for the preceding unit, or otherwise for equally many
+ * days. `followToday` moves a preset on once midnight has passed.
  */
 export function rangeFilter(changed, initial = 'week') {
     const [first, last] = ['from', 'to'].map((name) => h('input', {
@@ -37,8 +38,10 @@ export function rangeFilter(changed, initial = 'week') {
         .map((name) => [name, t(`range.preset.${name}`)]), isCustom ? 'custom' : named);
     let dates = [first.value, last.value];
     const unit = () => CALENDAR[preset.value]?.[0];
+    let presetDay = null;
 
     function applyPreset() {
+        presetDay = today();
         if (unit()) {
             dates = calendarDates(unit(), today(), CALENDAR[preset.value][1]);
         } else if (preset.value !== 'custom') {
@@ -66,6 +69,13 @@ export function rangeFilter(changed, initial = 'week') {
         publish();
     }
 
+    function followToday() {
+        if (preset.value === 'custom' || presetDay === today()) return;
+        const before = String(dates);
+        applyPreset();
+        if (String(dates) !== before) changed();
+    }
+
     const days = () => dayCount(...dates);
     const query = ([start, end]) => new URLSearchParams({
         from: midnight(start), to: midnight(shifted(end, 1)), zone: zone(),
@@ -77,6 +87,6 @@ export function rangeFilter(changed, initial = 'week') {
     return {
         nodes: [field(t('range.period'), preset), field(t('range.from'), first),
             field(t('range.to'), last), reportZoneField(chosen)],
-        days, unit, query: () => query(dates), previous,
+        days, unit, query: () => query(dates), previous, followToday,
     };
 }
