@@ -112,3 +112,17 @@ def test_an_agent_is_edited_signed_out_and_replaced_by_a_successor(office):
     choose(page, "Ana", "Restore")
     status.select_option("Active")
     expect(row).to_contain_text("Offline")
+
+
+def test_the_last_sign_in_is_shown_on_a_desktop_and_a_phone(office):
+    ana = office.add_agent("Ana")
+    office.add_agent("Wei")
+    office.api_of("Ana")
+    page = office.desk_of_admin(at=AGENTS)
+    expect(row_of(page, "Ana").locator("time")).to_have_attribute(
+        "datetime", office.admin.get(f"/api/v1/agents/{ana}")["lastSignIn"])
+    never = row_of(page, "Wei").get_by_text("Never signed in").filter(visible=True)
+    expect(never).to_have_count(1)
+    page.set_viewport_size({"width": 390, "height": 844})
+    expect(row_of(page, "Ana").get_by_text("Last sign-in:")).to_be_visible()
+    expect(never).to_have_count(1)

@@ -8,7 +8,7 @@ import { policyCard, twoFactorMark } from './security/policy.js';
 import { companyCard, companyMark, formerCompanyMark } from './sso/agents.js';
 import { field, select } from '../lib/dialog.js';
 import { face, h, icon, loadStyles, reconcile, setText } from '../lib/dom.js';
-import { duration, number } from '../lib/format.js';
+import { calendarDate, clock, duration, full, number } from '../lib/format.js';
 import { locale, t } from '../lib/i18n.js';
 import { isInUse, state } from '../state/store.js';
 
@@ -133,6 +133,7 @@ function head() {
     return h('thead', h('tr',
         column('th', t('common.agent')), column('th', t('common.status')),
         column('th.agents-wide', t('agents.projects')),
+        column('th.agents-signin', t('agents.column.lastSignIn')),
         column('th.numeric.agents-wide', t('agents.column.open')),
         column('th.numeric.agents-wide', t('agents.column.rate')),
         column('th.numeric.agents-wide', t('agents.column.online')),
@@ -145,7 +146,7 @@ function viewOf(agent, projects) {
     return {
         id, name, login, isAdmin, status: statusOf(agent), isDeleted: agent.status === 'deleted',
         hasTwoFactor: agent.hasTwoFactor, isTokenManaged: agent.isTokenManaged,
-        sso: state.me.sso && agent.sso, formerSso: agent.formerSso,
+        sso: state.me.sso && agent.sso, formerSso: agent.formerSso, lastSignIn: agent.lastSignIn,
         projects: new Intl.ListFormat(locale, { style: 'narrow' }).format(projects),
         open: [openSessions, openLimit].filter((each, at) => each || !at).map(number).join(' / '),
         rate: newPerMinute ? number(newPerMinute) : t('agents.noLimit'),
@@ -154,15 +155,21 @@ function viewOf(agent, projects) {
 }
 
 function row(view, { onEdit, onMore }) {
-    const { name } = view;
+    const { name, lastSignIn } = view;
     const login = view.isAdmin ? t('agents.adminLogin', { login: view.login }) : view.login;
     return h('tr',
         h('td', h('div.agents-who', face(name, view.id), h('div', name, h('p.hint', login),
+            h('p.hint.agents-signinline', lastSignIn
+                ? t('agents.lastSignIn', { time: full(lastSignIn) }) : t('agents.neverSignedIn')),
             view.hasTwoFactor && twoFactorMark(), view.sso && companyMark(view.sso, view.login),
             view.formerSso && formerCompanyMark(view.formerSso),
             view.isAdmin && view.isTokenManaged && h('p.hint', t('agents.tokenManaged'))))),
         h('td', pill(...view.status)),
         h('td.agents-wide', view.projects || h('span.hint', t('agents.noProject'))),
+        h('td.agents-signin', lastSignIn
+            ? [h('time', { datetime: lastSignIn }, calendarDate(lastSignIn)),
+                h('p.hint', clock(lastSignIn))]
+            : h('span.hint', t('agents.neverSignedIn'))),
         [view.open, view.rate, view.online].map((text) => h('td.numeric.agents-wide', text)),
         h('td', !view.isDeleted && h('span.rowactions',
             h('button', {

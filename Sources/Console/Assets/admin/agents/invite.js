@@ -3,6 +3,7 @@
 import {
     AGENT_PERMISSIONS, createAgent, isLocal, issueLink, setMember,
 } from './accounts.js';
+import { rateNote } from './ratenote.js';
 import { arePasswordsOff, mayLinkByInvitation } from '../sso/agents.js';
 import { field, formDialog, secretDialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
@@ -92,6 +93,7 @@ export function invite(done, project) {
             h('label.check', isAdmin, t('agents.makeAdmin')),
             !arePasswordsOff() && h('label.check', hasPassword, t('agents.withPassword'))),
         passwordField,
+        rateNote().node,
     ], { verb: t('agents.create'), submit });
     name.focus();
 }

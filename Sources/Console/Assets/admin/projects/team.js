@@ -4,6 +4,7 @@ import { allItems, put } from '../../lib/api.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { state } from '../../state/store.js';
+import { rateNote } from '../agents/ratenote.js';
 import { KEEP, fixedChoices, passCustomers } from '../customers/successor.js';
 import { choice, count } from './controls.js';
 import { section } from './form.js';
@@ -49,12 +50,16 @@ export async function teamTab(view) {
         const members = roster(project.members, accounts, project.mode === 'fairShare');
         const form = { fields, project, accounts };
         fields.onEdit(() => members.update(fields.value('scope'), fields.value('seats')));
+        const rates = rateNote();
+        fields.onEdit(() => rates.show(
+            repliers(fields.value('members')).map((id) => accounts.get(id))));
         return [
             section(t('projects.team.members'), t('projects.team.membersText'),
                 fields.track('members', members),
                 successorRow('handOver', [['', t('projects.team.routeAgain')]], form),
                 project.dedicatedAgents && successorRow('customersTo', fixedChoices(), form)),
             section(t('projects.team.limits'), null,
+                rates.node,
                 fields.row('scope', choice(SCOPES, project.scope)),
                 fields.row('seats', count(project.seats, 1_000_000)),
                 fields.row('openLimit', count(project.openLimit, 1_000_000)),

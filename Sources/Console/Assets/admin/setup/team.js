@@ -5,6 +5,7 @@ import {
     AGENT_PERMISSIONS, ALL_PERMISSIONS, listAll, matching, setMember, statusOf,
 } from '../agents/accounts.js';
 import { invite, showNewLink } from '../agents/invite.js';
+import { rateNote } from '../agents/ratenote.js';
 import { pill } from '../page.js';
 import { get } from '../../lib/api.js';
 import { ask } from '../../lib/dialog.js';
@@ -31,6 +32,7 @@ export async function teamStep(project, signal) {
     const me = state.me.agent.id;
     const list = h('ul.setup-team');
     const nothing = h('p.hint', t('agents.noMatch'));
+    const rates = rateNote();
     const search = h('input', {
         type: 'search', 'aria-label': t('agents.search'), placeholder: t('agents.search'),
         oninput: draw,
@@ -54,6 +56,7 @@ export async function teamStep(project, signal) {
             key: agent.id, stamp: `${members.has(agent.id)} ${statusOf(agent)}`, agent,
         })), ({ agent }) => row(agent));
         nothing.hidden = found.length > 0;
+        rates.show(agents.filter(({ id }) => members.has(id)));
     }
 
     function toggle(agent, box) {
@@ -101,6 +104,7 @@ export async function teamStep(project, signal) {
         h('button.setup-aside', {
             type: 'button', onclick: () => invite(reload, project.id),
         }, icon('plus'), t('agents.invite')),
+        rates.node,
     ], async (said) => {
         await saving;
         if (!members.size) said.textContent = t('setup.team.nobody');
