@@ -6,7 +6,24 @@ import Wire
 /// A night brings more leads than one agent's share of a day, so no balance could make up for the
 /// first agent taking them all. For a period, each member is therefore limited to their share.
 package struct Backlog: Equatable, Sendable {
-    /// The share of one pool's leads that each member may take.
+    /// Sessions that are shared separately from the others. Returning customers mostly go to their
+    /// own agents without being counted, so they must not enlarge a share of the new leads.
+    package struct Group: Hashable, Sendable {
+        package let pool: PoolID?
+        let isReturning: Bool
+
+        package init(_ pool: PoolID?, _ ownAgents: OwnAgents, in team: Team) {
+            self.init(team.activePool(pool)?.id, isReturning: ownAgents != OwnAgents())
+        }
+
+        fileprivate init(_ pool: PoolID?, isReturning: Bool) {
+            (self.pool, self.isReturning) = (pool, isReturning)
+        }
+
+        fileprivate var order: (Int64, Int) { (pool?.rawValue ?? 0, isReturning ? 1 : 0) }
+    }
+
+    /// The share of one group's leads that each member may take.
     package struct Limit: Sendable {
         fileprivate var leads: Int
         fileprivate var totalWeight: Int
@@ -28,8 +45,8 @@ package struct Backlog: Equatable, Sendable {
     package private(set) var periodStart: LogTime?
     /// When the last agent left; nil if that is not known.
     package var lastStaffedAt: LogTime?
-    /// The leads that each agent has had, by pool.
-    private var taken: [PoolID?: [AgentID: Int]] = [:]
+    /// The leads that each agent has had.
+    private var taken: [Group: [AgentID: Int]] = [:]
 
     package init() {}
 
@@ -55,18 +72,18 @@ package struct Backlog: Equatable, Sendable {
     /// Releases the leads that still wait.
     package mutating func close() { (id, periodStart, taken) = (0, nil, [:]) }
 
-    /// The limit for the leads of a pool, of which `waiting` are still in the queue. Absent members
+    /// The limit for the leads of a group, of which `waiting` are still in the queue. Absent members
     /// have a share too.
-    package func limit(in pool: PoolID?, waiting: Int, _ team: Team) -> Limit {
-        let (mask, taken) = (team.poolMask(pool), taken[pool] ?? [:])
+    package func limit(in group: Group, waiting: Int, _ team: Team) -> Limit {
+        let (mask, taken) = (team.poolMask(group.pool), taken[group] ?? [:])
         let sharers = team.members.lazy.filter { $0.rules.isEmpty && $0.pools & mask != 0 }
         return Limit(
             leads: taken.values.reduce(waiting, +),
             totalWeight: sharers.reduce(0) { $0 + Int($1.weight) }, taken: taken)
     }
 
-    package mutating func count(for agent: AgentID, in pool: PoolID?) {
-        taken[pool, default: [:]][agent, default: 0] += 1
+    package mutating func count(for agent: AgentID, in group: Group) {
+        taken[group, default: [:]][agent, default: 0] += 1
     }
 
     mutating func cap(at time: LogTime) {
@@ -81,9 +98,10 @@ extension Backlog: Coded {
         writer.put(periodStart)
         writer.put(lastStaffedAt)
         writer.varint(UInt64(taken.values.reduce(0) { $0 + $1.count }))
-        for (pool, counts) in taken.sorted(by: { $0.key?.rawValue ?? 0 < $1.key?.rawValue ?? 0 }) {
+        for (group, counts) in taken.sorted(by: { $0.key.order < $1.key.order }) {
             for (agent, count) in counts.sorted(by: { $0.key < $1.key }) {
-                writer.put(pool)
+                writer.put(group.pool)
+                writer.put(group.isReturning)
                 writer.put(agent)
                 writer.varint(UInt64(count))
             }
@@ -94,8 +112,9 @@ extension Backlog: Coded {
         id = try reader.take()
         (periodStart, lastStaffedAt) = (try reader.take(), try reader.take())
         for _ in 0..<(try reader.count(limit: reader.remaining)) {
-            let (pool, agent): (PoolID?, AgentID) = (try reader.take(), try reader.take())
-            taken[pool, default: [:]][agent] = try reader.count(limit: Int(Int32.max))
+            let group = Group(try reader.take(), isReturning: try reader.take())
+            let agent: AgentID = try reader.take()
+            taken[group, default: [:]][agent] = try reader.count(limit: Int(Int32.max))
         }
     }
 }

@@ -11,6 +11,8 @@ package struct FairShare: Equatable, Sendable {
     private static let lead: Int64 = 1 << 24
     /// The most leads that a member of the default weight can be behind or ahead.
     private static let maxLeads: Int64 = 5
+    /// The same for claims, which an agent chooses and must therefore make up for.
+    private static let maxClaimed = Int32(100 * lead)
     /// A member with this many `idleDays` has missed a whole working day.
     private static let onLeave: UInt8 = 2
     /// A backlog begins a new working day unless the last one began less than this long ago.
@@ -75,11 +77,14 @@ package struct FairShare: Equatable, Sendable {
     ///
     /// A specialist can get more than their share for ever. To keep the balances bounded, members
     /// outside the `tier` earn nothing once they or the lead's agent have reached the bound.
-    package mutating func count(_ share: LeadShare, for position: Int, tier: [Int], in team: Team) {
-        let isFarAhead = balances[position] <= -Self.bound(team.members[position])
+    package mutating func count(
+        _ share: LeadShare, for position: Int, tier: [Int], isClaim: Bool, in team: Team
+    ) {
+        let bound = { (member: Int) in isClaim ? Self.maxClaimed : Self.bound(team.members[member])
+        }
+        let isFarAhead = balances[position] <= -bound(position)
         var weights = share.weights
-        for member in weights.indices
-        where isFarAhead || balances[member] >= Self.bound(team.members[member]) {
+        for member in weights.indices where isFarAhead || balances[member] >= bound(member) {
             weights[member] = 0
         }
         for member in tier { weights[member] = team.members[member].weight }
@@ -115,9 +120,8 @@ package struct FairShare: Equatable, Sendable {
         agents = team.members.map(\.agent)
         idleDays = agents.map { old[$0]?.1 ?? 0 }
         balances = team.members.map { member in
-            // Only a lower weight can have taken a balance this far.
-            let limit = 2 * Self.bound(member)
-            return min(max(old[member.agent]?.0 ?? 0, -limit), limit)
+            // A member whose weight was lowered must not be flooded.
+            min(old[member.agent]?.0 ?? 0, 2 * Self.bound(member))
         }
         restore(sum: sum, in: team)
     }

@@ -401,6 +401,11 @@ extension RoutingState {
         if rooms[slot].project.settings.dedicatedAgents { dedicateOnAnswer(&session, by: agent) }
     }
 
+    /// The answer that was written at `time` has failed or was deleted.
+    mutating func didLoseAnswer(of time: LogTime, in session: inout Session) {
+        if session.lead.dedicatingAnswer == time { undoDedication(in: &session) }
+    }
+
     func featurePlaceholders(for session: Session) -> [Placeholder] {
         profilePlaceholders(for: session)
     }

@@ -27,14 +27,17 @@ package struct Lead: Hashable, Sendable {
     /// The agent who served the customer last.
     package var formerAgent: AgentID?
 
-    /// Whether its agent took it from a colleague or the bot.
+    /// Whether its last agent took it from a colleague or the bot.
     package var isSteppedIn = false
-    /// The agents for whom it has counted as a lead.
+    /// The time of the `StandingAnswer` that gave the customer their dedicated agent.
+    package var dedicatingAnswer: LogTime?
+    /// The agents for whom it has counted as a lead, or never does because it is their customer.
     package private(set) var countedFor: [AgentID] = []
 
     package init() {}
 
     package mutating func count(for agent: AgentID) {
+        guard !countedFor.contains(agent) else { return }
         countedFor = countedFor.suffix(Self.maxCounted - 1) + [agent]
     }
 }
@@ -78,6 +81,7 @@ extension Lead: Coded {
         writer.put(formerAgent)
         writer.put(isSteppedIn)
         writer.put(countedFor)
+        writer.put(dedicatingAnswer)
     }
 
     package init(from reader: inout ByteReader) throws(WireError) {
@@ -86,5 +90,6 @@ extension Lead: Coded {
         backlog = try reader.take()
         (dedicatedAgent, formerAgent) = (try reader.take(), try reader.take())
         (isSteppedIn, countedFor) = (try reader.take(), try reader.take())
+        dedicatingAnswer = try reader.take()
     }
 }

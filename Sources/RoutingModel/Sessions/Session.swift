@@ -284,7 +284,7 @@ public struct Session: Hashable, Sendable {
         timer.awaitsFirstReply = isReplyOwed
         guard hasLead else { return }
         if poolTransferTime != nil { pool = nil }
-        (lead.transferPool, lead.transferredAt, lead.isSteppedIn) = (nil, nil, false)
+        (lead.transferPool, lead.transferredAt) = (nil, nil)
     }
 
     /// It waits no more: what was noted of its wait is forgotten.

@@ -35,6 +35,19 @@ import Wire
         #expect(day.counts(backlog) == [5, 5, 0])
     }
 
+    @Test func `Returning customers do not enlarge a share of the new leads`() throws {
+        var day = office()
+        day.show(0)
+        for user in Int64(1)...12 { day.complete(day.answered(user)) }
+        day.goOffline(0)
+        day.pass(seconds: 7200)
+        let new = day.newSessions(6)
+        let returning = (Int64(1)...12).map { day.write($0) }
+        day.show(0)
+        #expect(day.counts(new) == [2, 0, 0] && day.counts(returning) == [12, 0, 0])
+        try day.check()
+    }
+
     @Test func `Claiming before anybody is receiving is limited too, and starts the period`() {
         var day = office()
         let backlog = day.newSessions(6)

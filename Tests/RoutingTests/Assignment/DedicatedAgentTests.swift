@@ -57,6 +57,30 @@ import Wire
         #expect(dedicated == 1)
     }
 
+    @Test mutating func `Reopening a colleague's session twice is still stepping in`() {
+        let session = day.write()
+        day.complete(session)
+        for _ in 0..<2 {
+            day.world.done(.reopen(session, by: day[2], version: day.world.version(session)))
+            day.reply(session)
+            day.complete(session)
+        }
+        day.write()
+        day.reply(session)
+        #expect(day.owner(session) == 2 && dedicated == nil)
+    }
+
+    @Test(arguments: [false, true])
+    mutating func `A withdrawn answer undoes only its own choice`(isSetByManager: Bool) throws {
+        let session = day.write()
+        if isSetByManager { #expect(set(.agent(day[0]), by: 2).isDone) }
+        let message = day.world.done(.reply(session, by: day[0], text: "mine"))
+        #expect(dedicated == 0)
+        day.world.done(.reviseQueued(OutboxID(message), by: day[0], .deletion, nil))
+        #expect(dedicated == (isSetByManager ? 0 : nil))
+        try day.check()
+    }
+
     @Test mutating func `The agent comes before language and newPerMinute, also from the queue`()
         throws
     {

@@ -109,6 +109,24 @@ import Wire
         #expect(day.leads(4) == [2, 2])
     }
 
+    @Test func `An agent makes up for many claims`() {
+        var day = team(3) { $0.claimOnly = true }
+        for session in day.newSessions(30) { #expect(day.claim(session, by: 0).isDone) }
+        day.world.change(day.project) { $0.claimOnly = false }
+        #expect(day.leads(60) == [0, 30, 30])
+        #expect(day.leads(6) == [2, 2, 2])
+    }
+
+    @Test func `A customer who reaches their own agent by way of a colleague is no new lead`() {
+        var day = team(2) { ($0.dedicatedAgents, $0.reopenMilliseconds) = (true, 0) }
+        day.complete(day.answered())
+        day.setAway(0)
+        let session = day.write()
+        day.setAway(0, false)
+        day.world.done(.giveBack(session, by: day[1], version: day.world.version(session)))
+        #expect(day.owner(session) == 0 && day.records(session).map(\.isLead) == [true, false])
+    }
+
     @Test func `Time at the limit of open sessions earns no share`() {
         var day = team(2)
         day.world.limit(day[0], open: 1)

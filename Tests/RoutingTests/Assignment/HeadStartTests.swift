@@ -112,6 +112,15 @@ import Wire
         #expect(day.owner(session) == 1 && day.records(session).last?.reason == .transfer)
     }
 
+    @Test mutating func `A link does not take a waiting session out of the pool`() {
+        let (session, pool) = (day.answered(), billing([2]))
+        day.setAway(2)
+        #expect(transfer(session, to: pool).isDone)
+        let clicked = write(1, headStart: 0)
+        #expect(clicked == session && day.owner(session) == nil)
+        #expect(day.world.state.session(session)?.pool == pool)
+    }
+
     @Test mutating func `A pool must accept transfers, and have a colleague`() {
         let session = day.write()
         let closed = billing([1], acceptsTransfers: false)

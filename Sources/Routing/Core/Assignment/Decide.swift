@@ -18,7 +18,8 @@ extension RoutingState {
         guard rooms[slot].project.settings.mode == .fairShare else { return router }
         router.fairShare = rooms[slot].fairShare
         if isInPresentBacklog(request.backlog, in: slot) {
-            router.backlogLimit = backlogLimit(for: request.pool, in: slot, at: time)
+            let group = Backlog.Group(request.pool, request.ownAgents, in: router.team)
+            router.backlogLimit = backlogLimit(for: group, in: slot, at: time)
         }
         return router
     }

@@ -54,15 +54,15 @@ extension RoutingState {
             if rooms[slot].project.lifecycle != .active { continue }
             if heldUntil(slot, at: now.time) != nil { continue }
             if known[index] == nil { known[index] = openings(in: slot) }
-            var limits: [PoolID?: Backlog.Limit?] = [:]
+            var limits: [Backlog.Group: Backlog.Limit?] = [:]
             for waiting in rooms[slot].waitingClasses {
                 let (head, kind) = (waiting.places.first!, waiting.kind)
                 if let best, best < head { continue }
                 var limit: Backlog.Limit?
                 if isInPresentBacklog(kind.terms.backlog, in: slot) {
-                    limit =
-                        limits[kind.pool] ?? backlogLimit(for: kind.pool, in: slot, at: now.time)
-                    limits[kind.pool] = limit
+                    let group = Backlog.Group(kind.pool, kind.terms.ownAgents, in: rooms[slot].team)
+                    limit = limits[group] ?? backlogLimit(for: group, in: slot, at: now.time)
+                    limits[group] = limit
                 }
                 if known[index]!.hasAgent(
                     pool: rooms[slot].team.poolMask(kind.pool), excluded: kind.excluded,

@@ -24,13 +24,15 @@ extension RoutingState {
         // An agent who claims is there, even if they are not receiving.
         if isClaim { beginBacklogPeriod(in: slot) }
         if isInPresentBacklog(session.lead.backlog, in: slot) {
-            rooms[slot].fairShare!.backlog.count(for: agent, in: choice.decision.pool)
+            let group = Backlog.Group(session.pool, OwnAgents(session.lead), in: team)
+            rooms[slot].fairShare!.backlog.count(for: agent, in: group)
         }
         if isClaim, !rooms[slot].isStaffed {
             rooms[slot].fairShare!.backlog.lastStaffedAt = now.time
         }
         rooms[slot].fairShare!.count(
-            choice.decision.share!, for: team.positions[agent]!, tier: choice.tier, in: team)
+            choice.decision.share!, for: team.positions[agent]!, tier: choice.tier,
+            isClaim: isClaim, in: team)
         session.lead.count(for: agent)
         noteFairShare(slot)
     }
@@ -93,19 +95,19 @@ extension RoutingState {
         id != 0 && id == rooms[slot].fairShare?.backlog.id
     }
 
-    /// The limit for the backlog's leads of a pool; nil if nothing is held.
-    func backlogLimit(for pool: PoolID?, in slot: Int, at time: LogTime) -> Backlog.Limit? {
+    /// The limit for the backlog's leads of a group; nil if nothing is held.
+    func backlogLimit(for group: Backlog.Group, in slot: Int, at time: LogTime) -> Backlog.Limit? {
         guard let backlog = rooms[slot].fairShare?.backlog,
             backlog.periodEnd(
                 length: rooms[slot].project.settings.backlogMilliseconds,
                 opening: openingTime(in: slot, at: time), now: time) != nil
         else { return nil }
         let team = rooms[slot].team
-        let active = team.activePool(pool)?.id
         let waiting = rooms[slot].queue.classes.lazy.filter {
-            $0.kind.terms.backlog == backlog.id && team.activePool($0.kind.pool)?.id == active
+            $0.kind.terms.backlog == backlog.id
+                && Backlog.Group($0.kind.pool, $0.kind.terms.ownAgents, in: team) == group
         }.reduce(0) { $0 + $1.places.count }
-        return backlog.limit(in: active, waiting: waiting, team)
+        return backlog.limit(in: group, waiting: waiting, team)
     }
 
     /// Whether an agent has had their share of the backlog's sessions with a pool and these terms.
@@ -116,7 +118,8 @@ extension RoutingState {
         guard isInPresentBacklog(terms.backlog, in: slot), !terms.ownAgents.contains(agent),
             let member = rooms[slot].team.member(agent)
         else { return false }
-        return backlogLimit(for: pool, in: slot, at: time)?.isReached(by: member) ?? false
+        let group = Backlog.Group(pool, terms.ownAgents, in: rooms[slot].team)
+        return backlogLimit(for: group, in: slot, at: time)?.isReached(by: member) ?? false
     }
 
     /// The project's staffing or hours may have changed. Call it before its timer clock follows.

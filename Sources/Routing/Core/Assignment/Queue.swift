@@ -48,6 +48,10 @@ extension RoutingState {
         }
         if rooms[slot].project.settings.mode == .fairShare {
             session.lead.formerAgent = lastOwner ?? session.previousAgent
+            // It is no lead for them either if it reaches them later, by way of a colleague.
+            for case let own? in [session.lead.dedicatedAgent, session.lead.formerAgent] {
+                session.lead.count(for: own)
+            }
         }
     }
 
@@ -89,13 +93,15 @@ extension RoutingState {
         willAssign(&session, to: agent)
         session.state = .assigned
         session.owner = agent
-        if session.lastOwner != agent { session.timer.awaitsFirstReply = false }
+        if session.lastOwner != agent {
+            session.timer.awaitsFirstReply = false
+            if session.hasLead { session.lead.isSteppedIn = false }
+        }
         session.lastOwner = agent
         session.version += 1
         session.assignedAt = now.time
         session.completedAt = nil
         session.leaveQueue()
-        if session.hasLead { session.lead.isSteppedIn = false }
         if level >= .seventh { startTimer(of: &session, in: slot) }
         clearExclusions(&session)
         desks[desk].add(session.id, of: session.project)

@@ -247,6 +247,9 @@ extension RoutingState {
     func apply(_ touch: Touch, _ message: InboundMessage, to session: inout Session) {
         guard touch.via != .foreignToken, let slot = linkSlots[touch.link] else { return }
         let link = linkList[slot].settings
+        // A transfer to a pool outranks a link.
+        let transferPool = session.poolTransferTime == nil ? nil : session.pool
+        defer { if let transferPool { session.pool = transferPool } }
         // A parameter rule leads to another project, where the link's agents and pool are not.
         let isOwn = link.project == session.project
         session.pool = isOwn ? link.pool : nil

@@ -152,6 +152,7 @@ extension RoutingState {
         // Nobody can answer a customer who has blocked the bot.
         guard answer.messages == 1, session.isAnswered, !session.isOutOfReach else { return }
         loseAnswer(in: &session, unread: answer.unread)
+        didLoseAnswer(of: answer.at, in: &session)
     }
 
     private mutating func countAgain(
@@ -161,6 +162,7 @@ extension RoutingState {
             endWait(
                 &session, by: agent, writtenAt: min(message.at, session.answer?.at ?? message.at))
             restoreAnswer(in: &session)
+            didAnswer(in: &session, by: agent, roomSlots[session.project]!)
         }
         if let answer = session.answer, answer.at <= message.at { session.answer?.messages &+= 1 }
     }

@@ -28,9 +28,17 @@ extension RoutingState {
             session.profile.dedicatedAgent == nil
         else { return }
         dedicate(&session, to: agent, by: agent)
+        session.lead.dedicatingAnswer = session.answer?.at
     }
 
-    /// `session` is assigned, and the caller stores it.
+    /// An answer that the customer does not have makes nobody their dedicated agent.
+    mutating func undoDedication(in session: inout Session) {
+        session.lead.dedicatingAnswer = nil
+        guard let agent = session.profile.dedicatedAgent, agent == session.lastOwner else { return }
+        dedicate(&session, to: nil, by: agent)
+    }
+
+    /// The caller stores `session`.
     mutating func dedicate(_ session: inout Session, to agent: AgentID?, by actor: AgentID) {
         var profile = session.profile
         guard profile.dedicatedAgent != agent, latest[session.chat] == session.id else { return }
