@@ -49,7 +49,7 @@ def test_the_warning_shows_in_an_open_conversation_on_a_phone(office):
     open_session(phone, "Marta Kowalska")
     office.api_of("Ana").put("/api/v1/me/presence", {"away": True})
     office.cluster.advance(30)
-    warning = phone.locator("strong.waits", has_text="Will be reassigned at")
+    warning = phone.locator("strong.waits", has_text="Moves at")
     expect(warning).to_be_in_viewport(ratio=0.9)
 
 

@@ -296,7 +296,7 @@ function heading({ customer: { name }, chat }) {
 function standing(each) {
     return [
         each.reassignAt
-            && [h('strong.waits', t('list.reassignAt', { time: clock(each.reassignAt) })), ' · '],
+            && [h('strong.waits', t('talk.status.moves', { time: clock(each.reassignAt) })), ' · '],
         (each.replyDueAt || each.isOverdue) && [targetMark(each), ' · '],
         isConnectedChat(each) && [h('bdi', chatPlace(each.customer.kind, each.chat)), ' · '],
         statusOf(each),
