@@ -9646,6 +9646,9 @@ components:
         isRehearsal:
           type: boolean
           description: True if the cluster was restored as a rehearsal and contacts no outside service. Otherwise absent.
+        manual:
+          type: string
+          description: The path at which the node serves the manual. Absent if it has no manual of its version.
         preferences:
           type: object
           additionalProperties: {type: string}
@@ -12591,6 +12594,7 @@ components:
           type: integer
           minimum: 0
           description: The agent's maximum number of new sessions per minute across all projects. 0 means no limit.
+        lastSignIn: {type: string, format: date-time, description: Absent if the agent has never signed in.}
         onlineSeconds:
           type: integer
           minimum: 0
@@ -14701,6 +14705,18 @@ components:
       properties:
         index: {$ref: '#/components/schemas/Index'}
         next: {type: [string, 'null']}
+        leaderChanges:
+          type: array
+          description: >-
+            The elections in the time that this page covers, newest first, whatever the filters. An election precedes
+            the records of its millisecond. The cluster keeps the last 200, from feature level 7 on. Absent if there
+            are none.
+          items:
+            type: object
+            required: [at, term]
+            properties:
+              at: {type: string, format: date-time, description: When the leader took office.}
+              term: {type: integer, description: The leader's Raft term.}
         items:
           type: array
           items:

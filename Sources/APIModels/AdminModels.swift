@@ -242,13 +242,14 @@ extension API {
         var headStartSeconds: Int?
         var etag: String?
 
-        package init(_ link: Link, base: String, in state: RoutingState) {
+        package init(_ link: Link, base: String, botBase: String, in state: RoutingState) {
             id = "\(link.id)"
             code = link.settings.code.string
             url = base + "/" + link.settings.code.string
             if state.level >= .fourth, let project = state.project(link.settings.project) {
                 let bot = project.settings.botUsername
-                startUrl = StartLink.web(bot: bot, payload: link.settings.code).string
+                startUrl =
+                    StartLink.web(base: botBase, bot: bot, payload: link.settings.code).string
             }
             name = link.settings.name.string
             project = "\(link.settings.project)"

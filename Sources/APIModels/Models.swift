@@ -53,6 +53,8 @@ package enum API {
         var snoozedSessions: Int
         var openLimit: Int
         var newPerMinute: Int
+        /// Absent if the agent has never signed in.
+        var lastSignIn: String?
         /// Absent while the cluster's feature level does not count it.
         var onlineSeconds: Int64?
         var etag: String?
@@ -72,6 +74,8 @@ package enum API {
         package var hasLocalFiles = false
         /// True if the cluster is a rehearsal, and otherwise absent.
         package var isRehearsal: Bool?
+        /// The path of the manual; absent unless this node serves it.
+        package var manual: String?
         /// Console preferences; absent below feature level 3 and for an API token.
         package var preferences: [String: String]?
         /// Absent while company sign-in is off.

@@ -157,6 +157,7 @@ package final class APIServer: NodeDelegate {
                 guard method == .get, let first = segments.first, first != "api" else {
                     throw .notFound
                 }
+                if try context.manual.serve(exchange, path: segments) { return }
                 try clicks.click(exchange, path: segments)
             } catch {
                 context.refuse(exchange, error)

@@ -7,9 +7,9 @@ public enum StartLink {
         (1...64).contains(payload.utf8.count) && payload.utf8.allSatisfy(\.isURLSafe)
     }
 
-    /// `https://t.me/<bot>?start=<payload>`.
-    public static func web(bot: Text, payload: Text) -> Text {
-        Text(Array("https://t.me/".utf8) + bot.utf8 + Array("?start=".utf8) + payload.utf8)
+    /// `<base>/<bot>?start=<payload>`. The base is usually `https://t.me`.
+    public static func web(base: String, bot: Text, payload: Text) -> Text {
+        Text(Array("\(base)/".utf8) + bot.utf8 + Array("?start=".utf8) + payload.utf8)
     }
 
     /// `tg://resolve?domain=<bot>&start=<payload>`, for people who have the app.

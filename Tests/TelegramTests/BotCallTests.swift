@@ -75,7 +75,8 @@ import Wire
     }
 
     @Test func `start links`() {
-        #expect(StartLink.web(bot: "b", payload: "p") == "https://t.me/b?start=p")
+        #expect(
+            StartLink.web(base: "https://t.me", bot: "b", payload: "p") == "https://t.me/b?start=p")
         #expect(StartLink.app(bot: "b", payload: "p") == "tg://resolve?domain=b&start=p")
         #expect(StartLink.isValidPayload("a-_9"))
         #expect(!StartLink.isValidPayload("a.b") && !StartLink.isValidPayload(""))

@@ -46,6 +46,7 @@ extension RoutingState {
             snoozedSessions: snoozedCount(of: agent.id, seenBy: viewer),
             openLimit: Int(agent.openLimit),
             newPerMinute: Int(agent.newPerMinute),
+            lastSignIn: agent.lastSignIn?.text,
             onlineSeconds: level < .second ? nil : agent.onlineMilliseconds(at: time) / 1000,
             etag: etag(of: Setting(.agent, of: agent.id)),
             sso: self.agent(viewer)?.isAdmin == true

@@ -51,8 +51,10 @@ extension NodeConfiguration {
     private mutating func readRest(
         _ top: inout SettingsReader, _ absolute: (String) -> String
     ) throws(ConfigurationError) {
+        manualDirectory = try top.text("manualDirectory").map(absolute)
         if var section = try top.object("telegram") {
             telegram.apiURL = try section.url("apiURL") ?? telegram.apiURL
+            telegram.linkURL = try section.url("linkURL") ?? telegram.linkURL
             telegram.caFile = try section.text("caFile").map(absolute)
             telegram.webhookCertificateFile =
                 try section.text("webhookCertificateFile").map(absolute)

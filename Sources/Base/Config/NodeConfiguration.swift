@@ -12,6 +12,8 @@ public struct NodeConfiguration: Sendable {
     public var node = NodeID(1)
     /// Where log.db, state.db and spool.db live.
     public var dataDirectory = "roundhouse-data"
+    /// The manual's static site; nil: `../share/roundhouse/manual` from the program's directory.
+    public var manualDirectory: String?
     /// The file with the cluster's key: 64 hexadecimal characters, readable by its owner alone.
     public var clusterKeyFile: String
     /// Where browsers and Telegram connect.
@@ -76,6 +78,8 @@ public struct NodeConfiguration: Sendable {
     public struct TelegramSettings: Sendable {
         /// Base URL, without a final slash.
         public var apiURL = "https://api.telegram.org"
+        /// The base of links that open a bot, without a final slash.
+        public var linkURL = "https://t.me"
         /// A PEM file with authorities to trust beside the system's; nil: the system's only.
         public var caFile: String?
         /// A PEM file to upload with webhooks, for certificates that no node holds.

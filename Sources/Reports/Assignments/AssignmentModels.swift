@@ -4,6 +4,28 @@ import Routing
 import Wire
 
 extension API {
+    /// A page of assignment records. The response fills in `items`.
+    package struct AssignmentPage: Encodable {
+        struct Election: Encodable {
+            var at: String
+            var term: Int64
+        }
+
+        var index: String
+        var items: [String] = []
+        @Null var next: String?
+        /// Newest first; absent if there are none.
+        var leaderChanges: [Election]?
+
+        package init(index: String, next: String?, _ changes: [LeaderChange], zone: Zone) {
+            (self.index, self.next) = (index, next)
+            guard !changes.isEmpty else { return }
+            leaderChanges = changes.reversed().map {
+                Election(at: zone.text($0.time.milliseconds), term: Int64(clamping: $0.term))
+            }
+        }
+    }
+
     /// One assignment of a session to an agent.
     package struct Assignment: Encodable {
         var at: String

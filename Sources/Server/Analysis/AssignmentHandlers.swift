@@ -46,7 +46,10 @@ struct AssignmentHandlers: Handlers {
             let last = found.count > limit ? found[limit - 1].position : nil
             let page = Array(found.prefix(limit))
             call.borrow(listed: page.map(\.sessionID)) {
-                call.respond(items: page, next: last?.cursor) {
+                let changes = state.leaderChanges.filter { query.covers($0.time, downTo: last) }
+                let envelope = API.AssignmentPage(
+                    index: "\(appliedIndex)", next: last?.cursor, changes, zone: zone)
+                call.respond(envelope, with: page) {
                     API.Assignment($0, in: state, zone: zone)
                 }
             }

@@ -23,6 +23,7 @@ final class APIContext {
     let usesTLS: Bool
     let quotas = Quotas()
     let failedSignIns: FailedSignIns
+    private(set) lazy var manual = ManualSite(context: self)
     /// Makes fingerprints of requests.
     private(set) var requestKey = HMACKey([])
     /// Replaces `state` while a handler is called for a dry run.

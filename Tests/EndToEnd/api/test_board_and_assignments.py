@@ -130,6 +130,27 @@ def test_an_export_of_many_parts_is_complete_also_after_a_rebuild(new_cluster, s
     assert wait_until("the index is rebuilt", lambda: exported(desk)) == rows
 
 
+def test_each_change_of_leader_is_on_one_page_between_its_records(new_cluster, standin):
+    cluster = new_cluster(nodes=1, telegram=standin.url)
+    desk = Desk(cluster, standin, ["Ana"], limits=UNLIMITED,
+                project={"assignOffline": {"afterSeconds": 0}})
+    for is_last in (False, False, True):
+        desk.write(new_user(), "hello")
+        cluster.settle()
+        if not is_last:
+            cluster.stop()
+            cluster.start()
+    pages, cursor = [], {}
+    for _ in range(3):
+        pages.append(desk.admin.get(f"/api/v1/projects/{desk.id}/assignments", limit=1, **cursor))
+        cursor = {"cursor": pages[-1]["next"]}
+    assert "leaderChanges" not in pages[0]
+    [second], [first] = pages[1]["leaderChanges"], pages[2]["leaderChanges"][:1]
+    times = [page["items"][0]["at"] for page in pages]
+    assert times[0] >= second["at"] > times[1] >= first["at"] > times[2]
+    assert second["term"] > first["term"]
+
+
 def test_only_managers_may_ask_and_bad_parameters_are_refused(new_desk):
     desk, other = new_desk("Ana"), new_desk("Wei", permissions=("manage",))
     for name in ("board", "assignments", "fair-shares"):

@@ -156,6 +156,7 @@ import Testing
         ("admin/ads/outcomes", "MAX_TYPES", OutcomeLimits.types),
         ("admin/ads/outcomes", "NAME_BYTES", OutcomeLimits.nameBytes.upperBound),
         ("admin/agents/actions", "MAX_PER_MINUTE", Int(RecentAssignments.maxEntries)),
+        ("admin/agents/ratenote", "DEFAULT_PER_MINUTE", Int(Agent.defaultNewPerMinute)),
         ("admin/broadcasts/draft", "buttons", Broadcast.Limits.buttons),
         ("admin/broadcasts/draft", "caption", Menu.Limits.caption),
         ("admin/broadcasts/draft", "label", Menu.Limits.label),

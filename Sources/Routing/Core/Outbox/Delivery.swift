@@ -47,6 +47,7 @@ extension RoutingState {
         guard epoch > self.epoch else { return .refused(.wrongState) }
         self.epoch = epoch
         draft.scalars.note(.epoch)
+        noteLeaderChange()
         forgetInterrupted()
         for id in outgoing.sending.ascending() {
             var message = outgoing[id]!

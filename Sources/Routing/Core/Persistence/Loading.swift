@@ -23,6 +23,7 @@ extension RoutingState {
         case .level: level = try reader.take()
         case .outdatedBefore: restorations.outdatedBefore = try reader.take()
         case .changesBegin: sessions.changesBegin = try reader.take()
+        case .leaderChanges: leaderChanges = try reader.take()
         case .twoFactorRequired: twoFactors.isRequired = try reader.bool()
         case .drainPending: isDrainPending = try reader.bool()
         case .leaving:

@@ -83,6 +83,8 @@ enum Scalar: Int64, CaseIterable, Sendable {
     case outdatedBefore = 6
     /// `SessionTable.changesBegin`; no row means 0.
     case changesBegin = 7
+    /// `leaderChanges`; no row means none.
+    case leaderChanges = 8
     /// `isTwoFactorRequired`; no row means false.
     case twoFactorRequired = 125
 }
@@ -207,6 +209,9 @@ extension RoutingState {
         case .level: writer.put(level)
         case .outdatedBefore: writer.put(restorations.outdatedBefore)
         case .changesBegin: writer.put(sessions.changesBegin)
+        case .leaderChanges:
+            guard !leaderChanges.isEmpty else { return nil }
+            writer.put(leaderChanges)
         case .twoFactorRequired:
             guard isTwoFactorRequired else { return nil }
             writer.bool(true)

@@ -73,6 +73,8 @@ public struct RoutingState: Sendable {
     public internal(set) var level = FeatureLevel.first
     /// The argument of the last `beginEpoch`.
     public internal(set) var epoch: UInt64 = 0
+    /// The latest changes of leader, oldest first.
+    public internal(set) var leaderChanges: [LeaderChange] = []
     /// Whether the drain stopped at its bound.
     var isDrainPending = false
     /// Sessions that wait and whose customers are to be told so once nothing is given any more.
@@ -268,7 +270,7 @@ extension RoutingState: Equatable {
             && a.expiries == b.expiries && a.botSessions == b.botSessions
             && a.timerDeadlines == b.timerDeadlines
             && a.phones == b.phones && a.undelivered == b.undelivered
-            && a.epoch == b.epoch && a.level == b.level
+            && a.epoch == b.epoch && a.leaderChanges == b.leaderChanges && a.level == b.level
             && a.isDrainPending == b.isDrainPending && a.leaving == b.leaving
     }
 }

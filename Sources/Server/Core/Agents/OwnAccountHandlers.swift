@@ -26,6 +26,7 @@ struct OwnAccountHandlers: Handlers {
         else { return call.respond(Problem.notSignedIn) }
         me.hasLocalFiles = configuration.telegram.filesDirectory != nil
         me.isRehearsal = loop.isIsolated ? true : nil
+        me.manual = context.manual.isAvailable ? ManualSite.path : nil
         me.preferences = preferences(of: call.caller)
         let agent = call.caller.agent
         let projects = state.projects(seenBy: agent).compactMap(state.project)

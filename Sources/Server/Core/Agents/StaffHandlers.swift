@@ -78,7 +78,9 @@ struct StaffHandlers: Handlers {
             guard case .done(let expiry) = outcome else {
                 return call.respond(Problem.unknownOutcome)
             }
-            let url = StartLink.web(bot: project.settings.botUsername, payload: code.payload)
+            let url = StartLink.web(
+                base: configuration.telegram.linkURL, bot: project.settings.botUsername,
+                payload: code.payload)
             call.respond(
                 IssuedLink(url: url.string, expires: LogTime(milliseconds: expiry).text),
                 status: 201)

@@ -76,6 +76,7 @@ final class ClickHandler {
     private let nodeID: NodeID
     private let loop: EventLoop
     private let intake: ClickIntake
+    private let linkURL: String
     private var budget: ClickBudget
     private var flags = ClickFlags()
     /// `Keyring.signers` for start tokens.
@@ -90,6 +91,7 @@ final class ClickHandler {
     init(node: NodeHandle, services: NodeServices) {
         self.node = node
         (nodeID, loop, intake) = (services.configuration.node, services.loop, services.clicks)
+        linkURL = services.configuration.telegram.linkURL
         budget = ClickBudget(bytesPerDay: services.configuration.limits.clickDetailKiBPerDay << 10)
     }
 
@@ -150,12 +152,12 @@ final class ClickHandler {
         var prepared = PreparedLink(
             id: link.id, project: project.id, pool: link.settings.pool,
             expires: link.settings.expires,
-            redirect: Self.redirect(to: project, opensApp: link.settings.opensApp),
+            redirect: redirect(to: project, opensApp: link.settings.opensApp),
             rules: link.terms.rules.compactMap { rule in
                 guard let target = state.project(rule.project), target.lifecycle == .active else {
                     return nil
                 }
-                return (rule, Self.redirect(to: target, opensApp: link.settings.opensApp))
+                return (rule, redirect(to: target, opensApp: link.settings.opensApp))
             }, terms: link.terms)
         for id in [project.id] + link.terms.rules.map(\.project) where state.keepsClickIDs(of: id) {
             prepared.clickIDParameters[id] = state.project(id)?.settings.clickIDParameter
@@ -185,10 +187,12 @@ final class ClickHandler {
     private var clickTime: LogTime { node.logTime }
 
     /// The redirect to a project's bot, up to the token.
-    private static func redirect(to project: Project, opensApp: Bool) -> PreparedResponse {
+    private func redirect(to project: Project, opensApp: Bool) -> PreparedResponse {
         let bot = project.settings.botUsername
         let target =
-            opensApp ? StartLink.app(bot: bot, payload: "") : StartLink.web(bot: bot, payload: "")
+            opensApp
+            ? StartLink.app(bot: bot, payload: "")
+            : StartLink.web(base: linkURL, bot: bot, payload: "")
         return PreparedResponse(
             status: 302, headers: ["Cache-Control": "no-store", "Referrer-Policy": "no-referrer"],
             open: "Location", value: target.utf8)

@@ -27,7 +27,9 @@ struct LinkHandlers: Handlers {
     }
 
     private func linkView(_ link: Link) -> API.LinkView {
-        API.LinkView(link, base: configuration.publicListener.baseURL, in: state)
+        API.LinkView(
+            link, base: configuration.publicListener.baseURL,
+            botBase: configuration.telegram.linkURL, in: state)
     }
 
     private func createLink(_ call: APICall) throws(Problem) {

@@ -30,6 +30,14 @@ package struct AssignmentQuery: Sendable {
         return query
     }
 
+    /// Whether an event belongs on the page that ends with the record at `last`, or on the last
+    /// page if that is nil. It precedes the records of its millisecond.
+    package func covers(_ time: LogTime, downTo last: AssignmentRecord.Position?) -> Bool {
+        let position = AssignmentRecord.Position(
+            at: time.milliseconds, session: .min, ordinal: .min)
+        return position < before && last.map { $0 < position } ?? (from <= position.at)
+    }
+
     /// The newest matching records. The cost depends on `limit`, not on the size of the range.
     package func records(
         in store: ReportStore, limit: Int
