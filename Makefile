@@ -91,8 +91,9 @@ help: export HELP := $(HELP)
 help:
 	@echo "$$HELP"
 
+# Only the manual needs python3-venv, so the demo runs even if that cannot be installed.
 run:
-	@cluster/prepare build
+	@cluster/prepare python || cluster/prepare build
 	@folder=$${ROUNDHOUSE_BIN:-$$(cluster/build --demo)} && ROUNDHOUSE_BIN=$$folder exec cluster/demo
 
 build:

@@ -35,7 +35,7 @@ def main(files: list[str]) -> int:
     description = yaml.load((ROOT / "docs" / "openapi.yaml").read_text(), yaml.CSafeLoader)
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "api.d.ts").write_text(declarations(description))
-        for script in Path("Sources").rglob("*.js"):
+        for script in [*Path("Sources").rglob("*.js"), *Path("cluster").rglob("*.js")]:
             copy = folder / script
             copy.parent.mkdir(parents=True, exist_ok=True)
             if str(script) in files:

@@ -108,7 +108,8 @@ def main(swift_paths: list[str]) -> int:
     for problem in problems:
         print(f"Tests/Lint/{problem}")
     console = [
-        file for file in new_files(ROOT, untyped, "javascript") if file.startswith("Sources")]
+        file for file in new_files(ROOT, untyped, "javascript")
+        if file.startswith(("Sources", "cluster"))]
     python = new_files(ROOT, exempt, "python")
     typed = [file for file in python if not is_test(ROOT, file)]
     passed = [

@@ -75,10 +75,9 @@ def test_the_demo_serves_the_console_until_ctrl_c(system, tmp_path):
     print(log.read_text())
     assert demo.poll() is None
     urls = re.findall(r"http://127\.0\.0\.1:\d+", log.read_text())
-    assert urls
-    for url in urls:
-        with urllib.request.urlopen(url, timeout=20) as response:
-            assert response.headers.get_content_type() == "text/html"
+    assert len(urls) == 1 and log.read_bytes().count(b"\n") <= 10
+    with urllib.request.urlopen(urls[0], timeout=20) as response:
+        assert b"Kill the leader" in response.read()
 
     system.run("kill -INT -- -$(cat pid)")
     demo.wait(60)

@@ -67,8 +67,9 @@ class Seen:
 class Api:
     """The REST API at one node, for one browser: its cookie goes along to other nodes."""
 
-    def __init__(self, url, tls=None, cookie=None, seen=None):
+    def __init__(self, url, tls=None, cookie=None, seen=None, timeout: float = 30):
         self.url = url
+        self.timeout = timeout
         self.tls = tls
         self.cookie = cookie
         self.seen = seen
@@ -110,7 +111,7 @@ class Api:
             data = b"{}"
             all_headers["Content-Type"] = "application/json"
         all_headers.update(headers or {})
-        answer = request(self.url, method, path, all_headers, data, self.tls)
+        answer = request(self.url, method, path, all_headers, data, self.tls, self.timeout)
         self.index = int(answer.headers.get("Roundhouse-Index", self.index))
         if self.seen:
             self.seen.note(self.index)
@@ -167,9 +168,9 @@ class Api:
             if not before:
                 return sorted(items, key=lambda item: int(item["ordinal"]))
 
-    def export_sessions(self, **query):
+    def export_sessions(self, after="0", **query):
         """Every session with its updates and decisions, for bulk checks."""
-        after, result = "0", []
+        result = []
         while True:
             page = self.get("/api/v1/export/sessions", after=after, limit=1000, **query)
             result += page["items"]

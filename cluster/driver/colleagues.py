@@ -14,6 +14,7 @@ ANSWERS = [
     "It should reach you tomorrow. Anything else?",
 ]
 SECONDS_BETWEEN_ROUNDS = 4
+REQUEST_SECONDS = 5
 GOODBYE_AFTER = 6
 # The same as in Sources/telegram-standin/Demo/Demo.swift.
 FAREWELLS = ("Great, thank you!", "Thanks, bye!", "👍")
@@ -22,15 +23,15 @@ FAREWELLS = ("Great, thank you!", "Thanks, bye!", "👍")
 class Colleague:
     """One agent who answers what waits for an answer and completes long conversations."""
 
-    def __init__(self, agent, urls, first):
+    def __init__(self, agent, urls, first, silent=frozenset()):
         self.apis = [Api(urls[(first + n) % len(urls)]) for n in range(len(urls))]
         self.apis[0].sign_in(agent["login"], agent["password"])
         for api in self.apis:
-            api.cookie = self.apis[0].cookie
+            api.cookie, api.timeout = self.apis[0].cookie, REQUEST_SECONDS
         self.random = random.Random(agent["login"])
         self.answered = {}
         self._stopping = threading.Event()
-        self._consoles = Consoles([self.apis[0]], [api.url for api in self.apis])
+        self._consoles = Consoles([self.apis[0]], [api.url for api in self.apis], silent)
         self._thread = threading.Thread(target=self._run, daemon=True)
 
     def __enter__(self):
@@ -60,8 +61,9 @@ class Colleague:
             self.apis[0].put("/api/v1/me/presence", {"away": away})
 
     def _look_at(self, session):
-        last = session.get("lastMessage")
-        if session["state"] != "assigned" or not last or last["from"] != "customer":
+        last = session.get("lastMessage") or {}
+        # After a handover, the last message is the bot's.
+        if session["state"] != "assigned" or last.get("from") in ("agent", "staff"):
             return
         if self.random.random() < 0.4:
             return  # People are not always quick.

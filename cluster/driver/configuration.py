@@ -14,6 +14,8 @@ OPERATIONS_OFFSET = 1000
 PEER_OFFSET = -1000
 # The demo's stand-in listens this far above the nodes' public ports: at 8443 by default.
 STANDIN_OFFSET = 363
+# The demo's page is at 8090 by default.
+PAGE_OFFSET = 10
 # A Bot API that refuses every connection: leaders ask about their bots' webhooks by themselves, and
 # no test may call Telegram.
 NO_TELEGRAM = "http://127.0.0.1:1"

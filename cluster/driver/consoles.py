@@ -11,9 +11,12 @@ _RETRY_SECONDS = 0.2
 
 class Consoles:
     """One visible page per agent, spread over the nodes; one that loses its node opens at the
-    next. What the feed says is read and dropped; `bytes` is how much it was."""
+    next. What the feed says is read and dropped; `bytes` is how much it was.
 
-    def __init__(self, apis, urls):
+    The caller may put URLs into the set `silent`. Pages leave those nodes, as the console does."""
+
+    def __init__(self, apis, urls, silent=frozenset()):
+        self.silent = silent
         self.apis = list(apis)
         self.urls = list(urls)
         self.bytes = 0
@@ -49,6 +52,8 @@ class Consoles:
                     self._ready.set()
                 for key, _ in self._selector.select(0.05):
                     self._read(key.fileobj, *key.data)
+                if self.silent:
+                    self._leave_silent_nodes()
         finally:
             for socket in list(self._open):
                 socket.close()
@@ -60,6 +65,9 @@ class Consoles:
         for _, number, place in due:
             api = self.apis[number]
             url = self.urls[place % len(self.urls)]
+            if url in self.silent:
+                self._waiting.append((now, number, place + 1))
+                continue
             try:
                 socket = WebSocket(
                     url, "/api/v1/live", {"Cookie": api.cookie}, api.tls, timeout=3)
@@ -75,8 +83,16 @@ class Consoles:
         try:
             self.bytes += sum(len(message) for message in socket.read(0))
         except (OSError, Closed):
-            self._selector.unregister(socket)
-            self._open.discard(socket)
-            socket.abort()
-            self.reopened += 1
-            self._waiting.append((0.0, number, place + 1))
+            self._move(socket, number, place)
+
+    def _leave_silent_nodes(self) -> None:
+        for key in list(self._selector.get_map().values()):
+            if self.urls[key.data[1] % len(self.urls)] in self.silent:
+                self._move(key.fileobj, *key.data)
+
+    def _move(self, socket: WebSocket, number: int, place: int) -> None:
+        self._selector.unregister(socket)
+        self._open.discard(socket)
+        socket.abort()
+        self.reopened += 1
+        self._waiting.append((0.0, number, place + 1))

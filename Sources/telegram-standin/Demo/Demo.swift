@@ -81,8 +81,9 @@ final class Demo {
 final class Visitor {
     private let conversation: Conversation
     private unowned let world: World
-    /// Nil once the customer has left.
+    /// Nil once the customer has made way for the next one.
     private var onLeave: (() -> Void)?
+    private var hasSaidGoodbye = false
     /// The number of messages before the farewell.
     private let length: Int
     private var turns = 0
@@ -90,6 +91,8 @@ final class Visitor {
     private var score = 0
     private var isWriting = false
     private var patience: LoopTimer?
+    /// Makes way for the next customer after a silence. This one still answers a late reply.
+    private var silence: LoopTimer?
 
     static let browsers = [
         "Mozilla/5.0 (iPhone; CPU iPhone OS 18_1 like Mac OS X) AppleWebKit/605.1.15 "
@@ -110,6 +113,7 @@ final class Visitor {
         "Is there a discount for schools?", "I would like to return an item. How do I do that?",
         "Do you have this model in blue?", "About how long does the repair take?",
     ]
+    private static let maxSilence: Duration = .seconds(45)
     private static let orderNumber = "4711-22"
     private static let answers: [Text] = [
         Text("Thanks. The number is \(orderNumber)."), "Yes, that is the one.",
@@ -144,14 +148,16 @@ final class Visitor {
         conversation.onBotMessage = { self.read($0) }
         after(2...6) { if !$0.hasSeenMenu { $0.write(Self.questions, after: 0...0) } }
         patience = world.loop.schedule(after: .seconds(1800)) { [weak self] in self?.forget() }
+        silence = world.loop.schedule(after: Self.maxSilence) { [weak self] in self?.leave() }
     }
 
     /// The bot wrote: answer after a while, a few times, then say goodbye.
     private func read(_ message: ChatMessage) {
         patience?.reschedule(after: .seconds(1800))
+        silence?.reschedule(after: Self.maxSilence)
         let prompt = DemoPrompt(message)
         if case .rating(let scores) = prompt { return rate(scores, under: message.id) }
-        if onLeave == nil { return after(3...6) { $0.commentIfAsked(in: message.id) } }
+        if hasSaidGoodbye { return after(3...6) { $0.commentIfAsked(in: message.id) } }
         guard !isWriting else { return }
         switch prompt {
         case .menu(let buttons):
@@ -219,7 +225,8 @@ final class Visitor {
         let phrase = choose(from: phrases)
         let hasPhoto = Int.random(in: 0..<Self.textsPerPhoto, using: &world.random) == 0
         _ = conversation.customerSends(hasPhoto ? photo() : .text, text: phrase)
-        if turns > length { leave() }
+        hasSaidGoodbye = turns > length
+        if hasSaidGoodbye { leave() }
     }
 
     /// Every second customer writes in their app's language, if `Phrases` has it.
@@ -260,6 +267,7 @@ final class Visitor {
 
     private func forget() {
         patience?.cancel()
+        silence?.cancel()
         conversation.onBotMessage = nil
         leave()
     }

@@ -99,14 +99,14 @@ enum LinkClick {
     }
 
     /// The bot and the payload in `https://t.me/<bot>?start=P` or `tg://resolve?domain=...`.
+    /// The demo's page stands in for Telegram under the path `/t.me`.
     static func target(of location: Text) -> Found? {
         let text = location.string
-        for prefix in ["https://t.me/", "https://telegram.me/"] where text.hasPrefix(prefix) {
-            let rest = text.dropFirst(prefix.count)
-            let bot = rest.prefix { $0 != "?" }
-            let query = Array(rest.dropFirst(bot.count + 1).utf8)
-            let payload = URLEncoding.items(query).first { $0.name == "start" }?.value
-            return bot.isEmpty ? nil : Found(bot: Text(String(bot)), payload: payload ?? "")
+        if let match = text.wholeMatch(
+            of: #/https?://(?:t\.me|telegram\.me|.+/t\.me)/(\w+)\??(.*)/#)
+        {
+            let payload = URLEncoding.items(Array(match.2.utf8)).first { $0.name == "start" }?.value
+            return Found(bot: Text(String(match.1)), payload: payload ?? "")
         }
         guard text.hasPrefix("tg://resolve?") else { return nil }
         let items = URLEncoding.items(Array(text.dropFirst(13).utf8))

@@ -2,29 +2,23 @@
 
 import contextlib
 import json
-import math
 import os
 import pathlib
-import re
 import shlex
 import signal
 import socket
 import subprocess
 
 import pytest
-from clusters import shim_library
+from demos import (
+    base_port, customers_clock, prepender, running_demo, use_test_limits, wait_for_start)
 from driver.api import Api
-from driver.configuration import STANDIN_OFFSET, node_ports
+from driver.configuration import STANDIN_OFFSET
 from driver.consoles import Consoles
+from driver.history import PASSWORDS
 from driver.processes import ROOT, Cluster, binary, get_json, get_status
-from driver.waiting import free_base, wait_until
+from driver.waiting import wait_until
 from push_service import PushService
-from storm.shim import Shim
-
-
-def base_port():
-    """A base from which the ports of three nodes and of the stand-in are free."""
-    return free_base([STANDIN_OFFSET, *(port for node in node_ports(3, base=0) for port in node)])
 
 
 def processes_naming(text):
@@ -37,39 +31,15 @@ def processes_naming(text):
     return found
 
 
-def wait_for_start(demo, condition):
-    """Waits until the condition holds or the demo has ended.
-
-    The start is a long computation, whose time says nothing about the demo. The demo limits each
-    step itself, and exits if one hangs.
-    """
-    wait_until("the demo starts", lambda: demo.poll() is not None or condition(), math.inf)
-
-
 @pytest.fixture(autouse=True)
 def limits(monkeypatch):
     """The nodes get the limits of the other tests' clusters."""
-    monkeypatch.setenv("ROUNDHOUSE_LIMITS_DISK_RESERVE_MIB", "16")
-    monkeypatch.setenv("ROUNDHOUSE_LIMITS_PASSWORD_COST", "10")
-    monkeypatch.setenv("ROUNDHOUSE_LIMITS_ELECTION_TIMEOUT_MILLISECONDS", "1500")
+    use_test_limits(monkeypatch)
 
 
 @pytest.fixture
 def prepend(tmp_path, monkeypatch):
-    """Makes one of the demo's programs run a line of shell first."""
-    folder, built = tmp_path / "bin", pathlib.Path(binary("roundhouse")).resolve().parent
-    folder.mkdir()
-    for name in ("roundhouse", "state-filler", "telegram-standin"):
-        (folder / name).symlink_to(built / name)
-    monkeypatch.setenv("ROUNDHOUSE_BIN", str(folder))
-
-    def wrap(name, line):
-        (folder / name).unlink()
-        program = shlex.quote(str(built / name))
-        (folder / name).write_text(f'#!/bin/sh\n{line}\nexec {program} "$@"\n')
-        (folder / name).chmod(0o755)
-
-    return wrap
+    return prepender(tmp_path, monkeypatch)
 
 
 @pytest.fixture
@@ -114,35 +84,21 @@ def test_a_cluster_from_configuration_to_stop(command, tmp_path):
 
 
 def test_the_demo_runs_and_ctrl_c_leaves_nothing(tmp_path, prepend):
-    # The fake Telegram server's timers pace the simulated customers.
-    customers_clock = Shim(shim_library(), tmp_path / "shim")
-    variables = map("=".join, customers_clock.environment.items())
-    prepend("telegram-standin", shlex.join(["export", *variables]))
-    directory, base = tmp_path / "demo", base_port()
-    output = tmp_path / "output"
-    with open(output, "wb") as sink:
-        demo = subprocess.Popen(
-            [ROOT / "cluster" / "demo", "--directory", directory, "--ports", str(base)],
-            stdout=sink, stderr=sink, start_new_session=True)
-    try:
-        wait_for_start(demo, lambda: "Ctrl-C" in output.read_text())
-        text = output.read_text()
-        assert demo.poll() is None, text
-        assert "demo history" in text
-        urls = re.findall(r"^  (http://\S+)$", text, re.M)
-        assert len(urls) == 3
-        login, password = re.search(r"Sign in as (\S+) with the password: (.+)", text).groups()
+    clock = customers_clock(tmp_path, prepend)
+    with running_demo(tmp_path) as demo:
+        directory, base = demo.directory, demo.base
+        urls = [node.url for node in Cluster(directory).nodes]
         for url in urls:
             assert get_status(url.removeprefix("http://"), "/") == 200
         api = Api(urls[2])
-        api.sign_in(login, password)
+        api.sign_in("you", PASSWORDS["you"])
         [project] = [each["id"] for each in api.get("/api/v1/me")["projects"]
-                     if "demo" in each["name"]]
+                     if "demo data" in each["name"]]
         project = f"/api/v1/projects/{project}"
 
         def hurry_until(what, condition):
             def poll():
-                customers_clock.hurry(2)
+                clock.hurry(2)
                 get_json(f"127.0.0.1:{base + STANDIN_OFFSET}", "/standin/stats", timeout=20)
                 return condition()
             wait_until(what, poll, 60, every=0.1)
@@ -168,14 +124,15 @@ def test_the_demo_runs_and_ctrl_c_leaves_nothing(tmp_path, prepend):
         chats = api.get(f"{project}/chats")["items"]
         assert {(each["kind"], each["status"]) for each in chats} == {
             ("business", "approved"), ("group", "approved")}
-        for chat, kind in ("account", "business"), ("group", "group"):
+        for chat, kind in ("private", "private"), ("account", "business"), ("group", "group"):
             printed = subprocess.check_output(
                 [ROOT / "cluster" / "demo-chat", "--ports", str(base), chat, "Anybody there?"],
                 text=True, timeout=60)
             assert "Demo Visitor: Anybody there?" in printed
             wait_until(f"the visitor's message in the {chat}", lambda: any(
                 item.get("text") == "Anybody there?"
-                for s in api.sessions("all") if s["customer"]["kind"] == kind
+                for s in api.sessions("all") + api.get("/api/v1/sessions", state="bot")["items"]
+                if s["customer"].get("kind", "private") == kind
                 for item in api.history(s["id"])))
         segments = api.get(f"{project}/segments")["items"]
         assert {each["name"] for each in segments} == {"Active VIPs", "Buyers"}
@@ -200,12 +157,8 @@ def test_the_demo_runs_and_ctrl_c_leaves_nothing(tmp_path, prepend):
         subprocess.run([ROOT / "cluster" / "cluster", "--directory", directory, "restart", "2"],
                        env=environment, check=True, timeout=60)
         assert os.readlink(f"/proc/{Cluster(directory)[2].pid()}/exe") == program
-        os.killpg(demo.pid, signal.SIGINT)
-        assert demo.wait(40) == 0, output.read_text()
-    finally:
-        if demo.poll() is None:
-            demo.kill()
-            demo.wait()
+        os.killpg(demo.process.pid, signal.SIGINT)
+        assert demo.process.wait(40) == 0, demo.output.read_text()
     wait_until("no process is left", lambda: processes_naming(str(directory)) == [], 10)
 
 
