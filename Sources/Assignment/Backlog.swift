@@ -72,8 +72,8 @@ package struct Backlog: Equatable, Sendable {
     /// Releases the leads that still wait.
     package mutating func close() { (id, periodStart, taken) = (0, nil, [:]) }
 
-    /// The limit for the leads of a group, of which `waiting` are still in the queue. Absent members
-    /// have a share too.
+    /// The limit for the leads of a group, of which `waiting` are still in the queue. Absent
+    /// members have a share too.
     package func limit(in group: Group, waiting: Int, _ team: Team) -> Limit {
         let (mask, taken) = (team.poolMask(group.pool), taken[group] ?? [:])
         let sharers = team.members.lazy.filter { $0.rules.isEmpty && $0.pools & mask != 0 }

@@ -32,13 +32,14 @@ SHOWN_ASSIGNMENTS = 160
 
 
 def add_project(admin: Api) -> Seeded:
-    return seed(
+    seeded: Seeded = seed(
         admin, [(name.lower(), name, f"simulated {name}") for name in AGENTS],
         links=[(LINK, "Failover check")], limits={"openLimit": 0, "newPerMinute": 0}, project={
             "name": "Failover stream (demo page)", "botUsername": BOT, "token": TOKEN,
             "intake": "polling",
             # A late duplicate then opens a new session, which the next read finds.
             "reopenSeconds": 0})
+    return seeded
 
 
 class Stream:

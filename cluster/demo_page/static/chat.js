@@ -41,11 +41,11 @@ function button(key, action) {
 }
 
 /** @param {Message} message */
-function bubble({ message_id, from, kind, text, file_id, file_name, reply_markup }) {
+function bubble({ message_id, from, kind, text, file_id, file_name = '', reply_markup }) {
     const made = element('div', { className: `message ${from}` });
     const file = `${path}/files/${file_id}`;
     if (kind === 'photo') made.append(element('img', { src: file, alt: 'Photo', onload: scroll }));
-    else if (file_id) made.append(element('a', { href: file, download: file_name }, `${file_name}`));
+    else if (file_id) made.append(element('a', { href: file, download: file_name }, file_name));
     else if (kind !== 'text') made.append(element('em', {}, `(${kind})`));
     // Telegram hides the payload of /start.
     if (text) made.append(element('p', {}, text.replace(/^\/start \S+$/, '/start')));
