@@ -28,10 +28,13 @@ package struct Backlog: Equatable, Sendable {
         fileprivate var leads: Int
         fileprivate var totalWeight: Int
         fileprivate var taken: [AgentID: Int]
+        /// The waiting sessions of each member's own customers, which are no leads for them.
+        fileprivate var own: [AgentID: Int]
 
         /// A share is rounded up, so that the shares cover all leads.
         package func isReached(by member: Team.Member) -> Bool {
-            taken[member.agent, default: 0] * totalWeight >= leads * Int(member.weight)
+            taken[member.agent, default: 0] * totalWeight
+                >= (leads - own[member.agent, default: 0]) * Int(member.weight)
         }
     }
 
@@ -72,14 +75,20 @@ package struct Backlog: Equatable, Sendable {
     /// Releases the leads that still wait.
     package mutating func close() { (id, periodStart, taken) = (0, nil, [:]) }
 
-    /// The limit for the leads of a group, of which `waiting` are still in the queue. Absent
-    /// members have a share too.
-    package func limit(in group: Group, waiting: Int, _ team: Team) -> Limit {
+    /// The limit for the leads of a group, given the counts of those that are still in the queue.
+    /// Absent members have a share too.
+    package func limit(in group: Group, waiting: [(OwnAgents, Int)], _ team: Team) -> Limit {
+        var own: [AgentID: Int] = [:]
+        for (agents, count) in waiting {
+            for case let agent? in Set([agents.dedicated, agents.former]) {
+                own[agent, default: 0] += count
+            }
+        }
         let (mask, taken) = (team.poolMask(group.pool), taken[group] ?? [:])
         let sharers = team.members.lazy.filter { $0.rules.isEmpty && $0.pools & mask != 0 }
         return Limit(
-            leads: taken.values.reduce(waiting, +),
-            totalWeight: sharers.reduce(0) { $0 + Int($1.weight) }, taken: taken)
+            leads: waiting.reduce(taken.values.reduce(0, +)) { $0 + $1.1 },
+            totalWeight: sharers.reduce(0) { $0 + Int($1.weight) }, taken: taken, own: own)
     }
 
     package mutating func count(for agent: AgentID, in group: Group) {

@@ -393,17 +393,24 @@ extension RoutingState {
 extension RoutingState {
     mutating func didReply(in session: inout Session, by agent: AgentID, _ slot: Int) {
         noteReplyToRate(in: &session, by: agent, slot)
-        didAnswer(in: &session, by: agent, slot)
-    }
-
-    /// An agent has answered, in the console or in Telegram.
-    mutating func didAnswer(in session: inout Session, by agent: AgentID, _ slot: Int) {
         if rooms[slot].project.settings.dedicatedAgents { dedicateOnAnswer(&session, by: agent) }
     }
 
-    /// The answer that was written at `time` has failed or was deleted.
-    mutating func didLoseAnswer(of time: LogTime, in session: inout Session) {
-        if session.lead.dedicatingAnswer == time { undoDedication(in: &session) }
+    /// An agent has answered in Telegram, so the customer has that answer.
+    mutating func didAnswer(in session: inout Session, by agent: AgentID, _ slot: Int) {
+        guard rooms[slot].project.settings.dedicatedAgents else { return }
+        dedicateOnAnswer(&session, by: agent)
+        if session.lead.firstAnswer?.agent == agent { session.lead.firstAnswer = nil }
+    }
+
+    /// A message was queued or resent, or has arrived although it was in doubt.
+    mutating func didSendReply(_ message: borrowing OutboxMessage, in session: inout Session) {
+        if session.hasLead { addToFirstAnswer(message, in: &session) }
+    }
+
+    /// A message has failed, is in doubt or was deleted.
+    mutating func didLoseReply(_ ordinal: Int64, in session: inout Session) {
+        if session.hasLead { removeFromFirstAnswer(ordinal, in: &session) }
     }
 
     func featurePlaceholders(for session: Session) -> [Placeholder] {

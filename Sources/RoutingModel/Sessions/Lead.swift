@@ -9,6 +9,18 @@ package struct Lead: Hashable, Sendable {
         indirect case some(Lead)
     }
 
+    /// The replies by which an agent has become the customer's dedicated agent.
+    package struct FirstAnswer: Hashable, Sendable {
+        /// With this many replies, the agent stays whatever becomes of them.
+        package static let maxReplies = 8
+
+        package let agent: AgentID
+        /// The history ordinals of those that have neither failed nor been deleted.
+        package var replies: [Int64] = []
+
+        package init(by agent: AgentID) { self.agent = agent }
+    }
+
     /// The limit of `countedFor`. A further agent replaces the first.
     private static let maxCounted = 16
 
@@ -29,8 +41,8 @@ package struct Lead: Hashable, Sendable {
 
     /// Whether its last agent took it from a colleague or the bot.
     package var isSteppedIn = false
-    /// The time of the `StandingAnswer` that gave the customer their dedicated agent.
-    package var dedicatingAnswer: LogTime?
+    /// Nil once the dedicated agent no longer depends on this session's replies.
+    package var firstAnswer: FirstAnswer?
     /// The agents for whom it has counted as a lead, or never does because it is their customer.
     package private(set) var countedFor: [AgentID] = []
 
@@ -81,7 +93,7 @@ extension Lead: Coded {
         writer.put(formerAgent)
         writer.put(isSteppedIn)
         writer.put(countedFor)
-        writer.put(dedicatingAnswer)
+        writer.put(firstAnswer)
     }
 
     package init(from reader: inout ByteReader) throws(WireError) {
@@ -90,6 +102,17 @@ extension Lead: Coded {
         backlog = try reader.take()
         (dedicatedAgent, formerAgent) = (try reader.take(), try reader.take())
         (isSteppedIn, countedFor) = (try reader.take(), try reader.take())
-        dedicatingAnswer = try reader.take()
+        firstAnswer = try reader.take()
+    }
+}
+
+extension Lead.FirstAnswer: Coded {
+    package func encode(into writer: inout ByteWriter) {
+        writer.put(agent)
+        writer.put(replies)
+    }
+
+    package init(from reader: inout ByteReader) throws(WireError) {
+        (agent, replies) = (try reader.take(), try reader.take())
     }
 }

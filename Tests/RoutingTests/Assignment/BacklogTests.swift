@@ -48,6 +48,19 @@ import Wire
         try day.check()
     }
 
+    @Test func `Nor do an agent's own customers enlarge their share of a colleague's`() {
+        var day = office()
+        for (place, users) in [(1, Int64(1)...3), (0, 4...12)] {
+            day.show(place)
+            for user in users { day.complete(day.answered(user)) }
+            day.goOffline(place)
+        }
+        day.pass(seconds: 7200)
+        let returning = (Int64(1)...12).map { day.write($0) }
+        day.show(0)
+        #expect(day.counts(returning) == [10, 0, 0])
+    }
+
     @Test func `Claiming before anybody is receiving is limited too, and starts the period`() {
         var day = office()
         let backlog = day.newSessions(6)

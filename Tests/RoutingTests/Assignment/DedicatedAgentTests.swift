@@ -81,6 +81,20 @@ import Wire
         try day.check()
     }
 
+    @Test(arguments: [false, true])
+    mutating func `Losing all replies undoes the choice, unless the customer was passed on`(
+        isPassed: Bool
+    ) {
+        let session = day.write()
+        let replies = (0..<2).map { _ in day.world.done(.reply(session, by: day[0], text: "mine")) }
+        if isPassed { #expect(pass(session, to: 1).isDone) } else { day.transfer(session, to: 1) }
+        day.write()
+        for (reply, kept) in zip(replies, [0, nil]) {
+            day.world.done(.reviseQueued(OutboxID(reply), by: day[0], .deletion, nil))
+            #expect(dedicated == (isPassed ? 1 : kept))
+        }
+    }
+
     @Test mutating func `The agent comes before language and newPerMinute, also from the queue`()
         throws
     {

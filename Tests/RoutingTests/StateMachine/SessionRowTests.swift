@@ -88,7 +88,8 @@ import Wire
         (session.lead.transferPool, session.lead.transferredAt) = (PoolID(48), time(23_000))
         (session.lead.dedicatedAgent, session.lead.formerAgent) = (AgentID(49), AgentID(50))
         (session.lead.backlog, session.lead.isSteppedIn) = (51, true)
-        session.lead.dedicatingAnswer = time(24_000)
+        session.lead.firstAnswer = Lead.FirstAnswer(by: AgentID(53))
+        session.lead.firstAnswer?.replies = [54]
         session.lead.count(for: AgentID(52))
         return session
     }()

@@ -103,10 +103,10 @@ extension RoutingState {
                 opening: openingTime(in: slot, at: time), now: time) != nil
         else { return nil }
         let team = rooms[slot].team
-        let waiting = rooms[slot].queue.classes.lazy.filter {
+        let waiting = rooms[slot].queue.classes.filter {
             $0.kind.terms.backlog == backlog.id
                 && Backlog.Group($0.kind.pool, $0.kind.terms.ownAgents, in: team) == group
-        }.reduce(0) { $0 + $1.places.count }
+        }.map { ($0.kind.terms.ownAgents, $0.places.count) }
         return backlog.limit(in: group, waiting: waiting, team)
     }
 

@@ -17,6 +17,7 @@ extension RoutingState {
         keep(message)
         record(message.historyWhat, in: &session)
         if agent != .automatic { session.answer?.messages &+= 1 }
+        didSendReply(message, in: &session)
     }
 
     /// The message with this number in the entry, as the session's next history item.

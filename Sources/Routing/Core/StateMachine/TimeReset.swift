@@ -59,7 +59,6 @@ extension RoutingState {
             session.snooze = before.snooze?.restarted(at: now.time)
             session.wokeAt = capped(before.wokeAt)
             session.lead.transferredAt = capped(before.lead.transferredAt)
-            session.lead.dedicatingAnswer = capped(before.lead.dedicatingAnswer)
             session.timer.cap(at: timerReading(in: roomSlots[session.project]!), now.time)
             if let last = before.last { session.last?.at = min(last.at, now.time) }
             session.exclusions = before.exclusions.map {

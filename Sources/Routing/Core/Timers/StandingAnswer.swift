@@ -69,6 +69,7 @@ extension RoutingState {
             session.lastKey = message.ordinal
         }
         countAgain(message, by: agent, in: &session)
+        didSendReply(message, in: &session)
         store(session)
     }
 
@@ -83,9 +84,12 @@ extension RoutingState {
             showInPreview(change, of: &session)
             let isOfAnswer = session.answer.map { $0.at <= change.subject.at } ?? false
             switch change.kind {
-            case .undelivered, .removed: if isOfAnswer { discount(in: &session) }
+            case .undelivered, .removed:
+                if isOfAnswer { discount(in: &session) }
+                didLoseReply(change.subject.ordinal, in: &session)
             case .confirmed:
                 if isOfAnswer { countAgain(change.message, by: change.message.agent, in: &session) }
+                didSendReply(change.message, in: &session)
             case .givenUp, .edited: break
             }
             followUndelivered(change, in: &session)
@@ -152,7 +156,6 @@ extension RoutingState {
         // Nobody can answer a customer who has blocked the bot.
         guard answer.messages == 1, session.isAnswered, !session.isOutOfReach else { return }
         loseAnswer(in: &session, unread: answer.unread)
-        didLoseAnswer(of: answer.at, in: &session)
     }
 
     private mutating func countAgain(
@@ -162,7 +165,6 @@ extension RoutingState {
             endWait(
                 &session, by: agent, writtenAt: min(message.at, session.answer?.at ?? message.at))
             restoreAnswer(in: &session)
-            didAnswer(in: &session, by: agent, roomSlots[session.project]!)
         }
         if let answer = session.answer, answer.at <= message.at { session.answer?.messages &+= 1 }
     }

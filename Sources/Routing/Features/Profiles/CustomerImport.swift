@@ -104,6 +104,7 @@ extension RoutingState {
         var new = profile
         (new.revision, new.changedAt) = (now.index, now.time)
         session.profile = new
+        if old.dedicatedAgent != new.dedicatedAgent { session.lead.firstAnswer = nil }
         followProfile(of: &session, changedFrom: old, in: slot)
     }
 }

@@ -28,14 +28,27 @@ extension RoutingState {
             session.profile.dedicatedAgent == nil
         else { return }
         dedicate(&session, to: agent, by: agent)
-        session.lead.dedicatingAnswer = session.answer?.at
+        session.lead.firstAnswer = Lead.FirstAnswer(by: agent)
     }
 
-    /// An answer that the customer does not have makes nobody their dedicated agent.
-    mutating func undoDedication(in session: inout Session) {
-        session.lead.dedicatingAnswer = nil
-        guard let agent = session.profile.dedicatedAgent, agent == session.lastOwner else { return }
-        dedicate(&session, to: nil, by: agent)
+    /// A reply that the customer gets after all makes its agent the dedicated agent again.
+    mutating func addToFirstAnswer(_ message: borrowing OutboxMessage, in session: inout Session) {
+        guard var answer = session.lead.firstAnswer, answer.agent == message.agent,
+            !answer.replies.contains(message.ordinal)
+        else { return }
+        answer.replies.append(message.ordinal)
+        dedicate(&session, to: answer.agent, by: answer.agent)
+        session.lead.firstAnswer = answer.replies.count < Lead.FirstAnswer.maxReplies ? answer : nil
+    }
+
+    /// An agent of whose replies the customer has none is not their dedicated agent.
+    mutating func removeFromFirstAnswer(_ ordinal: Int64, in session: inout Session) {
+        guard var answer = session.lead.firstAnswer, answer.replies.contains(ordinal) else {
+            return
+        }
+        answer.replies.removeAll { $0 == ordinal }
+        if answer.replies.isEmpty { dedicate(&session, to: nil, by: answer.agent) }
+        session.lead.firstAnswer = answer
     }
 
     /// The caller stores `session`.
