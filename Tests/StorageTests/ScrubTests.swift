@@ -256,8 +256,9 @@ struct ScrubThreadTests {
         }
         #expect(seen.rows == Int64(ledger.model.rows.count) && seen.lastPass != nil)
         healthy.close()
-        try tamper(
-            ledger.scratch.state, "DELETE FROM t6 WHERE rowid = (SELECT max(rowid) FROM t6)")
+        // The random rows leave some tables empty.
+        let table = try #require(ledger.model.rows.keys.map(\.table).min())
+        try tamper(ledger.scratch.state, "DELETE FROM t\(table)")
         let writer = StateWriter(
             store: try ledger.open(), limits: limits(bytesPerSecond: .max),
             onBadRows: { bad.tell($0) }, onFailure: { Issue.record($0) })

@@ -123,12 +123,14 @@ import Wire
         }
         #expect(Command.createProject(by: nil, defaults).level == .first)
         for (_, settings) in try samples(of: field) {
-            #expect(Command.createProject(by: nil, settings).level == field.since)
-            #expect(Command.updateProject(ProjectID(2), by: nil, settings).level == field.since)
-            #expect(create(settings, at: field.since).outcome == .done(id: 2))
-            guard field.since > .first else { continue }
-            let below = create(settings, at: FeatureLevel(field.since.rawValue - 1))
-            #expect(below.outcome == .refused(.needsLevel(field.since)) && below.rows.isEmpty)
+            // This value is newer than its setting.
+            let since = settings.mode == .fairShare ? .seventh : field.since
+            #expect(Command.createProject(by: nil, settings).level == since)
+            #expect(Command.updateProject(ProjectID(2), by: nil, settings).level == since)
+            #expect(create(settings, at: since).outcome == .done(id: 2))
+            guard since > .first else { continue }
+            let below = create(settings, at: FeatureLevel(since.rawValue - 1))
+            #expect(below.outcome == .refused(.needsLevel(since)) && below.rows.isEmpty)
         }
     }
 
