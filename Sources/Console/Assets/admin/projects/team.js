@@ -38,7 +38,16 @@ function successorRow(name, fixed, { fields, project, accounts }) {
         control.input.replaceChildren(...choices.map(([value, text]) =>
             h('option', { value, selected: value === chosen }, text)));
     });
-    return fields.row(name, control, isNeeded);
+    const row = fields.row(name, control, isNeeded);
+    let wasNeeded = false;
+    // Save is always in sight, so the question must be too.
+    fields.onEdit(() => {
+        if (isNeeded() && !wasNeeded) {
+            requestAnimationFrame(() => control.input.scrollIntoView({ block: 'center' }));
+        }
+        wasNeeded = isNeeded();
+    });
+    return row;
 }
 
 export async function teamTab(view) {
