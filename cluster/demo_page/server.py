@@ -27,7 +27,8 @@ CONTENT_TYPES = {
 # The nodes redirect magic links to this path, which the simulated customers recognise too.
 TELEGRAM_PATH = "/t.me"
 MAX_BODY_BYTES = 8 << 20
-SIGN_IN_SECONDS = 5
+SIGN_IN_SECONDS = 10
+RECORDS_SECONDS = 300
 
 
 @dataclasses.dataclass
@@ -157,6 +158,9 @@ class Handler(http.server.BaseHTTPRequestHandler):
             demo.nodes.act(node, match[2])
             return self._respond(204, b"")
         page = urllib.parse.parse_qs(body.decode(errors="replace")).get("page", [""])[0]
+        if page.startswith("admin/assignments"):
+            # The new tab hides the demo's page.
+            demo.stream.keep_flowing(RECORDS_SECONDS)
         # Cookies ignore ports, so the browser sends this one to every node.
         return self._respond(303, b"", **{
             "Set-Cookie": demo.sign_in(node),

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from driver.api import Api, request
 from driver.chats import Json
 from driver.consoles import Consoles
+from driver.history import BOT as SUPPORT_BOT
 from driver.seeding import Seeded, seed, sign_in_all, wait_receiving
 from driver.standin import StandIn
 
@@ -53,6 +54,7 @@ class Stream:
         # Sessions up to these IDs are completed, and have had their assignment noted.
         self._settled = self._noted = int(seeded.project)
         self._click: Json | None = None
+        self._webhook = ""
 
     @contextlib.contextmanager
     def running(self) -> Iterator[None]:
@@ -63,13 +65,17 @@ class Stream:
                   repeating(0.07, self._count_acknowledged), repeating(1, self._click_link)):
                 yield
 
+    def keep_flowing(self, seconds: float) -> None:
+        self._watched_until = max(self._watched_until, time.monotonic() + seconds)
+
     def view(self) -> Json:
         """What the page shows. Asking for it keeps the stream flowing."""
-        self._watched_until = time.monotonic() + WATCHED_SECONDS
+        self.keep_flowing(WATCHED_SECONDS)
         with self._lock:
             ledger = self._ledger
             return {
                 "project": self._seeded.project, "counts": ledger.counts(), "click": self._click,
+                "webhook": self._webhook,
                 "agents": [{"id": each["id"], "name": each["name"]}
                            for each in self._seeded.agents],
                 "assignments": [
@@ -96,8 +102,9 @@ class Stream:
 
     def _count_acknowledged(self) -> None:
         """Telegram hands out updates in order, and forgets each once the bot confirms it."""
-        [bot] = [each for each in self._standin.get("/standin/bots") if each["username"] == BOT]
-        self._ledger.acknowledged = bot["updates"] - bot["pending"]
+        bots = {each["username"]: each for each in self._standin.get("/standin/bots")}
+        self._ledger.acknowledged = bots[BOT]["updates"] - bots[BOT]["pending"]
+        self._webhook = bots[SUPPORT_BOT]["webhook"]
 
     def _read(self) -> None:
         nodes = self._nodes.answering()

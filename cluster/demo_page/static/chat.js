@@ -92,8 +92,12 @@ function showComposer(isStarted) {
 }
 
 byID('start').onclick = async () => {
-    if (!await post(path, { start: payload })) return;
     showComposer(true);
+    if (!await post(path, { start: payload })) {
+        showComposer(false);
+        return;
+    }
+    follow(path, 300, show);
     history.replaceState(null, '', location.pathname);
     text.focus();
 };
@@ -121,5 +125,6 @@ photo.onchange = () => {
 if (bot) {
     setText(byID('bot'), `@${bot}`);
     showComposer(payload === null);
-    follow(path, 300, show);
+    if (payload === null) follow(path, 300, show);
+    else setText(document.querySelector('.note'), 'Press Start to write as a new customer.');
 }

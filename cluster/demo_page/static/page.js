@@ -9,6 +9,7 @@ import { byID, element, follow, post, setText } from './common.js';
  * @typedef {object} State
  * @property {Member[]} nodes
  * @property {string} project
+ * @property {string} webhook The URL to which Telegram sends the support bot's updates.
  * @property {Record<string, number>} counts
  * @property {{ id: string, name: string }[]} agents
  * @property {Assignment[]} assignments
@@ -21,6 +22,9 @@ import { byID, element, follow, post, setText } from './common.js';
 const FAULTS = ['lost', 'duplicated', 'outOfTurn'];
 /** A healthy cluster leaves a message or two at Telegram for a moment. */
 const USUALLY_HELD = 2;
+/** An election is quicker than a double click, which would kill the new leader too. */
+const KILL_PAUSE_MILLISECONDS = 1500;
+let killedAt = 0;
 
 /** @param {Member} node */
 const isAnswering = (node) => ['leader', 'follower', 'candidate'].includes(node.state);
@@ -66,8 +70,12 @@ function showNodes(nodes) {
     });
     const leader = nodes.find((node) => node.state === 'leader');
     const killLeader = /** @type {HTMLButtonElement} */ (byID('kill-leader'));
-    killLeader.disabled = !leader;
-    killLeader.onclick = () => post(`/nodes/${leader?.number}/kill`);
+    killLeader.disabled = !leader || Date.now() < killedAt + KILL_PAUSE_MILLISECONDS;
+    killLeader.onclick = () => {
+        killedAt = Date.now();
+        killLeader.disabled = true;
+        post(`/nodes/${leader?.number}/kill`);
+    };
 }
 
 /**
@@ -93,7 +101,7 @@ function electionText({ term, leader, gapSeconds }) {
 }
 
 /** @param {State} state */
-function showStatus({ nodes, counts, click, elections }) {
+function showStatus({ nodes, counts, click, elections, webhook }) {
     for (const id of ['sent', 'acknowledged', ...FAULTS]) setText(byID(id), `${counts[id]}`);
     for (const id of FAULTS) byID(id).className = counts[id] ? 'bad' : 'good';
     const up = nodes.filter(isAnswering).length;
@@ -104,8 +112,12 @@ function showStatus({ nodes, counts, click, elections }) {
     const isHolding = counts.held > USUALLY_HELD;
     setText(byID('telegram'), isHolding
         ? `Telegram is holding ${counts.held} updates until the cluster can store them.`
-        : 'Telegram’s updates arrive at once.');
+        : 'The stream’s updates arrive at once.');
     byID('telegram').className = isHolding ? 'warning' : '';
+    const failed = nodes.find((node) => !isAnswering(node) && webhook.startsWith(`${node.url}/`));
+    byID('webhook').hidden = !failed || !hasQuorum;
+    setText(byID('webhook'), `The support bot’s webhook is on node ${failed?.number}. Telegram `
+        + 'holds its messages for about ten seconds, until the cluster moves it.');
     setText(byID('click'), click
         ? `Magic links ${hasQuorum ? '' : 'still '}redirect: node ${click.node} took `
             + `${Math.ceil(click.seconds * 1000)} ms.`
