@@ -246,7 +246,7 @@ extension API {
             id = "\(link.id)"
             code = link.settings.code.string
             url = base + "/" + link.settings.code.string
-            if state.level >= .fourth, let project = state.project(link.settings.project) {
+            if state.level.has(.startCodes), let project = state.project(link.settings.project) {
                 let bot = project.settings.botUsername
                 startUrl =
                     StartLink.web(base: botBase, bot: bot, payload: link.settings.code).string

@@ -28,7 +28,7 @@ public struct RoutingSettings {
         preferPreviousAgent = project.settings.preferPreviousAgent
         dedicatedAgents = project.settings.dedicatedAgents
         (seats, openLimit) = (project.settings.seats, project.settings.openLimit)
-        recordsLimits = level >= .second
+        recordsLimits = level.has(.decisionLimits)
     }
 
     /// Offline agents take turns, whatever `balance` says.

@@ -63,7 +63,7 @@ public struct JournalTape: Sendable {
         let command = try Command.decode(&reader)
         try reader.expectEnd()
         time = max(time, header.time)
-        let owner = max(base.level, raisedLevel) >= .third ? command.actor : nil
+        let owner = max(base.level, raisedLevel).has(.idempotencyShares) ? command.actor : nil
         guard isNew(header, by: owner, at: LogIndex(UInt64(clamping: index))) else { return nil }
         if case .raiseLevel(let level) = command { raisedLevel = max(raisedLevel, level) }
         return JournalEntry(index: index, time: time, command: command)

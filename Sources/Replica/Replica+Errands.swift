@@ -46,7 +46,7 @@ extension Replica {
             errands.all[at].asks += 1
             errands.all[at].notBefore = now.advanced(by: limits.errandResend + commitLatency)
             if errands.all[at].office == nil { errands.all[at].office = office }
-            if case .membership(.update) = errand, state.routing.level < .third {
+            if case .membership(.update) = errand, !state.routing.level.has(.memberAddresses) {
                 // Release 0.1.0 can read neither the request nor the resulting entry.
                 errandRefused(id, .needsLevel)
             } else if leader == self.id {

@@ -96,7 +96,7 @@ public struct ReplicatedState: Sendable, Equatable {
             command, at: Int64(index.rawValue), time: time, into: &applied)
         // The sender submits the request again, under the same key.
         if let key, outcome != .refused(.evicted) {
-            let owner = routing.level >= .third ? command.actor : nil
+            let owner = routing.level.has(.idempotencyShares) ? command.actor : nil
             keyedAnswers.record(key, outcome, at: index, time: time, owner: owner, rows: &rows)
         }
         return outcome

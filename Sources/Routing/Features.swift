@@ -141,13 +141,16 @@ extension RoutingState {
 
     /// Whether a message beyond the flood limit is taken, because it brings a person.
     func floodLimitSpares(_ arrival: Arrival, after session: Session) -> Bool {
-        level >= .sixth && session.chatKind == .bot && !isWithPerson(session.chat)
+        level.has(.requestsBeyondFloodLimit) && session.chatKind == .bot
+            && !isWithPerson(session.chat)
             && leadsToPerson(arrival, after: session)
     }
 
     /// The flood limit has kept a message from a program, which therefore cannot obey a `/stop`.
     mutating func didLimitMessage(_ update: InboundUpdate, in chat: Chat) {
-        if level >= .sixth, let request = update.stop { _ = unsubscribe(chat, on: request) }
+        if level.has(.requestsBeyondFloodLimit), let request = update.stop {
+            _ = unsubscribe(chat, on: request)
+        }
     }
 
     /// Whether an update has an effect although it opens no session and its customer has none.
@@ -230,7 +233,7 @@ extension RoutingState {
     }
 
     mutating func didEditMessage(_ edit: Arrival, in slot: Int) {
-        if level >= .fifth { followEditInMenu(edit, in: slot) }
+        if level.has(.editedMenuAnswers) { followEditInMenu(edit, in: slot) }
     }
 
     mutating func didSetBarred(_ isBarred: Bool, _ chat: Chat) {
@@ -344,7 +347,9 @@ extension RoutingState {
 
     /// The conversation has moved on since a comment was asked for.
     func willClose(_ session: inout Session) {
-        if level >= .fifth, session.hasRating { session.rating.request?.prompt = nil }
+        if level.has(.ratingCommentWindow), session.hasRating {
+            session.rating.request?.prompt = nil
+        }
         session.forgetHandover()
     }
 
@@ -379,7 +384,7 @@ extension RoutingState {
 
     /// From now on, the press that brought a person is a new request and no double tap.
     func didEndWithAgents(_ session: inout Session) {
-        if level >= .fifth { session.menuProgress = nil }
+        if level.has(.oldMenuButtons) { session.menuProgress = nil }
     }
 
     /// A session was completed, or the last undelivered reply of a completed one is on its way.
@@ -639,12 +644,12 @@ extension RoutingState {
 
 extension RoutingState {
     mutating func didRenameCustomerTags(of project: ProjectID, _ names: [Text: Text]) {
-        if level >= .fifth { renameTagsInMenus(of: project, names) }
+        if level.has(.menuTagRenames) { renameTagsInMenus(of: project, names) }
     }
 
     mutating func didChangeCustomerSchema(of project: ProjectID, from old: CustomerSchema) {
-        if level >= .fifth { markOutdatedBroadcasts(of: project, after: old) }
-        guard level >= .sixth else { return }
+        if level.has(.outdatedBroadcasts) { markOutdatedBroadcasts(of: project, after: old) }
+        guard level.has(.outdatedFilters) else { return }
         let removals = old.removals(by: customerSchema(of: project))
         interruptCustomerAction(of: project) { $0.outdated(by: removals, from: old) != nil }
     }
@@ -752,7 +757,7 @@ extension RoutingState {
 extension RoutingState {
     /// Nil below level 5, which cannot store the switches. It reads no sessions.
     public func visibleFeatures(of project: Project) -> VisibleFeatures? {
-        guard level >= .fifth else { return nil }
+        guard level.has(.featureSwitches) else { return nil }
         return VisibleFeatures(
             of: project, inUse: OptionalFeature.allCases.filter { isUsed($0, by: project) })
     }
@@ -775,6 +780,6 @@ extension RoutingState {
 
     /// Tells consoles that `visibleFeatures` may have changed.
     mutating func didChangeFeatureUse(in project: ProjectID) {
-        if level >= .fifth { draft.applied.events.append(.projectChanged(project)) }
+        if level.has(.featureSwitches) { draft.applied.events.append(.projectChanged(project)) }
     }
 }

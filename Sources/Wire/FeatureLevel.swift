@@ -3,35 +3,38 @@
 ///
 /// A release knows every level up to `newest`. At a lower level it does what the releases of that
 /// level did, to the byte: nodes of two releases stay equal until the level is raised.
+/// `Behaviour` in RoutingModel names what each level introduced.
 public struct FeatureLevel: RawRepresentable, Hashable, Comparable, Sendable {
     /// The number, from 1 on.
     public let rawValue: UInt32
     /// The level with this number.
-    public init(rawValue: UInt32) { self.rawValue = rawValue }
+    @inlinable public init(rawValue: UInt32) { self.rawValue = rawValue }
     /// The level with this number.
-    public init(_ rawValue: UInt32) { self.rawValue = rawValue }
+    @inlinable public init(_ rawValue: UInt32) { self.rawValue = rawValue }
 
     /// What was before there were levels; who says nothing of levels knows this one.
-    public static let first = FeatureLevel(1)
+    @inlinable public static var first: FeatureLevel { FeatureLevel(1) }
     /// The whole contract of routing.
-    public static let second = FeatureLevel(2)
+    @inlinable public static var second: FeatureLevel { FeatureLevel(2) }
     /// Limits on shared resources, and a log time that an operator can correct.
-    public static let third = FeatureLevel(3)
+    @inlinable public static var third: FeatureLevel { FeatureLevel(3) }
     /// The format of release 0.3.0.
-    public static let fourth = FeatureLevel(4)
+    @inlinable public static var fourth: FeatureLevel { FeatureLevel(4) }
     /// The format of release 0.4.0.
-    public static let fifth = FeatureLevel(5)
+    @inlinable public static var fifth: FeatureLevel { FeatureLevel(5) }
     /// The format of release 0.5.0.
-    public static let sixth = FeatureLevel(6)
+    @inlinable public static var sixth: FeatureLevel { FeatureLevel(6) }
     /// The format of release 0.6.0.
-    public static let seventh = FeatureLevel(7)
+    @inlinable public static var seventh: FeatureLevel { FeatureLevel(7) }
     /// The highest level that this release applies.
-    public static let newest = FeatureLevel.seventh
+    @inlinable public static var newest: FeatureLevel { .seventh }
 
     /// The level after this one.
     public var next: FeatureLevel { FeatureLevel(rawValue + 1) }
     /// Order of the numbers.
-    public static func < (a: FeatureLevel, b: FeatureLevel) -> Bool { a.rawValue < b.rawValue }
+    @inlinable public static func < (a: FeatureLevel, b: FeatureLevel) -> Bool {
+        a.rawValue < b.rawValue
+    }
 }
 
 extension FeatureLevel: CustomStringConvertible {

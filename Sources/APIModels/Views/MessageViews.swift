@@ -78,7 +78,7 @@ extension RoutingState {
     /// The last message of a session, shortened to whole characters.
     func view(_ last: Session.Preview) -> API.LastMessage {
         // Below level 3 the stored text may end inside a character, up to 3 bytes before the limit.
-        let limit = Session.Preview.previewBytes - (level < .third ? 4 : 0)
+        let limit = Session.Preview.previewBytes - (!level.has(.wholeCharacterPreviews) ? 4 : 0)
         let words = last.words
         return API.LastMessage(
             text: words.shortened(toBytes: limit).string, kind: last.kind.string,

@@ -47,7 +47,8 @@ extension RoutingState {
             openLimit: Int(agent.openLimit),
             newPerMinute: Int(agent.newPerMinute),
             lastSignIn: agent.lastSignIn?.text,
-            onlineSeconds: level < .second ? nil : agent.onlineMilliseconds(at: time) / 1000,
+            onlineSeconds: !level.has(.onlineTime)
+                ? nil : agent.onlineMilliseconds(at: time) / 1000,
             etag: etag(of: Setting(.agent, of: agent.id)),
             sso: self.agent(viewer)?.isAdmin == true
                 ? ssoIdentity(of: agent.id).map(API.SSOLink.init) : nil,

@@ -24,7 +24,7 @@ package final class IntakeSupervisor: Job {
 
     /// Starts and stops the project's work to match its state.
     private func projectChanged(_ id: ProjectID) {
-        guard node.state.level >= .third else { return }
+        guard node.state.level.has(.replicatedWebhookSync) else { return }
         guard let epoch = node.officeEpoch, let project = node.state.project(id) else {
             (pollers[id], syncs[id]) = (nil, nil)
             return
@@ -44,7 +44,7 @@ package final class IntakeSupervisor: Job {
     /// Has the bot's webhook checked and repaired. At feature level 3 the request is replicated and
     /// the leader does the work. Below it, this node does, for as long as it runs.
     package func requestSync(_ id: ProjectID) {
-        if node.state.level < .third { return syncLocally(id) }
+        if !node.state.level.has(.replicatedWebhookSync) { return syncLocally(id) }
         node.submit(.reportIntake(id, .outOfSync)) { [weak self] answer in
             if case .applied = answer { return }
             self?.syncLocally(id)

@@ -101,7 +101,9 @@ final class WebhookSync {
     }
 
     private func record(_ point: WebhookPoint, then call: @escaping () -> Void) {
-        guard node.state.level >= .second, node.state.webhookPoint(of: id)?.url != point.url else {
+        guard node.state.level.has(.webhookFailover),
+            node.state.webhookPoint(of: id)?.url != point.url
+        else {
             return call()
         }
         node.submit(.pointWebhook(id, point)) { [weak self] answer in

@@ -221,7 +221,7 @@ package final class Delivery: Job {
     private func block(_ message: OutboxMessage, _ epoch: UInt64) {
         if wallets.blocksBroadcast(of: message) {
             let problem: Broadcast.Problem =
-                node.state.level >= .fifth ? .walletBlocked : .messageRejected
+                node.state.level.has(.walletBlockedBroadcasts) ? .walletBlocked : .messageRejected
             scheduler.broadcasts.halt(message, problem, reason: WalletRule.failure)
             return finish(message, epoch, retry(after: 0, WalletRule.failure))
         }
@@ -261,7 +261,7 @@ package final class Delivery: Job {
     }
 
     private func retryUnformatted(_ message: OutboxMessage, _ reason: Text) -> DeliveryResult {
-        if node.state.level >= .sixth {
+        if node.state.level.has(.formattingFallback) {
             // If this is not committed, Telegram refuses the next call too, which repeats it.
             node.submit(.sending(.dropFormatting(message.id))) { _ in }
         } else {
@@ -376,7 +376,7 @@ package final class Delivery: Job {
     /// What a failure says of the customer; before the second level there was one word for all.
     private func unreachable(_ failure: BotFailure) -> Unreachable? {
         let why = failure.kind.unreachable
-        return why != nil && node.state.level < .second ? .blockedBot : why
+        return why != nil && !node.state.level.has(.unreachableReasons) ? .blockedBot : why
     }
 
     /// Nobody knows whether it was done, and further ones wait until Telegram answers again. A

@@ -46,7 +46,7 @@ final class WalletGate {
     /// it. Below level 5, only the message's own failure hands over to the right pool.
     func leavesCustomerAlone(_ message: OutboxMessage) -> Bool {
         guard message.isProjectText, message.feature != .rating,
-            node.state.level >= .fifth || message.feature != .menu,
+            node.state.level.has(.menuHandoverDestination) || message.feature != .menu,
             node.state.outbox(message.id) != nil, let session = node.state.session(message.session)
         else { return false }
         return session.state == .bot

@@ -152,7 +152,7 @@ package final class FrontDoorWatch: Job {
         }
         refusals.look(at: node.state.nodeURLs.map { NodeID($0.node) })
         tellOwnURL(now)
-        guard let epoch = mandate, node.state.level >= .second else {
+        guard let epoch = mandate, node.state.level.has(.webhookFailover) else {
             (office, gone, due, troubles) = (nil, [], [], [:])
             return
         }
@@ -219,7 +219,7 @@ package final class FrontDoorWatch: Job {
         let own = node.configuration.node.rawValue
         let url = Text(node.configuration.publicListener.url ?? "")
         let known = node.state.nodeURLs.first { $0.node == own }?.url ?? ""
-        guard known != url, node.state.level >= .second, node.isVoter,
+        guard known != url, node.state.level.has(.webhookFailover), node.isVoter,
             node.role.leader != nil, toldAt.map({ now - $0 >= Limits.tellAgain }) ?? true
         else { return }
         toldAt = now

@@ -73,7 +73,7 @@ package final class Audiences {
     ) {
         SessionLoan(from: node.borrowed).borrow { [node] in
             // Below level 5, the command has these sessions restored instead.
-            guard node.state.level >= .fifth else { return [] }
+            guard node.state.level.has(.broadcastsWithoutRestore) else { return [] }
             return node.state.evictedRecipients(users, of: broadcast.project)
         } completion: { [node] isRead in
             completion(isRead ? node.borrowed.state.queueCommand(for: broadcast, to: users) : nil)

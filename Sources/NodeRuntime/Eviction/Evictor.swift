@@ -35,7 +35,7 @@ final class Evictor: Job {
     }
 
     private var mayEvict: Bool {
-        node.officeEpoch != nil && node.state.level >= .fourth && node.acceptsChanges
+        node.officeEpoch != nil && node.state.level.has(.eviction) && node.acceptsChanges
     }
 
     /// Evicts the next sessions of the first project, and goes on until none is left.

@@ -26,7 +26,9 @@ final class SessionRebuilder: Job {
             // Newest first, because a session's successor names its customer.
             let ids = node.repair.damagedSessions.subtracting(failed).filter(node.state.isEvicted)
             guard node.repair.isImpossible else { return start() }
-            if node.state.level >= .fifth, let id = ids.max() { return collectRemains(of: id) }
+            if node.state.level.has(.damagedSessionRecovery), let id = ids.max() {
+                return collectRemains(of: id)
+            }
             checkHistories()
         }
     }

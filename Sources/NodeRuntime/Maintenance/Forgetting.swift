@@ -67,7 +67,7 @@ final class Forgetting: Job {
     }
 
     private func look() {
-        guard let epoch = node.officeEpoch, node.state.level >= .second else {
+        guard let epoch = node.officeEpoch, node.state.level.has(.erasure) else {
             office = nil
             return look(after: Limits.look)
         }

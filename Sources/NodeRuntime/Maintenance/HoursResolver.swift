@@ -62,7 +62,7 @@ package final class HoursResolver: Job {
                 "project time zone is unknown on this node",
                 ["project": .count(id.rawValue), "zone": .text(hours.zone.string)])
         }
-        if node.state.level >= .fourth { times.edition = edition }
+        if node.state.level.has(.timeZoneEditions) { times.edition = edition }
         guard times != known else { return }
         node.submit(.resolveHours(id, hours, times)) { [weak self] answer in
             // After a refusal or a lost answer, the next look tries again.
@@ -77,7 +77,9 @@ package final class HoursResolver: Job {
         let isOlder = known.edition?.isNewer(than: edition) == true
         let left = isOlder ? Self.leftForOlderMilliseconds : Self.leftMilliseconds
         if known.end <= now.adding(milliseconds: left) { return true }
-        if node.state.level >= .fourth { return known.edition.map(edition.isNewer) ?? true }
+        if node.state.level.has(.timeZoneEditions) {
+            return known.edition.map(edition.isNewer) ?? true
+        }
         // The calendar's edition is unknown. Replacing it only after an update of this node's data,
         // or if it follows the built-in data, keeps two nodes from undoing each other's work.
         if let last = checked[id] { return edition.isNewer(than: last) }

@@ -102,7 +102,7 @@ final class PrivacySweep: Job, @unchecked Sendable {  // other threads only carr
         let stores = node.stores
         stores.log.clearFreePages()
         stores.state.emptyWAL { _ in }
-        stores.state.wipeStoredPages(isFinal: node.state.level >= .fourth)
+        stores.state.wipeStoredPages(isFinal: node.state.level.has(.finalPageWipe))
         // A burst must not keep deleted words in the search index.
         stores.indexer.resume()
         stores.reportIndexer.emptyWAL(after: stores.state.writtenIndex.rawValue)

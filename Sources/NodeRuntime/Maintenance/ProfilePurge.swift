@@ -47,7 +47,7 @@ final class ProfilePurge: Job {
     }
 
     private func look() {
-        guard let epoch = node.officeEpoch, node.state.level >= .fifth,
+        guard let epoch = node.officeEpoch, node.state.level.has(.profilePurge),
             node.acceptsChanges
         else { return start() }
         if office != epoch { (office, purged) = (epoch, [:]) }

@@ -134,7 +134,7 @@ final class ProgramDestination: ImmediateDestination {
                     }
                 }
             }
-            if !failed.isEmpty, node.state.level >= .fifth {
+            if !failed.isEmpty, node.state.level.has(.failingProgramUpdates) {
                 node.submit(.program(.failDeliveries(ProjectID(endpoint), failed))) { _ in
                     // If this is lost, the next failure is recorded instead.
                 }
@@ -190,7 +190,7 @@ final class ProgramDestination: ImmediateDestination {
         for (endpoint, each) in Dictionary(grouping: postponed, by: \.key.endpoint) {
             let project = ProjectID(endpoint)
             // The next reminder makes up for a lost one.
-            if node.state.level >= .fifth {
+            if node.state.level.has(.failingProgramUpdates) {
                 let backlog = node.state.program(of: project).backlog
                 let ids = each.map(\.value.id).filter { backlog[$0]?.isOverdue == false }
                 if !ids.isEmpty { node.submit(.program(.failDeliveries(project, ids))) { _ in } }

@@ -30,7 +30,7 @@ final class FirstAdministrator: Job {
 
     /// Replacing a password exactly once needs the versions of level 2, which a new cluster reaches
     /// when all its founding nodes have connected.
-    private var canReplacePassword: Bool { node.state.level >= .second }
+    private var canReplacePassword: Bool { node.state.level.has(.settingVersions) }
 
     /// Watches the state until the link has been printed or is not needed.
     func start() {

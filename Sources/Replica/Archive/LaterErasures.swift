@@ -125,7 +125,9 @@ package struct LaterErasures {
                 let by = request.by.flatMap({ target.agent($0) })
                     ?? target.agents.first(where: \.isAdmin)
             else { continue }
-            if history.state.level < .second { history.issue(.raiseLevel(to: .second)) }
+            if !history.state.level.has(.erasure) {
+                history.issue(.raiseLevel(to: Behaviour.erasure.level))
+            }
             let command = Command.erasure(.eraseCustomer(chat.user, of: chat.project, by: by.id))
             while let session = history.state.evictedSessions(neededBy: command).first {
                 history.issue(.eviction(.restore(try read(session), readAt: history.index)))

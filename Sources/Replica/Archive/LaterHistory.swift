@@ -180,8 +180,8 @@ package struct LaterHistory {
         // An erasure forgets an unsubscribe, which the customer may have repeated afterwards.
         let missing = self.unsubscribes(missingIn: history.state)
         for (chat, by) in missing + (erases ? [] : erasedUnsubscribes) where unsubscribes {
-            let level: FeatureLevel = by == .customer ? .fourth : .fifth
-            if history.state.level < level { history.issue(.raiseLevel(to: level)) }
+            let needed: Behaviour = by == .customer ? .broadcasts : .unsubscribing
+            if !history.state.level.has(needed) { history.issue(.raiseLevel(to: needed.level)) }
             history.state.unsubscribeAgain(chat, by: by)
         }
         history.issue(.advance)

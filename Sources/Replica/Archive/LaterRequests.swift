@@ -82,7 +82,7 @@ struct LaterRequests {
             var answer = request.answer
             let isDone = request.isNotice && request.unsent?.isEmpty == true
             if !isDone { answer.outcome = .refused(.sentBeforeRestore) }
-            if level < .third { answer.owner = nil }
+            if !level.has(.idempotencyShares) { answer.owner = nil }
             table.adopt(answer, rows: &rows)
         }
         return rows

@@ -51,7 +51,8 @@ public struct AttemptReport: Hashable, Sendable {
 
     /// The report without the fields that a cluster at `level` cannot read.
     public func limited(to level: FeatureLevel) -> AttemptReport {
-        level >= .fourth ? self : .init(sequence: sequence, failures: failures, result: result)
+        level.has(.deliveryHistory)
+            ? self : .init(sequence: sequence, failures: failures, result: result)
     }
 
     /// Whether the delivery ended without a request. Needs level 4.

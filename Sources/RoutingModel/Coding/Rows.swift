@@ -16,12 +16,12 @@ extension Agent {
         writer.bool(isAway)
         writer.put(lastSignIn)
         writer.put(offlineSince)
-        if level >= .second {
+        if level.has(.onlineTime) {
             writer.put(onlineSince)
             writer.put(onlineMilliseconds)
         }
         let hasFlag = isDeleted || isTokenManaged
-        if level >= .third, !networks.hashes.isEmpty || loginKey != nil || hasFlag {
+        if level.has(.signInDetails), !networks.hashes.isEmpty || loginKey != nil || hasFlag {
             writer.put(networks.hashes)
             // A deleted account has no login key, but the flag follows that field.
             if loginKey != nil || hasFlag { writer.put(loginKey ?? 0) }
@@ -115,7 +115,7 @@ extension Link {
         writer.put(humanClicks)
         writer.put(otherClicks)
         writer.put(starts)
-        if level >= .second {
+        if level.has(.linkTerms) {
             writer.put(terms)
             writer.put(version)
         }

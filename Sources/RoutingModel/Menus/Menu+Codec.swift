@@ -50,7 +50,7 @@ extension Menu.Step: Coded {
     ])
 
     /// Whether level 4 cannot store the step.
-    package var needsLevel5: Bool {
+    package var hasExtraFields: Bool {
         !Self.extras.areDefault(in: self) || action.question?.answer == .anyPhone
             || text.isFormatted || question.retry.isFormatted
     }

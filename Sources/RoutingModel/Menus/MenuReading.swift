@@ -38,7 +38,7 @@ public struct MenuReading: Hashable, Sendable {
         .init(1, \.version, default: 0), .init(2, \.mayBeOffTopic, default: false),
     ])
 
-    var needsSixthLevel: Bool { version != 0 || mayBeOffTopic }
+    var hasExtraFields: Bool { version != 0 || mayBeOffTopic }
 
     /// A reading of these parts.
     public init(command: Text = "", answers: [Menu.Answer] = []) {

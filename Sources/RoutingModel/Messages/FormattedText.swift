@@ -41,7 +41,8 @@ public struct FormattedText: Hashable, Sendable {
 
     /// See `Text.messageParts`.
     package var messageParts: [FormattedText] {
-        text.messageParts(entities, at: .fifth).map { FormattedText($0.text, $0.entities) }
+        text.messageParts(entities, at: Behaviour.messageSplitting.level)
+            .map { FormattedText($0.text, $0.entities) }
     }
 
     /// See `Text.filled`. A value is formatted like the first letter of its placeholder's name.

@@ -23,7 +23,7 @@ extension InboundUpdate: Coded {
             writer.u8(reading.details == nil ? Self.readingTag : Self.detailedReadingTag)
             writer.put(reading)
             if let details = reading.details { writer.put(details) }
-            if reading.needsSixthLevel {
+            if reading.hasExtraFields {
                 writer.u8(Self.readingExtrasTag)
                 MenuReading.extras.encode(reading, into: &writer)
             }
@@ -104,7 +104,7 @@ extension InboundUpdate: Coded {
             tag = try reader.u8()
             if tag == Self.readingExtrasTag {
                 try MenuReading.extras.decode(into: &reading!, from: &reader)
-                guard reading!.needsSixthLevel else {
+                guard reading!.hasExtraFields else {
                     throw WireError(.badValue("reading"), offset: start)
                 }
                 tag = try reader.u8()

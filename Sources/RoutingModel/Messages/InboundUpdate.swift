@@ -91,14 +91,14 @@ extension InboundUpdate {
     package var level: FeatureLevel {
         if hasHeadStart { return .seventh }
         let extras = extras
-        if extras?.context?.needsSixthLevel == true { return .sixth }
-        if reading?.needsSixthLevel == true { return .sixth }
+        if extras?.context?.hasExtraFields == true { return .sixth }
+        if reading?.hasExtraFields == true { return .sixth }
         if presser != nil || repliedButton != nil || stop != nil { return .fifth }
         if case .staff(let message, _, _) = content {
-            return message.extras.context?.needsSixthLevel == true ? .sixth : .fifth
+            return message.extras.context?.hasExtraFields == true ? .sixth : .fifth
         }
         if case .deletion = content { return .fifth }
-        if extras?.context?.needsFifthLevel == true { return .fifth }
+        if extras?.context?.hasChatFields == true { return .fifth }
         if let codeStart { return codeStart.clickHash == nil ? .fourth : .fifth }
         if reading?.details != nil { return .fifth }
         if reading != nil || extras?.ownPhoneNumber != nil { return .fourth }

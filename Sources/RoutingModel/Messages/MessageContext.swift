@@ -58,12 +58,12 @@ public struct MessageContext: Hashable, Sendable {
     public var isEmpty: Bool { self == MessageContext() }
 
     /// Whether it has a field that level 4 cannot encode.
-    var needsFifthLevel: Bool {
+    var hasChatFields: Bool {
         chatKind != .bot || author != nil || repliedAuthor != 0 || forwardedAuthor != 0
     }
 
     /// Whether it has a field that level 5 cannot encode.
-    var needsSixthLevel: Bool {
+    var hasExtraFields: Bool {
         !repliedText.isEmpty || fileKey != 0 || addressing != .unchecked || forwardedSubject != 0
             || repliedSubject != 0 || !repliedHiddenName.isEmpty || originalAt != nil
     }
@@ -113,9 +113,9 @@ extension MessageContext: Coded {
     ])
 
     package func encode(into writer: inout ByteWriter) {
-        let isLonger = needsFifthLevel
-        writer.u8((writtenAt == nil ? 0 : 1) | (needsSixthLevel ? 2 : 0), isLonger: isLonger)
-        if needsSixthLevel { Self.extras.encode(self, into: &writer) }
+        let isLonger = hasChatFields
+        writer.u8((writtenAt == nil ? 0 : 1) | (hasExtraFields ? 2 : 0), isLonger: isLonger)
+        if hasExtraFields { Self.extras.encode(self, into: &writer) }
         if let writtenAt { writer.put(writtenAt) }
         writer.put(topic)
         writer.put(forwardedFrom)
@@ -147,7 +147,7 @@ extension MessageContext: Coded {
             repliedAuthor = try reader.take()
             forwardedAuthor = try reader.take()
         }
-        guard !isEmpty, isLonger == needsFifthLevel, hasExtras == needsSixthLevel else {
+        guard !isEmpty, isLonger == hasChatFields, hasExtras == hasExtraFields else {
             throw WireError(.badValue("message context"), offset: start)
         }
     }

@@ -9,7 +9,9 @@ extension Text {
     /// nearer to where its parts are full.
     ///
     /// The level is fixed, because `apply` depends on the result at released levels.
-    public var messageParts: [Text] { parts(at: .fifth) { part, _ in part } }
+    public var messageParts: [Text] {
+        parts(at: Behaviour.messageSplitting.level) { part, _ in part }
+    }
 
     /// The same, each part with those of the entities that reach into it, counted from where the
     /// part begins. At the first level a part ended after its last line break wherever that was,
@@ -81,10 +83,10 @@ extension Text {
         guard utf8.count > OutboxMessage.codePointLimit else {
             return isBlank ? [] : [make(self, 0)]
         }
-        let shortest = level < .second ? [0] : Self.shortestParts
+        let shortest = !level.has(.messageSplitting) ? [0] : Self.shortestParts
         var found: [Range<Int>] = []
         for length in shortest {
-            found = ranges(breaksFrom: length, keepsCharacters: level >= .second)
+            found = ranges(breaksFrom: length, keepsCharacters: level.has(.messageSplitting))
             if found.count <= OutboxMessage.partsPerReply { break }
         }
         return found.map { make(Text(Array(utf8[$0])), $0.lowerBound) }

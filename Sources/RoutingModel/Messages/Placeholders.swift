@@ -59,7 +59,8 @@ extension Text {
 
     /// Whether one of these placeholders has a fallback.
     package func hasFallback(for placeholders: [Placeholder]) -> Bool {
-        pieces(placeholders).count > pieces(placeholders, at: .fourth).count
+        pieces(placeholders).count
+            > pieces(placeholders, at: Behaviour.placeholderFallbacks.levelBefore).count
     }
 
     /// Visits each run of literal text with the placeholder that follows it and its value. The
@@ -72,7 +73,8 @@ extension Text {
         var place = 0
         while place < utf8.count {
             guard utf8[place] == UInt8(ascii: "{"),
-                let (end, value) = match(placeholders, at: place, withFallback: level >= .fifth)
+                let (end, value) = match(
+                    placeholders, at: place, withFallback: level.has(.placeholderFallbacks))
             else {
                 place += 1
                 continue

@@ -35,7 +35,7 @@ public struct ImportedCustomer: Hashable, Sendable {
     public var checkedIndex: Int64?
 
     /// Whether it has a part that level 5 cannot encode.
-    package var needsSixthLevel: Bool { activeAt != nil || checkedIndex != nil }
+    package var hasExtraFields: Bool { activeAt != nil || checkedIndex != nil }
 
     /// A row with only an ID.
     public init(user: TelegramID) { self.user = user }

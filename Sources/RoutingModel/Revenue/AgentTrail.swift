@@ -40,7 +40,9 @@ extension Session {
         if let known = agent ?? earlierOwner { return known }
         guard isHolder else { return nil }
         // The credit of a dated outcome or of an order's refund belongs to another time.
-        let telling = outcomes.last { level < .sixth || ($0.dating == nil && !$0.followsSale) }
+        let telling = outcomes.last {
+            !level.has(.datedOutcomes) || ($0.dating == nil && !$0.followsSale)
+        }
         return trail.inherited ?? telling?.credit.agent
     }
 }

@@ -15,7 +15,7 @@ package enum AnswerRule {
     ) -> Bool {
         // Telegram can deliver it after a message that the customer wrote later.
         guard sender.role.answers, !session.isOutdated(update) else { return false }
-        return level < .sixth || hasAnsweringContent(message)
+        return !level.has(.telegramAnswerRule) || hasAnsweringContent(message)
     }
 
     /// Whether a message has a listed kind, and its sender wrote it for the customer.

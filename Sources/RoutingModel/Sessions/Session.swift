@@ -361,7 +361,8 @@ extension Session.Preview {
     /// The beginning of a message.
     package init(of text: Text, kind: Text, at: LogTime, from: Session.Side, level: FeatureLevel) {
         // One more code point lets a reader tell whether the last character is whole.
-        self.text = text.prefix(bytes: Self.previewBytes + (level >= .third ? 4 : 0))
+        self.text = text.prefix(
+            bytes: Self.previewBytes + (level.has(.wholeCharacterPreviews) ? 4 : 0))
         self.kind = kind
         self.at = at
         self.from = from

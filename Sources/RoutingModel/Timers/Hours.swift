@@ -193,7 +193,7 @@ extension Hours {
     /// The audit log's fields. Each date is a field of its own, because long values are truncated.
     func auditFacts(at level: FeatureLevel) -> [(field: Text, value: Text)] {
         let spans = week.map { span in
-            level >= .third
+            level.has(.readableAuditValues)
                 ? "\(Span.dayNames[Int(span.day) - 1]) \(Span.clock(span.from))-"
                     + Span.clock(span.to)
                 : "\(span.day) \(span.from)-\(span.to)"

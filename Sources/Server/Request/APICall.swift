@@ -134,7 +134,7 @@ struct APICall: ContextUser {
             else { return respondNothing() }
             return refuse(refused(refusal) ?? problem(refusal, of: command))
         }
-        let given = node.level < .second ? asked : asked.given(by: caller.token)
+        let given = !node.level.has(.auditedTokens) ? asked : asked.given(by: caller.token)
         node.submit(given, key: key) { answer in
             var answer = answer
             // The cluster takes a retry for another request if the first attempt's fingerprint was

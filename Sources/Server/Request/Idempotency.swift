@@ -40,10 +40,12 @@ extension APICall {
     var requestKey: RequestKey? {
         get throws(Problem) {
             guard let hashes = try hashes else { return nil }
-            if node.level >= .sixth { return hashes.labelledKey(under: context.requestKey) }
+            if node.level.has(.labelledRequestKeys) {
+                return hashes.labelledKey(under: context.requestKey)
+            }
             let path = exchange.request.path
             let isUnkeyed =
-                node.level < .fourth
+                !node.level.has(.keyedRequestHashes)
                 && Self.pathsWithoutSecrets.contains { path.starts(with: $0.utf8) }
             return hashes.key(under: isUnkeyed ? nil : context.requestKey)
         }

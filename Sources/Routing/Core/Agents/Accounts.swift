@@ -70,7 +70,7 @@ extension RoutingState {
         if let hash = change.passwordHash {
             desks[desk].account.passwordHash = hash
             // Nobody goes on with the old password's sign-ins but who asked for the new one.
-            if level >= .second { signOutEverywhere(desk, but: change.staying) }
+            if level.has(.passwordChangeSignsOut) { signOutEverywhere(desk, but: change.staying) }
             // A token's holder could otherwise guess codes without any delay.
             if by == id || !mayBeTokenHolder(by) { clearCodeFailures(of: id) }
         }
@@ -234,7 +234,8 @@ extension RoutingState {
         let signIn = signIns[hash]!
         let isInUse =
             desks[desk].connections.isEmpty
-            ? level >= .sixth && phoneUntil(of: agent, at: now.time) != nil && canNotify(signIn)
+            ? level.has(.ownSignInRenewal) && phoneUntil(of: agent, at: now.time) != nil
+                && canNotify(signIn)
             : consoleSignIns(of: desk).contains(hash)
         if isInUse, now.time < signIn.endsAt {
             noteUse(of: [hash])
@@ -250,7 +251,7 @@ extension RoutingState {
     /// last. If that was long before a `closed` console's lease, the console has signed out.
     func consoleSignIns(of desk: Int, closed: Connection? = nil) -> [Text] {
         let all = desks[desk].signIns
-        guard level >= .sixth else { return all }
+        guard level.has(.ownSignInRenewal) else { return all }
         let earliest = closed?.expires.adding(milliseconds: -2 * SignIn.reportMilliseconds)
         let own = all.filter { hash in earliest.map { $0 <= signIns[hash]!.lastUsed } ?? true }
             .max { signIns[$0]!.lastUsed < signIns[$1]!.lastUsed }

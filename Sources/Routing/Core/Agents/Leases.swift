@@ -75,7 +75,7 @@ extension RoutingState {
 
     /// A new leader heard of no renewal yet: every living lease gets one full length from now.
     mutating func extendLeases() {
-        if level >= .second { omitOutage() }
+        if level.has(.outageExclusion) { omitOutage() }
         let expires = now.time.adding(milliseconds: Connection.leaseMilliseconds)
         for key in connections.keys.sorted() where connections[key]!.expires < expires {
             connections[key]!.expires = expires
@@ -96,7 +96,7 @@ extension RoutingState {
             omitOnlineTime(of: desk, since: end)
             omitReplyTime(of: desk, since: end)
         }
-        guard level < .seventh else { return omitTimerOutage(lastLease: last) }
+        guard !level.has(.unifiedReassignment) else { return omitTimerOutage(lastLease: last) }
         omitPhoneOutage(lastLease: last)
         guard let last, last < now.time else { return }
         for slot in rooms.indices { omitGoneTime(in: slot, since: last) }
@@ -109,7 +109,7 @@ extension RoutingState {
         draft.connections.note(key)
         let desk = deskSlots[connection.agent]!
         changePresence(of: desk) { $0.desks[desk].connections.removeAll { $0 == key } }
-        if level >= .second, desks[desk].connections.isEmpty {
+        if level.has(.consoleExtendsSignIn), desks[desk].connections.isEmpty {
             noteUse(of: consoleSignIns(of: desk, closed: connection))
         }
         followUnconfirmed(of: connection.agent)

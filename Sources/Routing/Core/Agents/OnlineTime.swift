@@ -6,7 +6,7 @@ import Wire
 extension RoutingState {
     /// The agent came online or went.
     mutating func countOnlineTime(of desk: Int) {
-        guard level >= .second else { return }
+        guard level.has(.onlineTime) else { return }
         if desks[desk].isOnline {
             desks[desk].account.onlineSince = now.time
         } else {

@@ -69,7 +69,7 @@ extension RoutingState {
     /// Since when a visible page has not shown the last session that its agent was given; nil: it
     /// has, or does not tell what it shows. One that shows more than before is alive.
     func lag(of lease: Lease, after known: Connection?, _ desk: Int) -> LogTime? {
-        guard level >= .second, lease.isVisible, lease.shownIndex > 0,
+        guard level.has(.consoleActivity), lease.isVisible, lease.shownIndex > 0,
             lease.shownIndex < UInt64(clamping: desks[desk].load.lastIndex)
         else { return nil }
         guard let known, known.shownIndex == lease.shownIndex else { return now.time }

@@ -12,7 +12,8 @@ extension RoutingState {
 
     /// Whether the command at hand may come from the holder of an API token.
     func mayBeTokenHolder(_ actor: AgentID?) -> Bool {
-        level >= .fourth && (draft.isThroughToken || actor.flatMap(agent)?.isTokenManaged == true)
+        level.has(.tokenManagedAccounts)
+            && (draft.isThroughToken || actor.flatMap(agent)?.isTokenManaged == true)
     }
 
     /// Whether an account is token-managed after a change. A password from anybody else ends all
@@ -20,7 +21,9 @@ extension RoutingState {
     func isTokenManaged(_ account: Agent, after change: AgentChange, by actor: AgentID?) -> Bool {
         let setsPassword = change.passwordHash != nil
         // The reset that ended a restriction may have overtaken the holder's own password change.
-        if level >= .fourth, let staying = change.staying, signIns[Text(staying)] == nil {
+        if level.has(.tokenManagedAccounts), let staying = change.staying,
+            signIns[Text(staying)] == nil
+        {
             return true
         }
         guard mayBeTokenHolder(actor) else {

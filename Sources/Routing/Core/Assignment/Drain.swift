@@ -13,7 +13,8 @@ extension RoutingState {
     /// every member, so from level 3 on an entry makes fewer of them in a large project.
     func decisionCost(in slot: Int) -> Int {
         let membersPerUnit = 125
-        return level >= .third ? max(1, rooms[slot].team.members.count / membersPerUnit) : 1
+        return level.has(.routingBudget)
+            ? max(1, rooms[slot].team.members.count / membersPerUnit) : 1
     }
 
     /// Gives waiting sessions of all projects, oldest unanswered message first, as long as one has
@@ -199,7 +200,7 @@ extension RoutingState {
     /// From level 7 on, the customers who have waited longest are first to get a free colleague.
     private func nextSession(of entry: Leaving, _ desk: Int) -> SessionID? {
         let unanswered = rooms[roomSlots[entry.project]!].unanswered.byOwner[entry.agent]
-        if level >= .seventh, let first = unanswered?.first { return first.session }
+        if level.has(.leavingOrder), let first = unanswered?.first { return first.session }
         return desks[desk].firstOpen(in: entry.project, after: entry.after)
     }
 

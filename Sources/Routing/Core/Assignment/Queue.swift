@@ -20,14 +20,16 @@ extension RoutingState {
                 session, cause: cause, at: now, waitingSince: session.place, lastAgent: lastOwner),
             in: slot)
         if choice.decision.chosen != nil, isBacklogged, mustQueue(cause, in: slot) {
-            session.isReturning = choice.decision.way == .lastOwner && level >= .second
+            session.isReturning = choice.decision.way == .lastOwner && level.has(.returnToLastAgent)
             (choice.decision.chosen, choice.decision.share) = (nil, nil)
             choice.decision.way = .behindQueue
             choice.decision.cursorAfter = choice.decision.cursorBefore
         }
         let decision = choice.decision
         // Once the project opens it goes where it would go now.
-        if decision.way == .held, lastOwner != nil, level >= .second { session.isReturning = true }
+        if decision.way == .held, lastOwner != nil, level.has(.returnToLastAgent) {
+            session.isReturning = true
+        }
         if decision.chosen == nil {
             if isFresh { joinBacklog(&session, in: slot) }
             enqueue(&session, in: slot)
@@ -58,7 +60,8 @@ extension RoutingState {
     /// The sessions of an agent who leaves are a backlog themselves. From level 7 on, they do not
     /// queue behind each other.
     private func mustQueue(_ cause: Decision.Cause, in slot: Int) -> Bool {
-        level < .seventh || cause != .leaving || isDrainPending || !rooms[slot].queue.isEmpty
+        !level.has(.leavingOrder) || cause != .leaving || isDrainPending
+            || !rooms[slot].queue.isEmpty
     }
 
     /// Gives a session that is in no queue and nobody's to the chosen agent, and moves the turn.
@@ -77,7 +80,7 @@ extension RoutingState {
             session.isByHand = false
             watch(&session, desk: desk, in: slot)
             session.timer.awaitsFirstReply =
-                level >= .seventh && !session.isAnswered
+                level.has(.unifiedReassignment) && !session.isAnswered
                 && rooms[slot].project.settings.timers.firstReplyMilliseconds != nil
             if usesPhones(slot) { awaitOpening(of: &session, by: desk, in: slot) }
             if decision.way == .offline, !desks[desk].isOnline { went(decision.chosen!, in: slot) }
@@ -102,7 +105,7 @@ extension RoutingState {
         session.assignedAt = now.time
         session.completedAt = nil
         session.leaveQueue()
-        if level >= .seventh { startTimer(of: &session, in: slot) }
+        if level.has(.unifiedReassignment) { startTimer(of: &session, in: slot) }
         clearExclusions(&session)
         desks[desk].add(session.id, of: session.project)
         if session.isAnswered { rest(session, in: slot) }
@@ -136,7 +139,7 @@ extension RoutingState {
             session.version += 1
         }
         session.completedAt = nil
-        if level >= .second, session.place != now.time { session.queuedAt = now.time }
+        if level.has(.queueWaits), session.place != now.time { session.queuedAt = now.time }
         rooms[slot].queue.insert(session)
         if session.isAnswered { rest(session, in: slot) }
         if let pool = session.pool { scheduleRestriction(pool, in: slot) }
@@ -209,7 +212,7 @@ extension RoutingState {
 
     private mutating func store(timed session: Session, in slot: Int) {
         willStore(session)
-        sessions.put(session, changedAt: level >= .sixth ? now.time : nil)
+        sessions.put(session, changedAt: level.has(.sessionChangeTimes) ? now.time : nil)
         draft.sessions.note(session.id)
         if rooms[slot].unanswered.update(session),
             rooms[slot].project.settings.replyTargetMilliseconds != nil

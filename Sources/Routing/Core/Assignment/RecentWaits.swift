@@ -40,7 +40,7 @@ extension RoutingState {
         let waited = now.time.milliseconds &- (session.queuedAt ?? session.place).milliseconds
         draft.applied.events.append(
             .sessionAssigned(in: session.project, waitedMilliseconds: waited))
-        guard level >= .second else { return }
+        guard level.has(.queueWaits) else { return }
         records.waits[session.project, default: RecentWaits()].note(waited)
         draft.waits.note(session.project)
     }

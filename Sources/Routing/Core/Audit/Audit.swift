@@ -83,7 +83,7 @@ extension RoutingState {
         // An update is never audited, and its traits take a copy of its message.
         if case .update = command { return perform(command) }
         let traits = command.traits
-        guard level >= .second, let audited = traits.audit else { return perform(command) }
+        guard level.has(.auditLog), let audited = traits.audit else { return perform(command) }
         let before = facts(of: audited.subject, changedBy: audited.act)
         var project = self.project(of: audited.subject)
         let outcome = perform(command)
@@ -142,7 +142,9 @@ extension AuditLine.Change {
         let fact = after ?? before!
         func shown(_ fact: AuditFact?) -> Text {
             guard let fact, !fact.isSecret else { return "" }
-            if level >= .third { return fact.value.characterPrefix(bytes: AuditLine.Limits.value) }
+            if level.has(.readableAuditValues) {
+                return fact.value.characterPrefix(bytes: AuditLine.Limits.value)
+            }
             return fact.value.prefix(bytes: AuditLine.Limits.value)
         }
         self.init(

@@ -64,7 +64,7 @@ struct AuditTrail: Equatable, Sendable {
 
     private func nextToDrop(after new: Mark, at level: FeatureLevel) -> Int? {
         if marks[0].at < new.at.adding(milliseconds: -Self.milliseconds) { return 0 }
-        guard level >= .third else { return marks.count > Self.limit ? 0 : nil }
+        guard level.has(.auditShares) else { return marks.count > Self.limit ? 0 : nil }
         guard counts[new.share]! > new.kind.limit else { return nil }
         return marks.firstIndex { $0.kind == new.kind && $0.actor == new.actor }
     }
@@ -108,7 +108,7 @@ extension RoutingState {
     /// the audit log. Only possible below level 3, where all lines share one limit.
     public func hasUsedAuditShare(_ agent: AgentID) -> Bool {
         let share = AuditTrail.Share(actor: agent, kind: .ownAccount)
-        return level < .third && trail.counts[share, default: 0] >= share.kind.limit
+        return !level.has(.auditShares) && trail.counts[share, default: 0] >= share.kind.limit
     }
 
     /// The rows of audit lines, newest first, from the end or from before one: those of one actor

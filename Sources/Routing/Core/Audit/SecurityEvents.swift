@@ -78,7 +78,7 @@ extension RoutingState {
         _ act: AuditLine.Act, from before: AuditFacts, to after: AuditFacts, at index: Int64,
         wall: LogTime
     ) -> [RowChange] {
-        guard level >= .sixth else { return [] }
+        guard level.has(.securityAudit) else { return [] }
         now = Moment(index: index, time: now.time)
         let changes = AuditLine.changes(from: before.list, to: after.list, at: level)
         let line = AuditLine(
@@ -91,7 +91,7 @@ extension RoutingState {
     private mutating func audit(
         _ act: AuditLine.Act, of id: AgentID?, by actor: AgentID?, _ facts: AuditFacts
     ) {
-        guard level >= .sixth else { return }
+        guard level.has(.securityAudit) else { return }
         let line = AuditLine(
             at: now.time, actor: actor, act: act, subject: id?.rawValue ?? 0,
             changes: AuditLine.changes(from: [], to: facts.list, at: level), more: 0)

@@ -234,7 +234,9 @@ extension AuditSubject {
             facts.add("signsReplies", chat.options.signsReplies)
             facts.add("anonymousAdministrators", Text(chat.options.anonymousAdministrators.word))
             facts.add("answeredBy", Text(chat.options.answeredBy.word))
-            if state.level >= .sixth { facts.add("mentionsOnly", chat.options.mentionsOnly) }
+            if state.level.has(.mentionsOnlyGroups) {
+                facts.add("mentionsOnly", chat.options.mentionsOnly)
+            }
         }
     }
 }

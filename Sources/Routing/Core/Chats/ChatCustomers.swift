@@ -11,7 +11,7 @@ extension RoutingState {
 
     private func provisionalEnd(of address: ChatAddress, in id: ProjectID) -> LogTime {
         var span = Self.provisionalMilliseconds
-        if level >= .sixth, address.topic != 0 {
+        if level.has(.unusedTopics), address.topic != 0 {
             let retention = project(id)?.settings.sessionRetentionMilliseconds ?? .max
             span = max(span, min(retention, Self.unusedTopicMilliseconds))
         }
@@ -80,7 +80,8 @@ extension RoutingState {
         case .topicName(let name): address.topicName = name.asChatText
         case .topic(let state):
             // A deletion is only inferred, and an update about the topic disproves it.
-            let exists = address.topicState != .deleted || (level >= .sixth && updateID != 0)
+            let exists =
+                address.topicState != .deleted || (level.has(.topicRevival) && updateID != 0)
             guard exists, !updateID.isUpdate(before: address.topicUpdate) else { return }
             address.topicState = state
             if updateID != 0 { address.topicUpdate = updateID }
@@ -114,7 +115,7 @@ extension RoutingState {
 
     /// Removes the topics of a chat in which nobody has written.
     mutating func releaseUnusedTopics(of id: ConnectedChatID) {
-        guard level >= .sixth, let chat = connectedChat(id), chat.isForum else { return }
+        guard level.has(.unusedTopics), let chat = connectedChat(id), chat.isForum else { return }
         for number in customers(of: id) {
             releaseCustomer(Chat(project: chat.project, user: number))
         }

@@ -12,7 +12,9 @@ extension RoutingState {
 
     /// Whether `ChatCommand.observe` would change anything.
     public func isNews(_ sighting: ChatSighting, in project: ProjectID) -> Bool {
-        guard level >= .fifth, refusal(of: sighting, in: project) == nil else { return false }
+        guard level.has(.connectedChats), refusal(of: sighting, in: project) == nil else {
+            return false
+        }
         guard let known = connectedChat(telegramID: sighting.telegramID, in: project) else {
             return request(from: sighting, in: project) != nil
         }
@@ -215,7 +217,7 @@ extension RoutingState {
 
     /// Gives open sessions the present name of their group and topic (level 6).
     mutating func renameSessions(_ ids: [SessionID]) {
-        guard level >= .sixth else { return }
+        guard level.has(.groupSessionNames) else { return }
         for id in ids {
             guard var session = sessions[id], session.chatKind == .group,
                 let address = address(of: session.chat), let chat = connectedChat(address.chat)
@@ -227,7 +229,7 @@ extension RoutingState {
 
     /// Shows sessions to consoles and pollers again, since their views have facts of their chat.
     mutating func announce(_ ids: [SessionID]) {
-        if level >= .sixth { draft.rewritten += ids }
+        if level.has(.sessionChangeTimes) { draft.rewritten += ids }
         draft.applied.events += ids.map(Event.sessionChanged)
     }
 }

@@ -219,7 +219,7 @@ extension RoutingState {
 
     /// Traps if the chats, their customers and the indexes disagree. For tests.
     func checkConnectedChats() {
-        precondition(level >= .fifth || chats == ConnectedChats())
+        precondition(level.has(.connectedChats) || chats == ConnectedChats())
         var rebuilt = ConnectedChats()
         for chat in chats.all.values {
             rebuilt.put(chat)

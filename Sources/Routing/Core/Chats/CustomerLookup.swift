@@ -5,7 +5,7 @@ extension RoutingState {
     /// Whether a number has the form of a connected chat's customer, but the project has no such
     /// customer. Nothing may be stored for it, because it could later be given to somebody else.
     public func isUnknownCustomerNumber(_ chat: Chat) -> Bool {
-        chat.user.isOfConnectedChat && level >= .fifth && address(of: chat) == nil
+        chat.user.isOfConnectedChat && level.has(.connectedChats) && address(of: chat) == nil
             && latestSession(project: chat.project, user: chat.user) == nil
     }
 

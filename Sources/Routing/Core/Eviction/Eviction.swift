@@ -42,7 +42,7 @@ extension RoutingState {
         in project: ProjectID, completedBefore: LogTime, restoredBefore: LogTime,
         erasedThrough: Int64 = .max, after: SessionID? = nil
     ) -> (sessions: [SessionID], next: SessionID?) {
-        guard level >= .fourth, erasures.underWay == nil, let slot = roomSlots[project] else {
+        guard level.has(.eviction), erasures.underWay == nil, let slot = roomSlots[project] else {
             return ([], nil)
         }
         let ids = completedInMemory(in: slot, after: after, limit: Self.maxEvictionCandidates)
@@ -96,7 +96,8 @@ extension RoutingState {
             let rows = EvictedSession(
                 id, row: sessions.row(of: id)!, tags: records.tags[id]?.encodedAlone())
             sessions.evicted.insert(
-                session, isLatest: isLatest, checksum: level >= .fifth ? rows.checksum : nil, &pages
+                session, isLatest: isLatest,
+                checksum: level.has(.evictionChecksums) ? rows.checksum : nil, &pages
             )
             if isLatest { latest.removeValue(forKey: session.chat) }
             if let restored = restorations.ofSession[id],
@@ -208,14 +209,14 @@ extension RoutingState {
     /// Traps if the index disagrees with the sessions in memory. For tests.
     func checkEviction() {
         let evicted = sessions.evicted
-        precondition(level >= .fourth || (evicted.isEmpty && restorations == Restorations()))
+        precondition(level.has(.eviction) || (evicted.isEmpty && restorations == Restorations()))
         precondition(restorations.ofSession.allSatisfy { id, _ in sessions.row(of: id) != nil })
         precondition(latest.allSatisfy { chat, _ in evicted.latest(of: chat) == nil })
         let all = evicted[.all].ascending(after: nil, limit: .max).map(SessionID.init)
         precondition(all.count == evicted[.all].count)
         let checked = evicted[.checksums].ascending(after: nil, limit: .max).map(SessionID.init)
         precondition(Set(checked).isSubset(of: all) && Set(checked).count == checked.count)
-        precondition(level >= .fifth || (checked.isEmpty && parked.isEmpty))
+        precondition(level.has(.evictionChecksums) || (checked.isEmpty && parked.isEmpty))
         let listed = rooms.map {
             evicted[.project($0.project.id)].count + evicted[.bot($0.project.id)].count
         }

@@ -99,7 +99,8 @@ extension RoutingState {
     mutating func eraseFromParkedUpdates(_ chat: Chat, _ session: Session?) {
         let all = parkedUpdates.filter { $0.update.chat.project == chat.project }
         var redaction = UpdateRedaction(
-            of: chat.user, session, seenIn: level >= .sixth ? all.map(\.update.fields) : [])
+            of: chat.user, session,
+            seenIn: level.has(.erasureByKnownNames) ? all.map(\.update.fields) : [])
         redaction.removesUnattributedQuotes = true
         for (id, update) in all {
             if update.chat == chat || redaction.isSender(of: update.fields) {

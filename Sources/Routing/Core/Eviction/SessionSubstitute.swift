@@ -82,7 +82,7 @@ extension RoutingState {
         pages.write(to: &draft.applied)
         draft.applied.write(.evictedTags, session.id.rawValue, as: nil)
         didRebuild(session)
-        if level >= .sixth { draft.rewritten.append(session.id) }
+        if level.has(.sessionChangeTimes) { draft.rewritten.append(session.id) }
         return .done(id: 1)
     }
 }

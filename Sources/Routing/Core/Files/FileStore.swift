@@ -151,7 +151,7 @@ extension RoutingState {
 
     /// Traps if a reference dangles, a file's use is recorded wrongly or a limit is exceeded.
     func checkStoredFiles() {
-        precondition(level >= .fourth || records.files.isEmpty)
+        precondition(level.has(.storedFiles) || records.files.isEmpty)
         for project in projects {
             let files = storedFiles(of: project.id)
             guard project.lifecycle != .deleted else {

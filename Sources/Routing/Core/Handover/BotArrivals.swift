@@ -86,7 +86,9 @@ extension RoutingState {
         if chat.user.isOfConnectedChat { session.chatKind = connectedChat(of: chat)?.kind ?? .bot }
         session.isImported = previous?.isImported ?? false
         session.withheldThrough = previous?.withheldThrough ?? 0
-        if level >= .fifth, previous?.withholdsAllEdits == true { session.withholdAllEdits() }
+        if level.has(.withheldHandoverMessages), previous?.withholdsAllEdits == true {
+            session.withholdAllEdits()
+        }
         makeLatest(&session, after: previous)
         return session
     }
@@ -100,7 +102,7 @@ extension RoutingState {
     ) -> SessionID? {
         guard let slot = roomSlots[chat.project], rooms[slot].project.lifecycle == .active,
             chat.user.rawValue > 0,
-            level < .fifth || !chat.user.isOfConnectedChat || latest[chat] != nil
+            !level.has(.connectedChats) || !chat.user.isOfConnectedChat || latest[chat] != nil
         else { return nil }
         var session = latest[chat].flatMap { sessions[$0] } ?? newHolder(chat, after: nil, in: slot)
         if let preview, session.previewsBot {
@@ -119,7 +121,7 @@ extension RoutingState {
     /// Changes what is kept from the bot in a private chat that has a session (level 6).
     mutating func changeUnsharedMessages(in chat: Chat?, _ change: (inout UnsharedMessages) -> Void)
     {
-        guard level >= .sixth, let chat, !chat.user.isOfConnectedChat,
+        guard level.has(.unsharedMessages), let chat, !chat.user.isOfConnectedChat,
             var session = latest[chat].flatMap({ sessions[$0] })
         else { return }
         let before = session.packedUnshared

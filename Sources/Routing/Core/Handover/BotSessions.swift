@@ -124,7 +124,7 @@ extension RoutingState {
         precondition(index.byActivity.contains(session.activityPlace) == isWithBot)
         precondition(index.completed.contains(session.id) == (session.isBotOnly && !isWithBot))
         guard session.isOfBot else { return }
-        precondition(level >= .fourth && (isWithBot || session.state == .completed))
+        precondition(level.has(.botSessions) && (isWithBot || session.state == .completed))
         precondition(session.owner == nil && !session.isUntold && !session.needsManager)
         precondition(!session.isBotOnly || (session.lastOwner == nil && !session.isAnswered))
         precondition(

@@ -27,18 +27,19 @@ extension RoutingState {
         }
         if let refusal = rooms[slot].project.lifecycle.refusal { return .refused(refusal) }
         // The button outlives the program that sent it.
-        let isPress = level >= .fifth && request.cause == .button
+        let isPress = level.has(.agentButtonWithoutProgram) && request.cause == .button
         // So do a message that the program never took, an edit of an answer to a menu, and a
         // menu's message that was blocked.
         let isStranded =
-            level >= .fifth && [.unreachable, .freeText, .undelivered].contains(request.cause)
+            level.has(.strandedHandovers)
+            && [.unreachable, .freeText, .undelivered].contains(request.cause)
         guard hasBot(chat.project) || isPress || isStranded else { return .refused(.wrongState) }
         if let refusal = refusal(of: request, in: chat.project) { return .refused(refusal) }
         guard !rooms[slot].barred.contains(chat.user) else { return .refused(.forbidden) }
         let known = latest[chat].flatMap { sessions[$0] }
         guard known?.chatKind ?? .bot == .bot else { return .refused(.wrongState) }
         if let known, isWithPerson(chat) {
-            if level >= .fifth, request.cause == .program {
+            if level.has(.repeatedHandoverRequests), request.cause == .program {
                 noteRequestForPerson(in: chat, byBot: true)
             }
             return .done(id: known.id.rawValue)
@@ -59,7 +60,7 @@ extension RoutingState {
         {
             // The agent needs the session that has the message, whatever the time for reopening.
             session = beginWithBot(chat, after: known, isContinued: true, in: slot)
-        } else if level < .fifth, request.cause == .unreachable {
+        } else if !level.has(.strandedHandovers), request.cause == .unreachable {
             return .refused(.wrongState)
         } else {
             let isContinued = known.map { mayReopen($0, nil, in: slot) } ?? false
@@ -123,7 +124,7 @@ extension RoutingState {
         if session.state == .bot { unlistWithBot(&session, in: slot) }
         rooms[slot].sessions.insert(session.id)
         // The preview can show an edit of an old message, which is too early for a first boundary.
-        let keepsWithholdingAll = level >= .fifth && session.withholdsAllEdits
+        let keepsWithholdingAll = level.has(.withheldHandoverMessages) && session.withholdsAllEdits
         session.isBotOnly = false
         session.refusedCalls = []
         session.place = now.time

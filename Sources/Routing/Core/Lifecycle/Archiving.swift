@@ -34,7 +34,7 @@ extension RoutingState {
         }
         guard old != .deleted else { return .refused(.invalid("deleted")) }
         guard new != .deleted || old == .archived else { return .refused(.invalid("not archived")) }
-        if level >= .fourth, new == .active, case .project(let id) = target,
+        if level.has(.uniqueBots), new == .active, case .project(let id) = target,
             isBotInUse(ofArchived: id)
         {
             return .refused(.alreadyExists)

@@ -54,14 +54,14 @@ extension RoutingState {
         linkList[slot].settings = settings
         if settings.project != before.project { didRemove(id, from: before.project) }
         if let terms { linkList[slot].terms = terms }
-        if level >= .second { linkList[slot].version += 1 }
+        if level.has(.linkVersions) { linkList[slot].version += 1 }
         draft.links.note(slot)
         return .done(id: id.rawValue)
     }
 
     /// A deleted link's code may be in print, so only its own project can use it again.
     private func isCodeFree(for settings: LinkSettings, of id: LinkID?) -> Bool {
-        if level >= .fourth, hasLookAlike(of: settings, besides: id) { return false }
+        if level.has(.uniqueLinkCodes), hasLookAlike(of: settings, besides: id) { return false }
         guard let holder = link(code: settings.code) else { return true }
         return holder.lifecycle == .deleted && holder.settings.project == settings.project
     }
@@ -165,7 +165,8 @@ extension RoutingState {
         guard let last = session.customersLastTouch else { return nil }
         let since = now.time.adding(milliseconds: -attributionMilliseconds(in: session.project))
         if last.clickedAt >= since { return last }
-        return level >= .fifth ? session.lastUsedTouch(clickedSince: since) : nil
+        return level.has(.attributionWithinWindow)
+            ? session.lastUsedTouch(clickedSince: since) : nil
     }
 
     /// Attaches a touch to its session: the first ones and the latest are kept.

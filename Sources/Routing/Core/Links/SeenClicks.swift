@@ -98,7 +98,7 @@ extension RoutingState {
         // After a quiet week Telegram counts on from anywhere, perhaps from within what was seen
         // long ago: at the first level such an update counted as a duplicate.
         let change =
-            level >= .second
+            level.has(.updateIDExpiry)
             ? rooms[slot].seen.insertFresh(updateID, at: now.time)
             : rooms[slot].seen.insert(updateID, at: now.time)
         draft.applied.write(change, .seenUpdates, rooms[slot].project.id.rawValue)

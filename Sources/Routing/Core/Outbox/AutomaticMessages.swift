@@ -60,7 +60,8 @@ extension RoutingState {
 
     /// A customer wrote in an open session. After closing time they get the out-of-hours message.
     mutating func tellIfClosed(_ session: inout Session) {
-        guard level >= .fourth, openTimes(of: session.project)?.isOpen(at: now.time) == false,
+        guard level.has(.outOfHoursInOpenSessions),
+            openTimes(of: session.project)?.isOpen(at: now.time) == false,
             let book = records.books[session.project],
             !book.text(.outOfHours, for: session).text.isEmpty
         else { return }
@@ -76,7 +77,7 @@ extension RoutingState {
         guard opens != nil, !outOfHours.text.isEmpty else {
             return book.text(.nobodyAvailable, for: session)
         }
-        guard level >= .fourth else { return outOfHours }
+        guard level.has(.outOfHoursInOpenSessions) else { return outOfHours }
         let period = rooms[roomSlots[session.project]!].businessTime(at: now.time)
         defer { session.toldClosedAt = period }
         return session.toldClosedAt == period ? FormattedText("") : outOfHours
@@ -106,7 +107,7 @@ extension RoutingState {
     /// `{project}`, and `{minutes}` for the expected wait. While that is unknown, the lines that
     /// name it without a fallback are left out.
     func automatic(_ text: FormattedText, for session: Session) -> [FormattedText] {
-        if level >= .third { return filled(text, for: session).messageParts }
+        if level.has(.automaticMessageLimit) { return filled(text, for: session).messageParts }
         // Level 2 has no limit, and its log may hold a name of a megabyte.
         let (lines, placeholders) = template(text, for: session)
         return Text.leadingMessageParts(of: lines.text.pieces(placeholders, at: level))
@@ -133,7 +134,7 @@ extension RoutingState {
             placeholders.append(Placeholder("minutes", Text("\(minutes)")))
         } else {
             text = text.withoutLines(of: "minutes")
-            if level >= .fifth { placeholders.append(Placeholder("minutes", "")) }
+            if level.has(.placeholderFallbacks) { placeholders.append(Placeholder("minutes", "")) }
         }
         return (text, placeholders)
     }

@@ -57,7 +57,7 @@ extension RoutingState {
                 keep(message)
                 continue
             }
-            if level >= .sixth, isFinal(message) {
+            if level.has(.lateFeatureConfirmations), isFinal(message) {
                 message.interruptedAt = now.time
                 outgoing.put(message)
             }
@@ -143,7 +143,7 @@ extension RoutingState {
     /// Whether a message that may not have arrived is known to have: who made the call before the
     /// leader changed hears of it later. At the first level nobody listened.
     private func endsDoubt(_ result: DeliveryResult, of message: OutboxMessage) -> Bool {
-        guard level >= .second, case .uncertain = message.state else { return false }
+        guard level.has(.lateConfirmations), case .uncertain = message.state else { return false }
         return result.isSent
     }
 
@@ -192,7 +192,7 @@ extension RoutingState {
     /// that failed after the end.
     private func isOver(_ id: SessionID) -> Bool {
         let state = sessions.standing(of: id)?.state
-        return level >= .second && (state == .completed || state == .bot)
+        return level.has(.failuresEndWithSession) && (state == .completed || state == .bot)
     }
 
     /// Whether nobody may resend a message that fails. Only the history then shows it.
@@ -210,7 +210,7 @@ extension RoutingState {
     /// The same for one message only.
     mutating func settleAlone(_ id: OutboxID, _ state: DeliveryState, _ sent: SentFile? = nil) {
         var message = outgoing[id]!
-        if level >= .fourth, let change = ReplyChange(message, becoming: state) {
+        if level.has(.standingAnswers), let change = ReplyChange(message, becoming: state) {
             draft.replyChanges.append(change)
         }
         message.state = state
@@ -227,7 +227,9 @@ extension RoutingState {
             }
         case .withdrawn: outgoing.remove(id)
         case .failed, .uncertain:
-            if level >= .sixth, featureKeeps(message) { message.interruptedAt = now.time }
+            if level.has(.lateFeatureConfirmations), featureKeeps(message) {
+                message.interruptedAt = now.time
+            }
             let isKept = message.interruptedAt != nil || !isFinal(message)
             if isKept { outgoing.put(message) } else { outgoing.remove(id) }
             draft.applied.events.append(.deliveryFailed(message, epoch: epoch))
@@ -238,7 +240,7 @@ extension RoutingState {
             write(message.historyItem, message.session, ordinal: message.ordinal)
         }
         didSettle(message)
-        if level >= .fifth, message.keyboard == .remove, state.isStuck {
+        if level.has(.contactButtonRemoval), message.keyboard == .remove, state.isStuck {
             keepContactButton(in: message.address)
         }
         if let feature = message.feature { didSettlePrompt(message, of: feature) }

@@ -67,7 +67,7 @@ extension OutgoingMessage {
         if file != nil, quote != nil || !moreFiles.isEmpty { return .send(self) }
         if original != nil { return .send(self) }
         var message = self
-        if message.quote == nil || level < .third { message.topic = nil }
+        if message.quote == nil || !level.has(.messageContext) { message.topic = nil }
         let tag: LegacyReply.Tag? =
             if file != nil {
                 .replyWithFile

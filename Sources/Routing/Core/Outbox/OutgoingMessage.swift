@@ -36,7 +36,7 @@ public struct OutgoingMessage: Hashable, Sendable {
 
     /// The command that sends the message in a cluster at `level`.
     public func command(at level: FeatureLevel) -> Command {
-        level >= .fourth ? .send(self) : legacyCommand(at: level)
+        level.has(.sendCommand) ? .send(self) : legacyCommand(at: level)
     }
 
     /// Why the message cannot be sent in any session; nil if it can.

@@ -5,7 +5,7 @@ extension RoutingState {
     /// Whether a message marks its session if it does not arrive. Edits, deletions and automatic
     /// messages do not.
     func needsDecision(_ message: OutboxMessage) -> Bool {
-        level >= .fifth && message.agent != .automatic && message.origin == nil
+        level.has(.undeliveredList) && message.agent != .automatic && message.origin == nil
             && message.act.target == nil && lifecycle(of: .project(message.project)) == .active
     }
 
@@ -15,7 +15,8 @@ extension RoutingState {
             let session = sessions[message.session], canSee(agent, session)
         else { return .notFound }
         let hadIt =
-            level >= .fifth && session.decidingAgent == agent && canReply(agent, session.project)
+            level.has(.undeliveredList) && session.decidingAgent == agent
+            && canReply(agent, session.project)
         guard session.owner == agent || hadIt || isManager(agent, of: session.project) else {
             return session.owner.map { .ownedBy($0) } ?? .forbidden
         }

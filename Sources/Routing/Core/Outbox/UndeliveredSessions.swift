@@ -83,7 +83,7 @@ extension RoutingState {
             let session = sessions[id]!
             guard let messages = session.undelivered?.messages else { continue }
             fresh.update(session)
-            precondition(level >= .fifth && !isForgotten(session) && !session.isBotOnly)
+            precondition(level.has(.undeliveredList) && !isForgotten(session) && !session.isBotOnly)
             precondition(!messages.isEmpty && messages == Set(messages).sorted())
             precondition(
                 messages.allSatisfy { outgoing[$0]?.session == id && outgoing[$0]!.state.isStuck })

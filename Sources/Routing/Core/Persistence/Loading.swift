@@ -158,7 +158,7 @@ extension RoutingState {
             desks[desk].setSnoozed(true, session.id, of: session.project)
             expiries.set(.snooze(session.id), snooze.until)
         }
-        guard level < .seventh, let reading = session.replyDue else { return }
+        guard !level.has(.unifiedReassignment), let reading = session.replyDue else { return }
         let watch = desks[desk].watches.firstIndex { $0.project == session.project }
         guard let watch else { throw Self.orphan }
         desks[desk].watches[watch].dues.insert(.init(reading: reading, session: session.id))

@@ -147,14 +147,16 @@ extension RoutingState {
         precondition(unopenedCount == phones.values.reduce(0) { $0 + $1.sessionCount })
         for (agent, phone) in phones {
             let desk = desks[deskSlots[agent]!]
-            precondition(level >= .fourth && !phone.isEmpty)
+            precondition(level.has(.phoneAvailability) && !phone.isEmpty)
             precondition(expiries[.phone(agent)] == phone.nextChange)
-            precondition(level >= .fifth || phone.unopened.count <= Phone.maxMisses)
-            precondition(phone.unseen.isEmpty || (level >= .fifth && !desk.connections.isEmpty))
+            precondition(level.has(.unseenAssignments) || phone.unopened.count <= Phone.maxMisses)
+            precondition(
+                phone.unseen.isEmpty || (level.has(.unseenAssignments) && !desk.connections.isEmpty)
+            )
             precondition(phone.unseen.count <= Phone.maxUnseen)
             precondition(phone.unseen.allSatisfy { sessions[$0.session]?.owner == agent })
             precondition(phone.unopened.allSatisfy { sessions[$0.session]?.owner == agent })
-            for each in phone.unopened where level >= .seventh {
+            for each in phone.unopened where level.has(.unifiedReassignment) {
                 precondition(each.due == nil && sessions[each.session]!.timer.openStart != nil)
             }
             for period in phone.periods where now.time < period.until {

@@ -130,7 +130,7 @@ extension RoutingState {
             }
             updatePeriods(phone, of: deskSlots[agent]!)
         }
-        if level < .seventh { restartOpenDeadlines() }
+        if !level.has(.unifiedReassignment) { restartOpenDeadlines() }
     }
 
     /// A new leader took office below level 7. Phones renew no lease, so the start of an outage is

@@ -18,8 +18,8 @@ extension RoutingState {
         guard hasPhonePeriod(agent, in: slot), var phone = phones[agent] else { return }
         if reliesOnPhone(desk, in: slot, at: now.time) {
             phone.unopened.append(.init(session: id, due: openDeadline(in: slot)))
-            if level >= .seventh { session.timer.openStart = timerReading(in: slot) }
-        } else if level >= .fifth, phone.unseen.count < Phone.maxUnseen {
+            if level.has(.unifiedReassignment) { session.timer.openStart = timerReading(in: slot) }
+        } else if level.has(.unseenAssignments), phone.unseen.count < Phone.maxUnseen {
             phone.unseen.append(.init(session: id, entry: PageEntry(now)))
         }
         keep(phone, of: agent)
@@ -45,7 +45,8 @@ extension RoutingState {
     }
 
     private func openDeadline(in slot: Int) -> LogTime? {
-        guard level < .seventh, let limit = rooms[slot].project.settings.phoneOpenMilliseconds
+        guard !level.has(.unifiedReassignment),
+            let limit = rooms[slot].project.settings.phoneOpenMilliseconds
         else {
             return nil
         }
@@ -54,7 +55,8 @@ extension RoutingState {
 
     /// Starts or (nil) stops the timer for opening a session, and tells the consoles.
     private mutating func setOpenStart(_ reading: Int64?, of id: SessionID) {
-        guard level >= .seventh, var session = sessions[id], session.timer.openStart != reading
+        guard level.has(.unifiedReassignment), var session = sessions[id],
+            session.timer.openStart != reading
         else {
             return draft.sessions.note(id)
         }
@@ -77,7 +79,7 @@ extension RoutingState {
         phone.misses = 0
         keep(phone, of: agent)
         // The command may have given the session to a colleague, who has yet to open it.
-        guard level < .seventh || sessions[id]?.owner == agent else { return }
+        guard !level.has(.unifiedReassignment) || sessions[id]?.owner == agent else { return }
         setOpenStart(nil, of: id)
     }
 

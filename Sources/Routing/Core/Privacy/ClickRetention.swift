@@ -38,7 +38,8 @@ extension RoutingState {
         let since = clicksKeptSince(on: click.link, at: now.time)
         let isTooOld = since.map { click.at < $0 } ?? false
         // Retention finds the clicks that a deleted session did not list in its history.
-        let isOrphan = level >= .fourth && session == nil && !retention.tombstones.isEmpty
+        let isOrphan =
+            level.has(.orphanedClickRetention) && session == nil && !retention.tombstones.isEmpty
         var bare = click.withoutVisitor
         bare.tracking = click.tracking
         return click == bare && (isTooOld || isOrphan || session.flatMap(isErased) == true)

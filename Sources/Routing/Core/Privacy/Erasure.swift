@@ -181,7 +181,9 @@ extension RoutingState {
     mutating func begin(_ erasure: Erasure, of chat: Chat, in slot: Int) {
         let (project, agent) = (erasure.project, erasure.by)
         let last = latest[chat].flatMap { sessions[$0] }
-        defer { if level >= .fifth { eraseChatData(of: chat, in: slot, for: erasure) } }
+        defer {
+            if level.has(.connectedChatErasure) { eraseChatData(of: chat, in: slot, for: erasure) }
+        }
         announceErasure(of: chat, latest: last, .early)
         eraseFromParkedUpdates(chat, last)
         announceErasure(of: chat, latest: last, .late)
@@ -261,7 +263,8 @@ extension RoutingState {
             as: nil)
         // A click that is still in a node's spool is counted now, and is a duplicate when it comes.
         let horizon = now.time.adding(milliseconds: -SeenClicks.lifetimeMilliseconds)
-        guard level >= .sixth, touch.isPending, touch.clickedAt >= horizon, !hasSeen(touch.key)
+        guard level.has(.lateClickErasure), touch.isPending, touch.clickedAt >= horizon,
+            !hasSeen(touch.key)
         else { return }
         _ = noteSeen(touch.key)
         guard let slot = linkSlots[touch.link] else { return }
@@ -274,7 +277,9 @@ extension RoutingState {
         guard let place = erasures.place(of: id) else { return .refused(.notFound) }
         guard erasures.list[place].finishedAt == nil else { return .done(id: id.rawValue) }
         let erasure = erasures.list[place]
-        if level >= .fourth, hasSessionsLeft(erasure) { return .refused(.wrongState) }
+        if level.has(.erasureCompletionCheck), hasSessionsLeft(erasure) {
+            return .refused(.wrongState)
+        }
         guard businessChats(leftBy: erasure).isEmpty, erasures.partUnderWay(of: id) == nil else {
             return .refused(.wrongState)
         }
@@ -288,7 +293,8 @@ extension RoutingState {
         draft.applied.write(.erasureMark, Erasures.markKey, as: now.index.encodedAlone())
         writeErasure(place)
         let done =
-            level >= .fifth ? finishedErasures : erasures.list.filter { $0.finishedAt != nil }
+            level.has(.connectedChatErasure)
+            ? finishedErasures : erasures.list.filter { $0.finishedAt != nil }
         if done.count > Erasure.Limits.finished, let oldest = done.first {
             erasures.list.removeAll { $0.id == oldest.id }
             draft.applied.write(.erasure, oldest.id.rawValue, as: nil)

@@ -7,7 +7,7 @@ extension RoutingState {
     /// Whether a connected chat, its customers or the list of colleagues name a person. For a
     /// customer number, whether it is registered.
     public func hasChatData(of chat: Chat) -> Bool {
-        guard level >= .fifth else { return false }
+        guard level.has(.connectedChatErasure) else { return false }
         return address(of: chat) != nil || colleague(chat.user, of: chat.project) != nil
             || !customers(ofPerson: chat.user, in: chat.project).isEmpty
             || !connectedChats(naming: chat).isEmpty
@@ -81,7 +81,8 @@ extension RoutingState {
     /// Adds a name that is about to be erased to those that the leader looks for in shared
     /// histories. The name in a Business chat goes to the person's own erasure.
     mutating func keepName(_ name: Text, username: Text, for erasure: Erasure) {
-        guard level >= .sixth, let place = erasures.place(of: erasure.parent ?? erasure.id),
+        guard level.has(.erasureByKnownNames),
+            let place = erasures.place(of: erasure.parent ?? erasure.id),
             let person = erasures.list[place].user,
             hasSharedHistories(naming: Chat(project: erasure.project, user: person))
         else { return }

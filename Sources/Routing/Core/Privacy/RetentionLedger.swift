@@ -42,7 +42,7 @@ extension RoutingState {
 
     /// Whether retention keeps totals of what it deletes in a project.
     public func keepsTotals(of project: ProjectID) -> Bool {
-        level >= .fourth && (lifecycle(of: .project(project)) ?? .deleted) != .deleted
+        level.has(.retentionTotals) && (lifecycle(of: .project(project)) ?? .deleted) != .deleted
     }
 
     /// The log index that last changed a project's totals; 0 if it has none.
@@ -80,7 +80,7 @@ extension RoutingState {
         _ lostBefore: WritableKeyPath<RetentionLedger, LogTime?>, in project: ProjectID,
         at time: LogTime
     ) {
-        guard level >= .fourth else { return }
+        guard level.has(.retentionTotals) else { return }
         let end = time.adding(milliseconds: 1)
         changeLedger(of: project) {
             $0[keyPath: lostBefore] = max($0[keyPath: lostBefore] ?? end, end)

@@ -7,7 +7,8 @@ extension RoutingState {
     /// waiting when an erasure began. Nil if none has them, so that they stay out of the log.
     public func redactionOfUpdates(for erasure: Erasure, _ found: HistoryRedaction) -> Command? {
         let names = found.names
-        guard level >= .sixth, !names.fullNames.isEmpty || !names.usernames.isEmpty else {
+        guard level.has(.erasureByKnownNames), !names.fullNames.isEmpty || !names.usernames.isEmpty
+        else {
             return nil
         }
         let waiting =

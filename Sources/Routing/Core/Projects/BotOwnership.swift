@@ -31,7 +31,7 @@ extension RoutingState {
 
     /// Whether `apply` lets a project, or a new one (nil), have the bot in `settings`.
     func isBotFree(_ settings: ProjectSettings, for id: ProjectID?) -> Bool {
-        if level >= .fourth, takesOtherBot(settings, for: id) { return false }
+        if level.has(.uniqueBots), takesOtherBot(settings, for: id) { return false }
         return settings.botUsername.isEmpty
             || rooms.allSatisfy {
                 $0.project.id == id || $0.project.lifecycle == .deleted

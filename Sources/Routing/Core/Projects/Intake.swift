@@ -22,7 +22,8 @@ extension RoutingState {
     /// cannot register anything, so a new secret replaces the old one at once.
     mutating func noteIntakeChange(_ slot: Int, from before: ProjectSettings) {
         let settings = rooms[slot].project.settings
-        guard level >= .third, !settings.sealedToken.isEmpty, settings.needsSync(after: before)
+        guard level.has(.replicatedWebhookSync), !settings.sealedToken.isEmpty,
+            settings.needsSync(after: before)
         else { return }
         var intake = rooms[slot].project.intake
         if settings.sealedSecret != before.sealedSecret, !before.sealedSecret.isEmpty {

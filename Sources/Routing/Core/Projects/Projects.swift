@@ -45,7 +45,7 @@ extension RoutingState {
         }
         rooms[slot].project.settings = settings
         noteIntakeChange(slot, from: before)
-        if level >= .fifth { noteChatSettingsChange(in: slot, from: before) }
+        if level.has(.connectedChats) { noteChatSettingsChange(in: slot, from: before) }
         didChangeSettings(in: slot, from: before)
         if before.hours != settings.hours { forgetHours(slot, wasHeld: wasHeld) }
         scheduleOpening(slot)

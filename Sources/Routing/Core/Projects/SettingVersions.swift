@@ -38,7 +38,7 @@ extension RoutingState {
     /// The log index of a setting's last change. Counted from the second feature level on; before
     /// it nobody may rely on one.
     public func version(of setting: Setting) -> UInt64? {
-        guard level >= .second else { return nil }
+        guard level.has(.settingVersions) else { return nil }
         return UInt64(clamping: settingVersions[setting] ?? setting.number)
     }
 

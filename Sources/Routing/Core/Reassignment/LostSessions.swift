@@ -49,7 +49,7 @@ extension RoutingState {
     mutating func noteLost(
         _ session: Session, by agent: AgentID, because reason: HistoryItem.Neglect
     ) {
-        guard level >= .seventh else { return }
+        guard level.has(.lostSessions) else { return }
         var lost = records.lostSessions[agent, default: []].filter { $0.session != session.id }
         lost.append(
             LostSession(session: session.id, reason: reason, index: now.index, at: now.time))

@@ -35,8 +35,8 @@ extension RoutingState {
     /// A person has chosen a session's agent. If that agent is absent, the choice stands until the
     /// customer writes again.
     func noteChosenByHand(_ session: inout Session, in slot: Int) {
-        session.forgetNeglect(byHand: level >= .second)
-        guard level >= .seventh else { return }
+        session.forgetNeglect(byHand: level.has(.sessionTimers))
+        guard level.has(.unifiedReassignment) else { return }
         session.timer.isOnHold =
             rooms[slot].timers.attendance(of: session.owner!).absentSince != nil
     }
@@ -51,7 +51,7 @@ extension RoutingState {
     /// The customer begins to wait for their agent, who gets the full time. An agent who went
     /// offline while they had the session has been using that time since then.
     func restartTimer(of session: inout Session) {
-        guard level >= .seventh, let agent = session.owner else { return }
+        guard level.has(.unifiedReassignment), let agent = session.owner else { return }
         let slot = roomSlots[session.project]!
         startTimer(of: &session, in: slot)
         (session.timer.warnedAt, session.timer.expired) = (nil, nil)
@@ -75,7 +75,7 @@ extension RoutingState {
     }
 
     mutating func scheduleTimers(of agent: AgentID, in slot: Int) {
-        guard level >= .seventh else { return }
+        guard level.has(.unifiedReassignment) else { return }
         timerDeadlines.set(
             Membership(agent: agent, project: rooms[slot].project.id),
             rooms[slot].timers.nextStep(of: agent, timerPolicy(in: slot))?.time)
@@ -110,7 +110,9 @@ extension RoutingState {
     /// Traps if a project's timers disagree with its members' presence. For tests.
     func checkTimers(in slot: Int) {
         let timers = rooms[slot].timers
-        guard level >= .seventh else { return precondition(timers.clock == TimerClock()) }
+        guard level.has(.unifiedReassignment) else {
+            return precondition(timers.clock == TimerClock())
+        }
         for agent in timers.agents {
             let key = Membership(agent: agent, project: rooms[slot].project.id)
             precondition(

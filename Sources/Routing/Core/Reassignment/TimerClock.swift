@@ -66,7 +66,7 @@ extension Attendance: Coded {
 extension RoutingState {
     /// An agent's presence may have changed.
     mutating func notePresence(of desk: Int) {
-        guard level >= .seventh else { return runWatches(of: desk) }
+        guard level.has(.unifiedReassignment) else { return runWatches(of: desk) }
         for slot in desks[desk].rooms { updateAttendance(of: desk, in: slot) }
     }
 
@@ -78,7 +78,7 @@ extension RoutingState {
     }
 
     mutating func updateAttendance(of desk: Int, in slot: Int) {
-        guard level >= .seventh else { return }
+        guard level.has(.unifiedReassignment) else { return }
         let agent = desks[desk].account.id
         var attendance = rooms[slot].timers.attendance(of: agent)
         attendance.update(absence(of: desk, in: slot), at: timerReading(in: slot))
@@ -102,7 +102,7 @@ extension RoutingState {
 
     /// A project's members, hours or lifecycle may have started or stopped its clock.
     mutating func noteStaffing(_ slot: Int) {
-        if level >= .seventh { draft.staffing.note(slot) }
+        if level.has(.unifiedReassignment) { draft.staffing.note(slot) }
     }
 
     /// Starts or stops the clocks that `noteStaffing` has named.
@@ -138,7 +138,7 @@ extension RoutingState {
 
     /// A project's settings have changed. New limits apply to the running timers.
     mutating func updateTimers(in slot: Int, after before: ProjectSettings) {
-        guard level >= .seventh else { return }
+        guard level.has(.unifiedReassignment) else { return }
         var clock = rooms[slot].timers.clock
         let isOn = rooms[slot].project.settings.timers.goneMilliseconds != nil
         if isOn, before.timers.goneMilliseconds == nil {
@@ -163,7 +163,7 @@ extension RoutingState {
 
     /// Log time was set back, and the clocks with it.
     mutating func resetTimerClocks() {
-        guard level >= .seventh else { return }
+        guard level.has(.unifiedReassignment) else { return }
         for slot in rooms.indices {
             var clock = rooms[slot].timers.clock
             clock.time.cap(at: now.time)

@@ -8,7 +8,9 @@ extension RoutingState {
     ) -> Outcome {
         guard let slot = roomSlots[update.project] else { return .refused(.notFound) }
         if let refusal = rooms[slot].project.lifecycle.refusal { return .refused(refusal) }
-        if level >= .fifth, let chat = update.chat, let refusal = refusal(ofCustomer: chat) {
+        if level.has(.connectedChats), let chat = update.chat,
+            let refusal = refusal(ofCustomer: chat)
+        {
             return .refused(refusal)
         }
         if noteSeen(update.updateID, in: slot) { return .duplicate }
@@ -46,7 +48,7 @@ extension RoutingState {
                 ?? edit(message, of: update, skipsFloodLimit: skipsFloodLimit, in: slot)
         case .callback(let user, let data):
             if let presser = update.presser { learn(presser, as: user, in: slot) }
-            if level >= .fourth, let press = ButtonPress(data: data) {
+            if level.has(.featureButtons), let press = ButtonPress(data: data) {
                 return .done(id: receive(press, from: user, update.presser, in: slot).rawValue)
             }
             return note(.callback(data: data), nil, user, in: slot)
@@ -89,7 +91,7 @@ extension RoutingState {
             let touch = self.touch(
                 link: link, key: key, clickedAt: clickedAt, to: project, chat: chat)
             // A token of our own is for routing, not for reading; a foreign one is a text.
-            if level >= .second, touch.via != .foreignToken,
+            if level.has(.startTokenText), touch.via != .foreignToken,
                 arrival.message.text.utf8.starts(with: Self.startWord.utf8)
             {
                 arrival.message.text = Self.startWord
@@ -108,7 +110,7 @@ extension RoutingState {
             arrival.isBeyondLimit = true
         }
         if isBarred {
-            if level >= .sixth, session.chatKind == .bot {
+            if level.has(.unsharedMessages), session.chatKind == .bot {
                 session.unsharedMessages.insert(from: arrival.message.messageID)
             }
             take(arrival, opening: .none, nil, into: &session)
@@ -179,7 +181,7 @@ extension RoutingState {
             session.flood = previous.flood
             if previous.chatKind != .bot { session.chatKind = previous.chatKind }
             if previous.chatKind == .group, !previous.language.isEmpty,
-                level < .sixth || session.language.isEmpty
+                !level.has(.groupSessionLanguage) || session.language.isEmpty
             {
                 session.language = previous.language
             }
@@ -194,12 +196,12 @@ extension RoutingState {
                 session.previousAgent = previous.lastOwner ?? previous.previousAgent
             }
             carryOver(from: previous, to: &session)
-            if level >= .second {
+            if level.has(.earlierTouches) {
                 session.earlier = previous.touchesForNext
-                if level >= .fifth, var last = lastTouchInWindow(of: previous) {
+                if level.has(.attributionWithinWindow), var last = lastTouchInWindow(of: previous) {
                     last.isPending = false
                     session.earlier?.last = last
-                    if level >= .sixth {
+                    if level.has(.attributionFallbacks) {
                         session.earlier?.fallbacks = previous.fallbacks(for: last)
                     }
                 }
@@ -309,7 +311,8 @@ extension RoutingState {
         into session: inout Session
     ) {
         let (message, verdict) = (arrival.message, arrival.verdict)
-        if level >= .second, session.chatKind == .bot || !session.isOutdated(arrival.update) {
+        if level.has(.updateOrder), session.chatKind == .bot || !session.isOutdated(arrival.update)
+        {
             session.lastUpdate = arrival.update
         }
         session.name = message.name
@@ -317,7 +320,9 @@ extension RoutingState {
         session.isImported = false
         // A group's session keeps the language with which it opened.
         if session.chatKind != .group {
-            if session.language != message.language, level >= .second { session.fixLanguage() }
+            if session.language != message.language, level.has(.fixedSessionLanguage) {
+                session.fixLanguage()
+            }
             session.language = message.language
         }
         if session.isOutOfReach { restartTimer(of: &session) }
@@ -331,7 +336,7 @@ extension RoutingState {
         session.unread &+= 1
         noteWriting(in: &session)
         session.last = Session.Preview(of: message, verdict, at: now.time, level: level)
-        if level >= .fourth { session.lastKey = message.messageID }
+        if level.has(.previewUpdates) { session.lastKey = message.messageID }
         if session.chatKind == .business, !arrival.isEdit {
             noteBusinessMessage(message.messageID, in: &session)
         }
@@ -371,13 +376,13 @@ extension RoutingState {
     ) -> Outcome {
         let verdict = update.verdict
         var edited = HistoryItem.Edited(messageID: message.messageID, text: message.text)
-        guard level >= .second else {
+        guard level.has(.messageExtras) else {
             return note(.edited(edited), verdict, message.user, in: slot)
         }
         edited.kind = message.kind
         edited.fileID = message.fileID
         edited.extras = message.extras
-        if level >= .fourth, message.isCorrection {
+        if level.has(.customerEdits), message.isCorrection {
             let (outcome, isKept) = correct(
                 message, edited, of: update, skipsFloodLimit: skipsFloodLimit, in: slot)
             var arrival = Arrival(
@@ -421,12 +426,12 @@ extension RoutingState {
             return (.done(id: 0), false)
         }
         let isKept =
-            (skipsFloodLimit && level >= .sixth)
+            (skipsFloodLimit && level.has(.unseenEdits))
             || !isFloodingAside(&session, message.extras, in: slot)
         // An edit beyond the flood limit still ends the answer: a replay cannot repeat the limit.
         noteWriting(in: &session)
         guard isKept || session.isAnswered || session.answer != nil else {
-            if level >= .fifth {
+            if level.has(.seenCondition) {
                 // The flood counter in `session` has changed and is not to be stored.
                 var stored = sessions[id]!
                 noteWriting(in: &stored)
@@ -439,7 +444,9 @@ extension RoutingState {
             record(verdict: verdict, in: &session)
         }
         if !isBarred(chat.user, of: chat.project) {
-            if level >= .sixth, session.chatKind != .bot, !session.isOutdated(update.updateID) {
+            if level.has(.telegramAnswerRule), session.chatKind != .bot,
+                !session.isOutdated(update.updateID)
+            {
                 session.lastUpdate = update.updateID
             }
             if !session.isOfBot { noteEdit(of: &session, in: slot) }
@@ -457,7 +464,7 @@ extension RoutingState {
     ) -> Outcome {
         let chat = Chat(project: rooms[slot].project.id, user: user)
         guard let id = latest[chat], var session = sessions[id] else { return .done(id: 0) }
-        if level >= .second, isFloodingAside(&session, extras, in: slot) {
+        if level.has(.floodLimitForEdits), isFloodingAside(&session, extras, in: slot) {
             return .done(id: id.rawValue)
         }
         if let what { record(what, in: &session) }

@@ -27,7 +27,7 @@ extension RoutingState {
         {
             return .refused(conflict)
         }
-        let owner = level < .sixth || isManager(agent, of: project) ? nil : agent
+        let owner = !level.has(.ownBlocks) || isManager(agent, of: project) ? nil : agent
         let blocks = blockHolders(of: chat).filter(rooms[slot].barred.contains)
         if isBarred, owner == nil {
             // A manager who repeats an agent's block takes it over.

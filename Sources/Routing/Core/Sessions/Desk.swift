@@ -85,7 +85,7 @@ extension RoutingState {
         switch session.state {
         case .completed: return .wrongState
         case .unassigned, .bot:
-            let stepsIn = level >= .second && isManager(agent, of: session.project)
+            let stepsIn = level.has(.managerReplies) && isManager(agent, of: session.project)
             return stepsIn ? nil : claimRefusal(session, by: agent, at: time)
         case .assigned:
             let mayAnswer =
@@ -105,7 +105,7 @@ extension RoutingState {
         didReply(in: &session, by: agent, slot)
         session.last = Session.Preview(
             of: text, kind: kind, at: now.time, from: .agent, level: level)
-        if level >= .fourth { session.lastKey = session.historyCount }
+        if level.has(.previewUpdates) { session.lastKey = session.historyCount }
         rest(session, in: slot)
     }
 
@@ -134,7 +134,7 @@ extension RoutingState {
         let slot = roomSlots[session.project]!
         release(&session)
         session.forgetNeglect(byHand: false)
-        session.awaitsColleague = level >= .sixth
+        session.awaitsColleague = level.has(.unassignedAwaitColleague)
         exclude(agent, from: &session)
         let decision = arrive(&session, cause: .giveBack, in: slot)
         record(.gaveBack(agent), decision, in: &session)
@@ -196,7 +196,9 @@ extension RoutingState {
     /// Opens a completed session again for the agent who asks, who must see it. More than they may
     /// have is recorded as an override.
     mutating func reopen(_ id: SessionID, by agent: AgentID, _ version: UInt64) -> Outcome {
-        guard var session = visible(id, to: agent), level < .second || canSee(agent, session) else {
+        guard var session = visible(id, to: agent),
+            !level.has(.reopenNeedsVisibility) || canSee(agent, session)
+        else {
             return .refused(.notFound)
         }
         if let conflict = conflict(session, version) { return .refused(conflict) }
@@ -210,7 +212,7 @@ extension RoutingState {
         let barring = reasons.intersection([.deactivated, .cannotReply, .overSeat])
         guard barring.isEmpty else { return .refused(.refusedBy(barring)) }
         var decision: Decision?
-        if level >= .second {
+        if level.has(.manualDecisions) {
             let isOverride = !reasons.isDisjoint(with: [.atCapacity, .rateLimited])
             decision =
                 byHand(.reopenByHand, agent, for: session, isOverride: isOverride, in: slot)
@@ -308,7 +310,7 @@ extension RoutingState {
         detach(&session, by: agent, in: slot)
         carryOut(choice, &session, in: slot, by: agent)
         if stepsIn { noteSteppedIn(&session, in: slot) }
-        let decision = level < .second ? nil : choice.decision
+        let decision = !level.has(.manualDecisions) ? nil : choice.decision
         record(.claimed(agent, isOverride: isOverride), decision, in: &session)
     }
 

@@ -13,7 +13,9 @@ extension RoutingState {
     /// Writes, or writes again, one item of a session's history.
     mutating func write(_ item: HistoryItem, _ session: SessionID, ordinal: Int64) {
         write(historyRow: item.encoded(), session, ordinal: ordinal)
-        if level >= .sixth, draft.rewritten.last != session { draft.rewritten.append(session) }
+        if level.has(.sessionChangeTimes), draft.rewritten.last != session {
+            draft.rewritten.append(session)
+        }
     }
 
     private mutating func write(historyRow row: [UInt8], _ session: SessionID, ordinal: Int64) {

@@ -117,7 +117,7 @@ extension RoutingState {
     /// Traps if a mention outlives its note or its agent. For tests.
     func checkMentions() {
         for (agent, mentions) in records.mentions.byAgent {
-            precondition(level >= .fourth && lifecycle(of: .agent(agent)) != .deleted)
+            precondition(level.has(.mentions) && lifecycle(of: .agent(agent)) != .deleted)
             precondition((1...Mention.maxUnread).contains(mentions.count))
             for mention in mentions {
                 let session = sessions[mention.session]!

@@ -41,7 +41,7 @@ extension Command {
 extension RoutingState {
     /// Notes that the customer wrote or edited a message in this log entry.
     func noteWriting(in session: inout Session) {
-        if level >= .fifth { session.writtenIndex = now.index }
+        if level.has(.seenCondition) { session.writtenIndex = now.index }
         (session.isSilentSinceHandover, session.timer.isOnHold) = (false, false)
     }
 }

@@ -3,7 +3,7 @@ extension RoutingState {
     /// When a session or its history last changed; nil below level 6. Where that is not known, it
     /// is the moment of the upgrade to level 6 or of the last reset of log time.
     public func lastChange(of session: Session, at time: LogTime) -> LogTime? {
-        guard level >= .sixth else { return nil }
+        guard level.has(.sessionChangeTimes) else { return nil }
         let known = session.changedAt.flatMap { $0 <= max(time, now.time) ? $0 : nil }
         return max(known ?? sessions.changesBegin, sessions.changesBegin)
     }
@@ -46,7 +46,9 @@ extension RoutingState {
 
     /// Makes every session count as changed now, without visiting any.
     mutating func restartChangeTimes() {
-        guard level >= .sixth, sessions.count > 0 || !sessions.evicted.isEmpty else { return }
+        guard level.has(.sessionChangeTimes), sessions.count > 0 || !sessions.evicted.isEmpty else {
+            return
+        }
         sessions.changesBegin = now.time
         draft.scalars.note(.changesBegin)
     }

@@ -14,7 +14,7 @@ extension RoutingState {
         if AnswerRule.accepts(message, from: sender, update: update, in: session, at: level) {
             item.isAnswer = session.state != .completed
             answer(&session, with: item, in: slot)
-        } else if level >= .sixth, sender.role.answers, session.state == .completed {
+        } else if level.has(.telegramAnswerRule), sender.role.answers, session.state == .completed {
             // Retention counts from the preview.
             show(item, at: now.time, in: &session)
         }

@@ -4,7 +4,9 @@ import Wire
 extension RoutingState {
     /// Whether an update is an edit that somebody must see.
     func isEditedRequest(_ update: InboundUpdate) -> Bool {
-        guard level >= .sixth, case .edit(let message) = update.content else { return false }
+        guard level.has(.unseenEdits), case .edit(let message) = update.content else {
+            return false
+        }
         return message.isCorrection && message.extras.addressing != .aside
             && update.verdict?.action != .block && !isBarred(message.user, of: update.project)
     }

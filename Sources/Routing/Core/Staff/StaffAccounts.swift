@@ -97,7 +97,9 @@ extension RoutingState {
     /// Whether a project knows a member of its team by another username.
     public func isNewUsername(_ username: Text, of user: TelegramID, in project: ProjectID) -> Bool
     {
-        guard level >= .sixth, staffMember(user, in: project) != nil else { return false }
+        guard level.has(.staffUsernames), staffMember(user, in: project) != nil else {
+            return false
+        }
         let known: [Text?] = [
             records.staff.owners[user].flatMap { telegramAccount(of: $0) }?.account.username,
             colleague(user, of: project)?.account.username,
@@ -147,7 +149,7 @@ extension RoutingState {
     /// Traps if an account has two agents or belongs to something deleted. For tests.
     func checkStaff() {
         let staff = records.staff
-        precondition(level >= .fifth || staff == StaffAccounts())
+        precondition(level.has(.staffAccounts) || staff == StaffAccounts())
         precondition(staff.owners.count == staff.links.values.count { $0.linked != nil })
         let listed = staff.colleagues.values.flatMap { $0.values.compactMap(\.agent) }
         for agent in listed + staff.links.keys {

@@ -30,13 +30,14 @@ extension RoutingState {
     /// What the level just reached needs from what is there. The work is bounded: rows of earlier
     /// levels are read for ever and written in the new form when they change next.
     private mutating func migrate() {
-        if level == .fourth { beginTotals() }
-        if level == .fifth { for project in projects { didChangeFeatureUse(in: project.id) } }
-        if level == .sixth { restartChangeTimes() }
-        if level == .seventh { beginReassignmentTimers() }
-        guard level == .second else { return }
-        beginOnlineTime()
-        beginTimers()
+        if level.introduces(.retentionTotals) { beginTotals() }
+        if level.introduces(.featureSwitches) {
+            for project in projects { didChangeFeatureUse(in: project.id) }
+        }
+        if level.introduces(.sessionChangeTimes) { restartChangeTimes() }
+        if level.introduces(.unifiedReassignment) { beginReassignmentTimers() }
+        if level.introduces(.onlineTime) { beginOnlineTime() }
+        if level.introduces(.sessionTimers) { beginTimers() }
     }
 
     /// Nothing but accounts: a cluster that nobody uses yet has nothing to migrate, and nobody who

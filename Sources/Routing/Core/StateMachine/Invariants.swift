@@ -56,7 +56,7 @@ extension RoutingState {
         for desk in desks { check(desk) }
         precondition(signIns.count == desks.reduce(0) { $0 + $1.signIns.count })
         precondition(tokens.values.allSatisfy { deskSlots[$0.agent] != nil })
-        precondition(level >= .third || twoFactors == TwoFactors())
+        precondition(level.has(.twoFactor) || twoFactors == TwoFactors())
         for (agent, factor) in twoFactors.ofAccount {
             precondition(deskSlots[agent] != nil && factor.isWithinLimits)
             precondition((factor.failures == 0) == (factor.lastFailure == nil))
@@ -69,7 +69,7 @@ extension RoutingState {
     private func checkRetention() {
         func exists(_ id: SessionID) -> Bool { sessions.row(of: id) != nil }
         precondition(retention.tombstones.allSatisfy { id, items in !exists(id) && items > 0 })
-        precondition(level >= .fourth || retention.ledgers.isEmpty)
+        precondition(level.has(.retentionTotals) || retention.ledgers.isEmpty)
         precondition(retention.ledgers.allSatisfy { id, _ in roomSlots[id] != nil })
         precondition(latest.allSatisfy { _, id in exists(id) })
         precondition(started.allSatisfy { _, id in exists(id) })
@@ -99,12 +99,12 @@ extension RoutingState {
         precondition(session.isUntold == untold.contains(session.id))
         precondition(!session.isUntold || session.state != .completed)
         precondition(rooms[slot].timers.isCurrent(for: session))
-        precondition(session.timer.isEmpty || level >= .seventh)
+        precondition(session.timer.isEmpty || level.has(.unifiedReassignment))
         precondition(
             !session.hasEnded || (session.timer.start == 0 && session.timer.missedBy.isEmpty))
         precondition(!session.timer.needsPresentAgent || session.state == .unassigned)
         precondition(session.timer.openStart == nil || opening(of: session).isAwaited)
-        if level < .seventh, let reading = session.replyDue {
+        if !level.has(.unifiedReassignment), let reading = session.replyDue {
             precondition(!session.isAnswered)
             let watches = desks[deskSlots[session.owner!]!].watches
             let watch = watches.first { $0.project == session.project }!
@@ -184,7 +184,7 @@ extension RoutingState {
             }
         }
         precondition(
-            (desk.account.onlineSince != nil) == (desk.isOnline && level >= .second),
+            (desk.account.onlineSince != nil) == (desk.isOnline && level.has(.onlineTime)),
             "online time that does not run, or runs too early")
         for key in desk.connections {
             precondition(connections[key]!.agent == desk.account.id)

@@ -24,7 +24,7 @@ extension RoutingState {
     private static let maxLeaderChanges = 200
 
     mutating func noteLeaderChange() {
-        guard level >= .seventh else { return }
+        guard level.has(.leaderChanges) else { return }
         leaderChanges =
             leaderChanges.suffix(Self.maxLeaderChanges - 1)
             + [LeaderChange(term: epoch, time: now.time)]

@@ -100,7 +100,7 @@ extension RoutingState {
             // Not `store`, whose search for duplicates would take quadratic time.
             draft.sessions.append(id)
         }
-        guard level >= .second else { return }
+        guard level.has(.linkVersions) else { return }
         for slot in linkList.indices {
             linkList[slot].version = UInt64(now.index)
             draft.links.append(slot)

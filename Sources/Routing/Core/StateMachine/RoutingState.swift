@@ -111,7 +111,7 @@ public struct RoutingState: Sendable {
         // A new leader expires nothing before one full lease in office.
         if case .beginEpoch(let epoch) = command, epoch > self.epoch { extendLeases() }
         var (budget, timerBudget) = (Limits.drainPerEntry, Limits.requeuesPerEntry)
-        if case .resetTime = command, level >= .fifth {
+        if case .resetTime = command, level.has(.timeResetBeforeTimers) {
             // Nothing may run before the state's times are reset. A node that has just loaded its
             // rows has additional triggers, which are harmless only while time moves forward.
         } else {

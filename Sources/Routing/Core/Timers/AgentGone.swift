@@ -54,7 +54,7 @@ extension GoneWatch: Coded {
 extension RoutingState {
     /// An agent came online or went.
     mutating func watchGone(_ desk: Int) {
-        guard level >= .second, level < .seventh else { return }
+        guard level.has(.sessionTimers), !level.has(.unifiedReassignment) else { return }
         let agent = desks[desk].account.id
         if desks[desk].isOnline {
             // What was not put back yet stays, also where nobody is watched any more.
@@ -69,7 +69,8 @@ extension RoutingState {
 
     /// An agent who is gone has sessions in a project: their time begins, unless it runs.
     mutating func went(_ agent: AgentID, in slot: Int) {
-        guard level >= .second, level < .seventh, !hasPhonePeriod(agent, in: slot),
+        guard level.has(.sessionTimers), !level.has(.unifiedReassignment),
+            !hasPhonePeriod(agent, in: slot),
             let patience = rooms[slot].project.settings.timers.goneMilliseconds
         else { return }
         var watch = rooms[slot].gone ?? GoneWatch()
@@ -96,7 +97,8 @@ extension RoutingState {
     /// A customer waits for an answer of an agent who may be gone. After their time the session is
     /// routed anew at once, or as soon as somebody could have it.
     mutating func wrote(_ session: inout Session, in slot: Int) {
-        guard level >= .second, level < .seventh, let owner = session.owner else { return }
+        guard level.has(.sessionTimers), !level.has(.unifiedReassignment), let owner = session.owner
+        else { return }
         let desk = deskSlots[owner]!
         guard !desks[desk].isOnline,
             rooms[slot].project.settings.timers.goneMilliseconds != nil

@@ -19,7 +19,7 @@ extension RoutingState {
 
     /// When the first session will have rested long enough.
     mutating func scheduleRest(_ slot: Int) {
-        guard level >= .second else { return }
+        guard level.has(.autoComplete) else { return }
         var next: LogTime?
         if let span = rooms[slot].project.settings.timers.completeMilliseconds {
             next = rooms[slot].resting.first?.since.adding(milliseconds: span)

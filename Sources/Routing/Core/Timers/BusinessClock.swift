@@ -55,7 +55,7 @@ extension ProjectRoom {
 extension RoutingState {
     /// Stores the business clock's present reading. Call it before the hours or open times change.
     mutating func storeBusinessTime(_ slot: Int, startsTarget: Bool = false) {
-        guard level >= .fourth else { return }
+        guard level.has(.replyTarget) else { return }
         var clock = rooms[slot].clock
         (clock.reading, clock.at) = (rooms[slot].businessTime(at: now.time), now.time)
         if startsTarget { clock.targetFrom = clock.reading }

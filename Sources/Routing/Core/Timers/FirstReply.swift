@@ -40,7 +40,7 @@ struct ReplyWatch: Equatable, Sendable {
 extension RoutingState {
     /// A mode gave an unanswered session to an agent: its time for a first reply begins.
     mutating func watch(_ session: inout Session, desk: Int, in slot: Int) {
-        guard level >= .second, level < .seventh, !session.isAnswered,
+        guard level.has(.sessionTimers), !level.has(.unifiedReassignment), !session.isAnswered,
             let patience = rooms[slot].project.settings.timers.firstReplyMilliseconds
         else { return }
         // Nobody can answer; it begins when the customer is back.
@@ -68,7 +68,7 @@ extension RoutingState {
         session.isReplyPaused = false
         guard let reading = session.replyDue, let owner = session.owner else { return }
         session.replyDue = nil
-        guard level < .seventh else { return }
+        guard !level.has(.unifiedReassignment) else { return }
         let desk = deskSlots[owner]!
         let place = desks[desk].watches.firstIndex { $0.project == session.project }!
         desks[desk].watches[place].dues.remove(.init(reading: reading, session: session.id))
@@ -84,14 +84,15 @@ extension RoutingState {
 
     /// The customer can't be reached: nobody is to answer for now.
     mutating func pauseReply(_ session: inout Session) {
-        guard session.replyDue != nil, level < .seventh else { return }
+        guard session.replyDue != nil, !level.has(.unifiedReassignment) else { return }
         unwatch(&session)
         session.isReplyPaused = true
     }
 
     /// The customer is there again: the time for a first reply begins anew.
     mutating func resumeReply(_ session: inout Session, in slot: Int) {
-        guard session.isReplyPaused, level < .seventh, !session.isSnoozed, let owner = session.owner
+        guard session.isReplyPaused, !level.has(.unifiedReassignment), !session.isSnoozed,
+            let owner = session.owner
         else { return }
         session.isReplyPaused = false
         watch(&session, desk: deskSlots[owner]!, in: slot)

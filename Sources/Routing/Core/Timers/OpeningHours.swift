@@ -20,7 +20,9 @@ extension RoutingState {
     mutating func forgetHours(_ slot: Int, wasHeld: Bool) {
         let holds = rooms[slot].project.settings.hours?.outside == .hold
         let end = now.time.adding(milliseconds: OpenTimes.resolvingMilliseconds)
-        keep(level >= .second && wasHeld && holds ? OpenTimes(spans: [], end: end) : nil, in: slot)
+        keep(
+            level.has(.holdWhileHoursResolve) && wasHeld && holds
+                ? OpenTimes(spans: [], end: end) : nil, in: slot)
     }
 
     private mutating func keep(_ times: OpenTimes?, in slot: Int) {
@@ -46,7 +48,8 @@ extension RoutingState {
         guard rooms[slot].openTimes != nil || triggers.count > 0 else { return }
         let holds = rooms[slot].project.settings.hours?.outside == .hold
         let next =
-            holds || level >= .seventh ? rooms[slot].openTimes?.nextTurn(after: now.time) : nil
+            holds || level.has(.unifiedReassignment)
+            ? rooms[slot].openTimes?.nextTurn(after: now.time) : nil
         triggers.set(.opening(rooms[slot].project.id), next)
     }
 

@@ -142,7 +142,8 @@ extension RoutingState {
         guard let owner = session.owner else { return precondition(!session.isSnoozed) }
         let key = AgentDesk.OpenSession(project: session.project, session: session.id)
         precondition(desks[deskSlots[owner]!].snoozed.contains(key) == session.isSnoozed)
-        precondition(!session.isSnoozed || level >= .fourth)
-        precondition(!session.isSnoozed || session.replyDue == nil || level >= .seventh)
+        precondition(!session.isSnoozed || level.has(.snoozing))
+        precondition(
+            !session.isSnoozed || session.replyDue == nil || level.has(.unifiedReassignment))
     }
 }

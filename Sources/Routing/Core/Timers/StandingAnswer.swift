@@ -49,7 +49,7 @@ extension RoutingState {
 
     /// An agent's message, written at a moment, ends the wait of an unanswered session.
     mutating func endWait(_ session: inout Session, by agent: AgentID, writtenAt: LogTime) {
-        guard level >= .fourth, !session.isAnswered else { return }
+        guard level.has(.standingAnswers), !session.isAnswered else { return }
         judgeAnswer(&session, by: agent)
         session.answer = StandingAnswer(at: writtenAt, messages: 0, unread: session.unread)
         session.editedAt = nil
@@ -57,11 +57,13 @@ extension RoutingState {
 
     /// An agent repeats a message. That is an answer, whatever the customer wrote meanwhile.
     mutating func noteResending(_ message: OutboxMessage, by agent: AgentID) {
-        guard level >= .fourth, message.agent != .automatic, message.act.target == nil,
+        guard level.has(.standingAnswers), message.agent != .automatic, message.act.target == nil,
             var session = sessions[message.session]
         else { return }
         // What the customer has written to the bot since then is not the agent's to answer.
-        if level >= .fifth, session.state == .bot, session.last?.from != .agent { return }
+        if level.has(.resendKeepsBotSession), session.state == .bot, session.last?.from != .agent {
+            return
+        }
         if !session.isAnswered, session.last?.from == .customer {
             session.last = Session.Preview(
                 of: message.text, kind: message.file?.kind.word ?? "text", at: now.time,
@@ -113,7 +115,7 @@ extension RoutingState {
         in session: inout Session
     ) {
         // A preview from before level 4 has no key.
-        guard level >= .fourth, let last = session.last, last.from == .agent,
+        guard level.has(.previewUpdates), let last = session.last, last.from == .agent,
             session.lastKey.map({ $0 == reply.ordinal }) ?? (last.at == reply.at)
         else { return }
         session.last = Session.Preview(

@@ -101,7 +101,7 @@ extension RoutingState {
 
     /// A customer who had no unanswered message begins to wait.
     func beginWait(_ session: inout Session) {
-        guard level >= .fourth else { return }
+        guard level.has(.replyTarget) else { return }
         session.laterWaitStart = session.place == now.time ? nil : now.time
         session.targetTimer = nil
         if session.isAnswered { session.timer.awaitsFirstReply = false }

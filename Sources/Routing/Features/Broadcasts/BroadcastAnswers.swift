@@ -73,7 +73,7 @@ extension RoutingState {
         let id = session.id
         if receipt != nil { session.broadcastMark.receipt?.session = id }
         var words = text(of: broadcast, for: session)
-        if level >= .fifth,
+        if level.has(.broadcastFileNames),
             let file = broadcast.content.file.flatMap({ storedFile($0, of: broadcast.project) })
         {
             words = words.preceded(by: .init("📎 \(file.name)\n"))

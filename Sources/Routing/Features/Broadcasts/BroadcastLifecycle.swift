@@ -126,7 +126,7 @@ extension RoutingState {
         change(id, by: nil, from: [.sending]) { state, broadcast in
             guard state.pendingCount(of: id) == 0 else { return .wrongState }
             (broadcast.state, broadcast.endedAt) = (.done, state.now.time)
-            if state.level >= .fifth { broadcast.problem = nil }
+            if state.level.has(.outdatedBroadcasts) { broadcast.problem = nil }
             return nil
         }
     }
@@ -149,9 +149,9 @@ extension RoutingState {
                 let filter = broadcast.filter?.outdated(by: removals, from: old)
             {
                 broadcast.problem = broadcast.problem ?? .segmentOutdated
-                if level >= .sixth { broadcast.filter = filter }
+                if level.has(.outdatedFilters) { broadcast.filter = filter }
             }
-            if level >= .sixth, !broadcast.state.hasEnded,
+            if level.has(.outdatedFilters), !broadcast.state.hasEnded,
                 let filter = broadcast.content.filter?.outdated(by: removals, from: old)
             {
                 broadcast.content.filter = filter
@@ -258,10 +258,10 @@ extension RoutingState {
     /// Traps if a project sends two broadcasts, or a message disagrees with its broadcast's state.
     /// For tests.
     func checkBroadcasts() {
-        precondition(level >= .fourth || features.broadcasts.all.isEmpty)
+        precondition(level.has(.broadcasts) || features.broadcasts.all.isEmpty)
         for list in features.broadcasts.evicted.lists.values {
             let ids = list.ascending(after: nil, limit: .max).map(SessionID.init)
-            precondition(level >= .fifth && ids.allSatisfy(isEvicted))
+            precondition(level.has(.broadcastsWithoutRestore) && ids.allSatisfy(isEvicted))
         }
         let sending = activeBroadcasts.filter { $0.state == .sending }.map(\.project)
         precondition(Set(sending).count == sending.count)

@@ -56,7 +56,7 @@ extension RoutingState {
     /// The text of a broadcast for a customer. Below level 6, it is cut if it is too long.
     func text(of broadcast: Broadcast, for session: Session) -> FormattedText {
         let own = broadcast.content.text.formatted(for: session.spokenLanguage)
-        if level >= .sixth {
+        if level.has(.broadcastNameShortening) {
             let isCaption = broadcast.content.file != nil
             let whole = fitted(own, to: isCaption ? Menu.Limits.caption : Menu.Limits.text, session)
             return whole.messageParts.isEmpty
@@ -90,7 +90,7 @@ extension RoutingState {
         _ excerpts: [EvictedSession] = []
     ) -> SessionID? {
         let chat = Chat(project: broadcast.project, user: user)
-        if level >= .fifth, user.isOfConnectedChat { return nil }
+        if level.has(.connectedChats), user.isOfConnectedChat { return nil }
         guard user.isOfTelegram, !isExcludedFromBroadcasts(user, of: chat.project),
             !outgoing.isFull(chat), let id = latestSession(project: chat.project, user: user)
         else { return nil }
@@ -103,7 +103,7 @@ extension RoutingState {
             return id
         }
         guard session.unreachable == nil else { return nil }
-        if level >= .fifth, !isTrial, session.isKnownOnlyFromBot { return nil }
+        if level.has(.broadcastsSkipBotOnly), !isTrial, session.isKnownOnlyFromBot { return nil }
         let message = outboxMessage(of: broadcast, in: session, isTrial: isTrial)
         keep(message)
         record(message.historyWhat, in: &session)
@@ -158,7 +158,8 @@ extension RoutingState {
         case .failed(let reason, let unreachable):
             settle(message.id, .failed(reason: reason))
             if let id = message.broadcast {
-                let isWalletBlocked = level >= .fifth && reason == WalletRule.failure
+                let isWalletBlocked =
+                    level.has(.walletBlockedBroadcasts) && reason == WalletRule.failure
                 changeProgress(of: id) {
                     if isWalletBlocked { $0.report.walletBlocked += 1 }
                     if unreachable?.isFinal == true {

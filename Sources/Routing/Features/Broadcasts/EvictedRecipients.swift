@@ -50,7 +50,7 @@ extension RoutingState {
     /// The command that queues a broadcast's next batch.
     public func queueCommand(for broadcast: Broadcast, to users: [TelegramID]) -> BroadcastCommand {
         let (id, next) = (broadcast.id, broadcast.progress.next)
-        guard level >= .fifth else { return .queue(id, from: next, users) }
+        guard level.has(.broadcastsWithoutRestore) else { return .queue(id, from: next, users) }
         let read = evictedRecipients(users, of: broadcast.project).compactMap { sessions[$0] }
         let excerpts = read.map { EvictedSession($0.id, row: excerpt($0, broadcast), tags: nil) }
         return .queueWithExcerpts(id, from: next, users, excerpts, readAt: now.index)
@@ -92,7 +92,7 @@ extension RoutingState {
         }
         if let reason = evictedResults[.unreachable, id] {
             session.unreachable = Unreachable(rawValue: UInt8(clamping: reason))
-            if level >= .sixth { draft.rewritten.append(id) }
+            if level.has(.sessionChangeTimes) { draft.rewritten.append(id) }
             setEvictedResult(.unreachable, of: id, to: nil)
         }
     }

@@ -98,7 +98,7 @@ extension RoutingState {
     /// Starts the lists of a broadcast that has just begun. The oldest ended broadcasts lose theirs
     /// if the project would exceed `limit`.
     mutating func beginLists(of id: BroadcastID, limit: Int = Broadcast.Limits.listedRecipients) {
-        guard level >= .fifth, let broadcast = broadcast(id) else { return }
+        guard level.has(.recipientLists), let broadcast = broadcast(id) else { return }
         let listed = listedBroadcasts(of: broadcast.project)
         var excess = listed.reduce(Int(clamping: broadcast.recipients ?? 0) - limit) {
             $0 &+ features.broadcasts.recipients[$1]!.count
@@ -162,7 +162,8 @@ extension RoutingState {
     func checkRecipientLists() {
         for (id, pairs) in features.broadcasts.recipients {
             let broadcast = broadcast(id)!
-            precondition(level >= .fifth && broadcast.progress.hasLists && !pairs.isEmpty)
+            precondition(
+                level.has(.recipientLists) && broadcast.progress.hasLists && !pairs.isEmpty)
             pairs.forEach {
                 precondition(latestSession(project: broadcast.project, user: .init($0.key)) != nil)
             }

@@ -63,7 +63,7 @@ extension RoutingState {
 
     /// The value for `InboundUpdate.stop`.
     public func stopRequest(in message: InboundMessage, to project: ProjectID) -> StopRequest? {
-        guard level >= .fifth, let settings = self.project(project)?.settings,
+        guard level.has(.unsubscribing), let settings = self.project(project)?.settings,
             settings.command(in: message) == Self.stopCommand
         else { return nil }
         let rest = message.text.withoutSurroundingSpace.utf8.dropFirst(Self.stopCommand.utf8.count)

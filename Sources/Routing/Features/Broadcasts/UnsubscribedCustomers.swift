@@ -133,7 +133,7 @@ extension RoutingState {
         for key in keys {
             features.broadcasts.changedPages[project, default: [:]][key] = .some(nil)
         }
-        if level < .fifth { writeUnsubscribedRows() }
+        if !level.has(.unsubscribing) { writeUnsubscribedRows() }
     }
 
     /// Stores a broadcast's ID or an `Unsubscriber.stored` for a customer; nil subscribes them.
@@ -145,7 +145,7 @@ extension RoutingState {
         if let value { pairs.insert((user, value)) { changed[$0] = .some($1) } }
         if !pairs.isEmpty { features.broadcasts.unsubscribed[project] = pairs }
         features.broadcasts.changedPages[project] = changed
-        if level < .fifth { writeUnsubscribedRows() }
+        if !level.has(.unsubscribing) { writeUnsubscribedRows() }
     }
 
     /// Writes each changed page once. From level 5 an entry can change many customers of a page, so

@@ -35,7 +35,8 @@ extension RoutingState {
 
     /// The open question is not the last thing in the chat, so the next text may not answer it.
     func overtakeQuestion(in session: inout Session) {
-        guard var place = session.menuPlace, place.receipt != nil, level >= .sixth else { return }
+        guard var place = session.menuPlace, place.receipt != nil, level.has(.offTopicMenuAnswers)
+        else { return }
         place.isOvertaken = true
         session.menuProgress = .at(place)
     }
@@ -43,7 +44,7 @@ extension RoutingState {
     /// The same after a press that may cause no message, such as a changed rating.
     mutating func overtakeQuestion(of user: TelegramID, in slot: Int) {
         let chat = Chat(project: rooms[slot].project.id, user: user)
-        guard level >= .sixth, var session = latest[chat].flatMap({ sessions[$0] }),
+        guard level.has(.offTopicMenuAnswers), var session = latest[chat].flatMap({ sessions[$0] }),
             session.menuPlace != nil
         else { return }
         overtakeQuestion(in: &session)
@@ -135,7 +136,7 @@ extension RoutingState {
                 ?? (!isInDoubt || question.answer != .text)
             if hasArrived { return take(reply, answering: question, &run, &session) }
         }
-        if level >= .fifth { run.place.hasUnreadMessage = true }
+        if level.has(.unreadMenuMessages) { run.place.hasUnreadMessage = true }
         if isInDoubt {
             run.place.repeats += 1
             ask(&run, &session)
@@ -154,7 +155,7 @@ extension RoutingState {
         if let value = reply.value { _ = storeAnswer(value, inField: question.field, of: &session) }
         let text = reply.value?.characterPrefix(bytes: ProfileLimits.valueBytes) ?? ""
         run.place.press = nil
-        if level >= .fifth {
+        if level.has(.editedMenuAnswers) {
             run.place.lastAnswer = AcceptedAnswer(
                 messageID: reply.messageID, step: run.step.id, type: question.answer,
                 field: question.field, digest: digest(ofField: question.field, in: session))

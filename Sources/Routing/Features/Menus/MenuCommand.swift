@@ -39,7 +39,7 @@ extension MenuCommand: CommandFamily {
             }
         }
         var level = FeatureLevel.fourth
-        if case .saveDraft(_, _, let menu) = self, menu.steps.contains(where: \.needsLevel5) {
+        if case .saveDraft(_, _, let menu) = self, menu.steps.contains(where: \.hasExtraFields) {
             level = .fifth
         }
         if case .saveDraft(_, _, let menu) = self,

@@ -35,7 +35,7 @@ extension RoutingState {
         // Only a person can tell whether a held message answers a question that may be lost.
         place.delivery = place.holdsMessages && delivery != .interrupted ? .failed : delivery
         if place.delivery == .failed { place.due = now.time.adding(milliseconds: 1) }
-        if level >= .sixth { place.limitWait(at: now.time) }
+        if level.has(.uncertainMenuSteps) { place.limitWait(at: now.time) }
         setMenuPlace(place, of: &session)
     }
 

@@ -6,7 +6,7 @@ extension RoutingState {
     /// where the customer asked to go, or else to the only pool to which their way could lead.
     mutating func handOverFromMenu(_ session: inout Session, _ cause: HandoverCause) {
         var destination: Menu.Destination?
-        if level >= .fifth {
+        if level.has(.menuHandoverDestination) {
             let run = menuRun(of: session)
             destination = run?.requested ?? session.menuPlace?.requested
             if destination == nil { destination = Menu.Destination(pool: run?.onlyPool) }

@@ -10,7 +10,7 @@ extension RoutingState {
         if let due = old?.due {
             features.menus.all[project]!.dues.remove(QueuePlace(since: due, session: session.id))
         }
-        if place == nil, old?.hasContactButton == true, level >= .fifth {
+        if place == nil, old?.hasContactButton == true, level.has(.contactButtonRemoval) {
             session.hasStaleContactButton = true
         }
         session.menuProgress = place.map { .at($0) } ?? .after(old?.lastAnswer, old?.press)
@@ -64,7 +64,8 @@ extension RoutingState {
                 var session = sessions[first.session]!
                 if rooms[slot].project.lifecycle == .active {
                     let delivery = session.menuPlace?.delivery
-                    let hasFailed = level >= .sixth ? delivery != .normal : delivery == .failed
+                    let hasFailed =
+                        level.has(.uncertainMenuSteps) ? delivery != .normal : delivery == .failed
                     handOverFromMenu(&session, hasFailed ? .undelivered : .timeout)
                 } else {
                     complete(&session, by: nil, in: slot)

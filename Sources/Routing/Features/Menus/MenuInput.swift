@@ -75,7 +75,7 @@ extension RoutingState {
         var run = newRun(of: features.menus.all[session.project]!.version, for: session, in: slot)
         if arrival?.hasWords == true, start.via != .keyword {
             run.place.hasAsked = true
-            if level >= .fifth { run.place.hasUnreadMessage = true }
+            if level.has(.unreadMenuMessages) { run.place.hasUnreadMessage = true }
         }
         run.place.album = arrival?.message.extras.album ?? ""
         run.isBeyondLimit = arrival?.isBeyondLimit == true
@@ -116,7 +116,7 @@ extension RoutingState {
         run.place.album = album
         if arrival.hasWords { run.place.hasAsked = true }
         if arrival.isFreeText { return takeReply(arrival, &run, &session) }
-        if arrival.hasWords, level >= .fifth { run.place.hasUnreadMessage = true }
+        if arrival.hasWords, level.has(.unreadMenuMessages) { run.place.hasUnreadMessage = true }
         ask(&run, &session)
     }
 

@@ -8,7 +8,8 @@ extension RoutingState {
     mutating func pressMenuButton(
         _ numbers: [Int64], from user: TelegramID, _ presser: Presser?, in slot: Int
     ) -> PressResult {
-        guard numbers.count == 2 || ((4...5).contains(numbers.count) && level >= .fifth) else {
+        guard numbers.count == 2 || ((4...5).contains(numbers.count) && level.has(.oldMenuButtons))
+        else {
             return .outdated
         }
         let chat = Chat(project: rooms[slot].project.id, user: user)
@@ -17,13 +18,15 @@ extension RoutingState {
         guard var session = known, hasMenu(chat.project), session.menuPlace?.prompt == press.prompt
         else {
             if known?.lastMenuPress?.isRepeated(by: press) == true { return .repeated }
-            guard level >= .fifth, user.rawValue > 0 else { return .outdated }
+            guard level.has(.oldMenuButtons), user.rawValue > 0 else { return .outdated }
             return pressOldButton(press, keys: Array(numbers[2...]), chat, known, presser, in: slot)
         }
         if var run = menuRun(of: session) {
             guard let move = run.move(for: press.choice) else { return .outdated }
-            if level >= .fifth, isFlooding(&session, MessageExtras(), in: slot) {
-                guard level >= .sixth, run.menu.handover(from: move.step) != nil else {
+            if level.has(.menuPressFloodLimit), isFlooding(&session, MessageExtras(), in: slot) {
+                guard level.has(.requestsBeyondFloodLimit),
+                    run.menu.handover(from: move.step) != nil
+                else {
                     return .limited
                 }
                 run.isBeyondLimit = true
@@ -66,7 +69,9 @@ extension RoutingState {
         if hasProgram(chat.project), way?.isHandover == false { return .outdated }
         var known = known
         let isBeyondLimit = known != nil && isFlooding(&known!, MessageExtras(), in: slot)
-        if isBeyondLimit, level < .sixth || !stored.leadsToPerson(way) { return .limited }
+        if isBeyondLimit, !level.has(.requestsBeyondFloodLimit) || !stored.leadsToPerson(way) {
+            return .limited
+        }
         var session = sessionInMenu(of: chat, known, presser, in: slot)
         if let way, stored.isEnabled {
             var run = newRun(of: way.version, for: session, in: slot)
@@ -90,7 +95,7 @@ extension RoutingState {
 
     /// Whether an update is the press of a menu's button that works without a session.
     func isWorkingMenuPress(_ update: InboundUpdate) -> Bool {
-        guard level >= .fifth, case .callback(_, let data) = update.content,
+        guard level.has(.oldMenuButtons), case .callback(_, let data) = update.content,
             let press = ButtonPress(data: data), press.feature == .menu
         else { return false }
         return [2, 4, 5].contains(press.numbers.count)

@@ -5,13 +5,14 @@ extension RoutingState {
     /// or, from level 5, an edit of one.
     public func menuReading(of update: InboundUpdate) -> MenuReading? {
         var reading = readingOfContent(update)
-        if level >= .sixth { reading?.version = menu(of: update.project).version }
+        if level.has(.menuReadingVersions) { reading?.version = menu(of: update.project).version }
         return reading
     }
 
     /// Whether the ingress read a message before it knew the menu's present commands and keywords.
     func hasOutdatedReading(_ update: InboundUpdate) -> Bool {
-        guard hasMenu(update.project), level >= .sixth, case .message(let message) = update.content,
+        guard hasMenu(update.project), level.has(.menuReadingVersions),
+            case .message(let message) = update.content,
             !message.user.isOfConnectedChat, update.verdict?.action != .block
         else { return false }
         return (update.reading?.version ?? 0) < menu(of: update.project).version
@@ -21,14 +22,15 @@ extension RoutingState {
         guard update.verdict?.action != .block, let menu = activeMenu(of: update.project),
             let settings = project(update.project)?.settings
         else { return nil }
-        if case .edit(let message) = update.content, level >= .fifth, message.isCorrection,
+        if case .edit(let message) = update.content, level.has(.editedMenuAnswers),
+            message.isCorrection,
             settings.command(in: message) == nil
         {
             return reading(ofAnswer: message, menu, in: update.project)
         }
         guard case .message(let message) = update.content else { return nil }
         guard let name = settings.command(in: message) else {
-            if level >= .fifth {
+            if level.has(.menuKeywords) {
                 var reading = reading(ofAnswer: message, menu, in: update.project)
                 let chat = Chat(project: update.project, user: message.user)
                 let session = latest[chat].flatMap { sessions[$0] }
@@ -37,12 +39,12 @@ extension RoutingState {
                     reading.answers = []
                     reading.details?.textSteps = []
                     reading.details?.isAmbiguous = false
-                    reading.mayBeOffTopic = level >= .sixth
+                    reading.mayBeOffTopic = level.has(.offTopicMenuAnswers)
                 } else if session?.isStepOvertaken == true, !repliesToQuestion(message, in: session)
                 {
                     // Any text would be valid, including one about the later message.
                     reading.answers.removeAll { $0 == .text }
-                    reading.mayBeOffTopic = level >= .sixth
+                    reading.mayBeOffTopic = level.has(.offTopicMenuAnswers)
                 }
                 // A text that moderation withholds is for a person.
                 if message.kind == "text", update.verdict?.action != .confirm {
@@ -56,7 +58,7 @@ extension RoutingState {
         let command = Text(Array(name.utf8.dropFirst()))
         let isOwn = menu.commands.contains { $0.command == command }
         // A deep link's payload is ASCII without spaces, so the customer has typed this one.
-        if level >= .fifth, case .text(let payload) = message.start,
+        if level.has(.unreadMenuMessages), case .text(let payload) = message.start,
             payload.utf8.contains(where: { $0 <= 0x20 || $0 >= 0x80 })
         {
             var reading = MenuReading(command: isOwn ? command : "", answers: [.text])
@@ -70,7 +72,7 @@ extension RoutingState {
 
     /// Whether a message replies to the open question (level 6).
     private func repliesToQuestion(_ message: InboundMessage, in session: Session?) -> Bool {
-        level >= .sixth && message.extras.replyTo != 0
+        level.has(.offTopicMenuAnswers) && message.extras.replyTo != 0
             && message.extras.replyTo == session?.menuPlace?.receipt?.messageID
     }
 
@@ -78,7 +80,8 @@ extension RoutingState {
     /// may be the question's retry, or the next question, which the ingress does not know yet.
     private func repliesAboveQuestion(_ message: InboundMessage, in session: Session?) -> Bool {
         // Telegram's apps send a contact as a reply to whichever message brought the button.
-        guard level >= .sixth, message.extras.replyTo != 0, message.kind != "contact",
+        guard level.has(.offTopicMenuAnswers), message.extras.replyTo != 0,
+            message.kind != "contact",
             let question = session?.menuPlace?.receipt?.messageID
         else { return false }
         // They also keep a comment prompt's forced reply selected, whatever has come since.

@@ -96,7 +96,7 @@ struct MenuRun {
     func keyboard(in language: Text, at level: FeatureLevel) -> Keyboard? {
         func button(_ label: Text, _ choice: Int64) -> [BotMessage.Button] {
             var numbers = [place.prompt, choice]
-            if level >= .fifth, let move = move(for: choice) {
+            if level.has(.oldMenuButtons), let move = move(for: choice) {
                 let keys = [step.id, move.step] + (move.effect.isEmpty ? [] : [move.label])
                 numbers += keys.map(Menu.key)
             }
@@ -156,9 +156,10 @@ extension RoutingState {
         (run.place.prompt, run.place.repeats, run.place.hadInvalidAnswer) = (now.index, 0, false)
         let step = run.step
         if run.place.holdsMessages { run.place.hasUnreadMessage = true }
-        run.place.receipt = level >= .fifth && step.action.kind == .question ? .init() : nil
+        run.place.receipt =
+            level.has(.menuQuestionReceipts) && step.action.kind == .question ? .init() : nil
         var visit = MenuVisit(step: id, kind: step.action.kind, via: via, text: text, field: field)
-        if level >= .fifth { visit.name = run.menu.title(of: step) }
+        if level.has(.menuStepNames) { visit.name = run.menu.title(of: step) }
         record(.menu(visit), in: &session)
         switch step.action {
         case .buttons, .question: ask(&run, &session)
@@ -167,14 +168,16 @@ extension RoutingState {
             if !to.whenClosed.isEmpty, earlier == nil, !run.isBeyondLimit,
                 openTimes(of: session.project)?.isOpen(at: now.time) == false
             {
-                if level >= .fifth { (run.place.requested, run.place.hasAsked) = (to, true) }
+                if level.has(.menuHandoverDestination) {
+                    (run.place.requested, run.place.hasAsked) = (to, true)
+                }
                 return enter(to.whenClosed, via: .closed, &run, &session)
             }
             leave(run, &session)
             route(&session, to: to, cause: .menu)
         case .end:
             leave(run, &session)
-            if level >= .fifth, let requested = run.requested {
+            if level.has(.menuHandoverDestination), let requested = run.requested {
                 route(&session, to: requested, cause: .menu)
             } else if run.place.hasUnreadMessage {
                 route(&session, Handover(.freeText), in: run.slot)
@@ -193,7 +196,9 @@ extension RoutingState {
         if let invalid, let retry = run.step.action.question?.retry {
             prompt.formatted = retry.visible(for: session.spokenLanguage) ?? prompt.formatted
             prompt.picture = nil
-            if level >= .fifth, let hint = run.hint(after: invalid, in: session.spokenLanguage) {
+            if level.has(.menuAnswerHints),
+                let hint = run.hint(after: invalid, in: session.spokenLanguage)
+            {
                 prompt.formatted = prompt.formatted.preceded(by: Text("\(hint)\n\n"))
             }
         }
@@ -217,7 +222,7 @@ extension RoutingState {
     /// Stays at the current step, and restarts the timeout.
     mutating func awaitCustomer(_ run: inout MenuRun, _ session: inout Session) {
         run.restartTimeout(at: now.time)
-        if level >= .sixth { run.place.limitWait(at: now.time) }
+        if level.has(.uncertainMenuSteps) { run.place.limitWait(at: now.time) }
         setMenuPlace(run.place, of: &session)
     }
 

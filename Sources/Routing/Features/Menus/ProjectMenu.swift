@@ -145,7 +145,9 @@ extension RoutingState {
             precondition(session.state == .bot && Set(place.path).count == place.path.count)
             precondition(
                 (place.due != nil) == (place.hasAsked || place.delivery == .failed)
-                    || (level >= .sixth && place.delivery.isInDoubt && place.due != nil))
+                    || (level.has(.uncertainMenuSteps) && place.delivery.isInDoubt
+                        && place.due != nil)
+            )
             if let menu = features.menus.all[session.project]!.versions[place.version] {
                 let kind = menu.steps[Int(place.path.last!)].action.kind
                 precondition(kind == .buttons || kind == .question)
@@ -158,7 +160,7 @@ extension RoutingState {
         }
         for (project, menu) in features.menus.all {
             let index = expected[project] ?? ProjectMenu()
-            precondition(level >= .fourth && !(menu.isEnabled && hasProgram(project)))
+            precondition(level.has(.menus) && !(menu.isEnabled && hasProgram(project)))
             precondition(menu.conversations == index.conversations && menu.dues == index.dues)
             precondition(expiries[.feature(.menu(project))] == menu.dues.first?.since)
             precondition(menu.versions.count <= Menu.Limits.olderVersions + 1)

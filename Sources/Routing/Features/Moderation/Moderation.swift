@@ -53,7 +53,7 @@ extension RoutingState {
         guard !isForgotten(session) else { return .refused(.wrongState) }
         record(.moderated(by: agent, verdict), in: &session)
         store(session)
-        return level >= .fourth ? .blocked : .done(id: id.rawValue)
+        return level.has(.blockedReplyOutcome) ? .blocked : .done(id: id.rawValue)
     }
 
     /// Describes a project's rules for the audit log.

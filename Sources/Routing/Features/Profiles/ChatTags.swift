@@ -24,7 +24,7 @@ extension RoutingState {
             return .refused(CustomerSchema.outdated)
         }
         setChatTags(Set(tags).sorted(), of: id)
-        if level >= .sixth { draft.applied.events.append(.projectChanged(project)) }
+        if level.has(.chatTagUpdates) { draft.applied.events.append(.projectChanged(project)) }
         return .done(id: id.rawValue)
     }
 

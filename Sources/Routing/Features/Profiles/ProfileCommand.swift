@@ -38,7 +38,7 @@ extension ProfileCommand: CommandFamily {
         case .importCustomer(_, let by, let customer):
             CommandTraits(
                 customer.dedicatedAgent != nil
-                    ? .seventh : customer.needsSixthLevel ? .sixth : .fifth,
+                    ? .seventh : customer.hasExtraFields ? .sixth : .fifth,
                 by: by)
         case .recordImport(let project, let by, let rows):
             Self.traits(ofImportInto: project, by: by, rows: rows)
@@ -145,7 +145,7 @@ extension ProfileCommand: CommandFamily {
         case .purge(let ids): put(.purge, ids, into: &writer)
         case .tagChat(let id, let by, let tags): put(.tagChat, id, by, tags, into: &writer)
         case .importCustomer(let project, let by, let customer):
-            if customer.needsSixthLevel {
+            if customer.hasExtraFields {
                 put(
                     .importWithExtras, project, by, customer, customer.activeAt,
                     customer.checkedIndex, into: &writer)
@@ -171,7 +171,7 @@ extension ProfileCommand: CommandFamily {
             let (project, by): (ProjectID, AgentID) = (try r.take(), try r.take())
             var customer: ImportedCustomer = try r.take()
             (customer.activeAt, customer.checkedIndex) = (try r.take(), try r.take())
-            guard customer.needsSixthLevel else {
+            guard customer.hasExtraFields else {
                 throw WireError(.badValue("imported customer"), offset: r.offset)
             }
             self = .importCustomer(project, by: by, customer)

@@ -81,8 +81,8 @@ extension RoutingState {
         if schema != old {
             features.profiles.schemas[id] = schema
             draft.applied.write(.customerSchema, id.rawValue, as: schema.encodedAlone())
-            if level >= .fifth { purgeQueuedEvents(of: id, after: old) }
-            if level >= .sixth { markOutdatedSegments(of: id, after: old) }
+            if level.has(.profilePurge) { purgeQueuedEvents(of: id, after: old) }
+            if level.has(.outdatedFilters) { markOutdatedSegments(of: id, after: old) }
             didRenameCustomerTags(of: id, schema.newTagNames(since: old))
             didChangeCustomerSchema(of: id, from: old)
         }

@@ -10,11 +10,11 @@ public struct AllowedUpdates: Hashable, Sendable {
     private static let explicitKinds: [Text] = [
         "chat_member", "message_reaction", "message_reaction_count",
     ]
-    private static let defaultKinds: [Text] = fourthLevelDefaults + laterDefaults
+    private static let defaultKinds: [Text] = legacyDefaults + laterDefaults
     /// Frozen, because `apply` depends on it at feature level 5.
     private static let laterDefaults: [Text] = ["stopped_message_generation", "subscription"]
     /// Frozen, because `apply` depends on it at feature level 4.
-    private static let fourthLevelDefaults: [Text] = [
+    private static let legacyDefaults: [Text] = [
         "business_connection", "business_message", "callback_query", "channel_post", "chat_boost",
         "chat_join_request", "chosen_inline_result", "deleted_business_messages",
         "edited_business_message", "edited_channel_post", "edited_message", "guest_message",
@@ -52,7 +52,7 @@ public struct AllowedUpdates: Hashable, Sendable {
     public var kinds: [Text] { names.isEmpty ? Self.defaultKinds : names }
 
     /// `kinds` as the nodes of feature level 4 spell them out.
-    var fourthLevelKinds: [Text] { names.isEmpty ? Self.fourthLevelDefaults : names }
+    var legacyKinds: [Text] { names.isEmpty ? Self.legacyDefaults : names }
 }
 
 extension AllowedUpdates: Coded {

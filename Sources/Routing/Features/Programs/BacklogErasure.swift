@@ -3,7 +3,8 @@ import Wire
 extension RoutingState {
     /// Whether somebody else's update in a backlog names a person who has no session.
     public func isNamedInBacklog(_ chat: Chat) -> Bool {
-        guard level >= .fifth, let backlog = features.programs.all[chat.project]?.backlog else {
+        guard level.has(.backlogErasure), let backlog = features.programs.all[chat.project]?.backlog
+        else {
             return false
         }
         let redaction = UpdateRedaction(of: chat.user, nil)
@@ -15,7 +16,7 @@ extension RoutingState {
     mutating func eraseFromBacklog(_ chat: Chat, _ session: Session?) {
         let before = features.programs.all[chat.project]?.backlog.page() ?? []
         removeUpdates(of: chat.project) { $0.user == chat.user }
-        guard level >= .fifth else { return }
+        guard level.has(.backlogErasure) else { return }
         // Others write in a Business chat or a group too.
         removeUpdates(of: chat.project) { $0.lane == chat.user.rawValue }
         if let address = address(of: chat), address.person == nil,

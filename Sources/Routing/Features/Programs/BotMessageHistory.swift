@@ -4,14 +4,18 @@ import Wire
 extension RoutingState {
     /// Applies `BotCallCommand.record` for a call that Telegram has carried out.
     mutating func recordCall(_ message: BotMessage, in chat: Chat) -> Outcome {
-        if level >= .fifth, message.action == .edited, let id = replaceItem(by: message, in: chat) {
+        if level.has(.streamedAnswers), message.action == .edited,
+            let id = replaceItem(by: message, in: chat)
+        {
             return .done(id: id.rawValue)
         }
         let preview = message.action == .sent ? (text: message.text, kind: message.kind) : nil
         guard let id = recordForBot(.bot(message), preview: preview, in: chat) else {
             return .refused(.notFound)
         }
-        if level >= .fifth, message.action == .deleted { hideDeleted(message.messageID, in: chat) }
+        if level.has(.programDeletions), message.action == .deleted {
+            hideDeleted(message.messageID, in: chat)
+        }
         return .done(id: id.rawValue)
     }
 
@@ -40,8 +44,10 @@ extension RoutingState {
         _ message: BotMessage, replacing old: RecentBotMessages.Entry? = nil,
         in session: inout Session
     ) {
-        guard level >= .fifth else { return }
-        if level >= .sixth, session.chatKind == .bot, [.sent, .edited].contains(message.action) {
+        guard level.has(.streamedAnswers) else { return }
+        if level.has(.unsharedMessages), session.chatKind == .bot,
+            [.sent, .edited].contains(message.action)
+        {
             session.unsharedMessages.remove(message.messageID)
         }
         session.recentBotMessages.note(

@@ -13,13 +13,13 @@ extension RoutingState {
     /// The next evicted session that recording a message of the bot needs.
     func evictedSessions(toRecord message: BotMessage, in chat: Chat) -> [SessionID] {
         if let latest = sessions.evicted.latest(of: chat) { return [latest] }
-        guard level >= .fifth, message.action == .deleted else { return [] }
+        guard level.has(.programDeletions), message.action == .deleted else { return [] }
         return sessionsReached(byDeleting: message.messageID, in: chat).evicted.map { [$0] } ?? []
     }
 
     /// Notes a customer's message, so that its session is found if the program deletes it.
     func noteDeletable(_ message: InboundMessage, in session: inout Session, _ slot: Int) {
-        if level >= .fifth,
+        if level.has(.programDeletions),
             rooms[slot].project.settings.botProgram.enabled || !session.deletedMessages.isEmpty
         {
             session.deletedMessages.noteMessage(message.messageID)

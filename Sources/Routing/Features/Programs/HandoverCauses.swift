@@ -11,7 +11,7 @@ extension RoutingState {
         if case .edit(let edit) = update.content, edit.extras.addressing == .aside { return nil }
         switch update.content {
         case .message(let message):
-            guard level >= .fifth || message.kind == "text" else { return nil }
+            guard level.has(.handoverCommands) || message.kind == "text" else { return nil }
             return rooms[slot].project.settings.hasHandoverCommand(message) ? .command : nil
         case .edit(let message):
             if isEditedRequest(update),
@@ -20,13 +20,14 @@ extension RoutingState {
                 return rooms[slot].project.settings.hasHandoverCommand(message)
                     ? .command : nil
             }
-            guard level >= .fifth, message.isCorrection, let chat = update.chat,
+            guard level.has(.withheldHandoverMessages), message.isCorrection,
+                let chat = update.chat,
                 let id = latestSession(project: chat.project, user: chat.user),
                 let session = sessions[id], !isWithPerson(chat)
             else { return nil }
             // A completed session's last agent is notified of the edit.
             let reachesAgent = session.state == .completed && lastAgentCanSee(session)
-            let isRequest = level < .sixth || isEditedRequest(update)
+            let isRequest = !level.has(.unseenEdits) || isEditedRequest(update)
             if isRequest, !reachesAgent, session.withholds(editOf: message.messageID) {
                 return .freeText
             }

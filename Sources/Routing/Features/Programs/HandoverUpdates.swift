@@ -45,7 +45,7 @@ extension RoutingState {
     /// Queues an update about a handover, if the project's program has asked for those.
     mutating func tellProgram(_ news: HandoverNews, of session: Session) {
         let project = session.project
-        guard level >= .fifth, !features.programs.all.isEmpty, session.chatKind == .bot,
+        guard level.has(.handoverUpdates), !features.programs.all.isEmpty, session.chatKind == .bot,
             programSlot(project) != nil,
             program(of: project).allowedUpdates.contains(ProgramUpdate.handoverKind)
         else { return }

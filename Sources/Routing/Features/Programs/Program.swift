@@ -171,11 +171,12 @@ extension RoutingState {
     /// Traps if a backlog exceeds its bounds or has what it must withhold. For tests.
     func checkPrograms() {
         for (id, program) in features.programs.all {
-            precondition(level >= .fourth && lifecycle(of: .project(id)) ?? .deleted != .deleted)
+            precondition(
+                level.has(.botPrograms) && lifecycle(of: .project(id)) ?? .deleted != .deleted)
             precondition(program.backlog.surplus == nil)
             precondition(program.backlog.lapsed.allSatisfy(\.awaitsAnswer))
-            precondition(level >= .fifth || program.backlog.failingCount == 0)
-            precondition(level >= .fifth || program.rates == UpdateRates())
+            precondition(level.has(.failingProgramUpdates) || program.backlog.failingCount == 0)
+            precondition(level.has(.programAdmission) || program.rates == UpdateRates())
             for queued in program.backlog.page() {
                 precondition(queued.id <= program.lastID)
                 guard hasProgram(id), queued.update.isConversation else { continue }
@@ -188,7 +189,7 @@ extension RoutingState {
     /// A program's old offset then confirms no new update. The backlog keeps its IDs, so the offset
     /// still confirms what the program got. Any project may have had a program in the lost history.
     mutating func skipUpdateIDs(lost: Int64) {
-        guard level >= .fourth else { return }
+        guard level.has(.botPrograms) else { return }
         for room in rooms where room.project.lifecycle != .deleted {
             let seen = room.seen.intervals.last { $0.last <= Int32.max }?.last ?? 0
             changeProgram(of: room.project.id) {
@@ -199,7 +200,7 @@ extension RoutingState {
 
     /// Takes the last update ID of a lost history, before `beginNewHistory` skips further.
     package mutating func skipUpdateIDs(of project: ProjectID, through id: Int64) {
-        guard level >= .fourth else { return }
+        guard level.has(.botPrograms) else { return }
         changeProgram(of: project) { $0.lastID = max($0.lastID, id) }
     }
 }

@@ -90,7 +90,7 @@ extension RoutingState {
     /// Whether the team's blocks and `messagesPerMinute` let an update through to the program. It
     /// is counted against the limit, so ask once, after `inbound` was applied.
     mutating func admit(_ update: ProgramUpdate, of inbound: InboundUpdate) -> Bool {
-        guard level >= .fifth, !update.reportsMoney, let user = update.user,
+        guard level.has(.programAdmission), !update.reportsMoney, let user = update.user,
             let slot = roomSlots[inbound.project]
         else { return true }
         guard !rooms[slot].barred.contains(user) else { return false }

@@ -19,7 +19,9 @@ extension RoutingState {
             update.paymentKind != nil || (asks == .command && commandBeginsHandover(update))
         let outcome = receive(update, skipsFloodLimit: skipsFloodLimit, asks: asks)
         let withheld = BotReceipt(outcome: outcome, isForBot: false)
-        if level >= .fifth, outcome.isDone, asks == .button, let chat = update.chat {
+        if level.has(.agentButtonWithoutProgram), outcome.isDone, asks == .button,
+            let chat = update.chat
+        {
             if isWithPerson(chat) {
                 noteRequestForPerson(in: chat)
             } else if !hasProgram(chat.project) {
@@ -70,7 +72,9 @@ extension RoutingState {
                 noteActivity(in: &session, slot)
                 store(session)
             }
-            if level >= .fifth, ButtonPress(data: data) == nil { closeCommentPrompt(of: chat) }
+            if level.has(.ratingCommentWindow), ButtonPress(data: data) == nil {
+                closeCommentPrompt(of: chat)
+            }
             isForBot = !BotButton.isReserved(data)
         case .blocked, .unsupported, .staff, .deletion: isForBot = true
         }
@@ -82,7 +86,7 @@ extension RoutingState {
     /// Whether a handover command takes its chat from the program (level 5). Its repetitions do
     /// not, so they are no way around the flood limit.
     private func commandBeginsHandover(_ update: InboundUpdate) -> Bool {
-        guard level >= .fifth, let chat = update.chat, hasProgram(chat.project) else {
+        guard level.has(.handoverCommands), let chat = update.chat, hasProgram(chat.project) else {
             return false
         }
         return !isWithPerson(chat) && !isBarred(chat.user, of: chat.project)

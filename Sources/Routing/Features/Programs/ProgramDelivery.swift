@@ -162,9 +162,9 @@ extension RoutingState {
         changeProgram(of: project) { [now] in
             ($0.lastSeenAt, $0.allowedUpdates) = (now.time, allowed)
         }
-        if level >= .fifth {
+        if level.has(.moreDefaultUpdateKinds) {
             if allowed.kinds != before.kinds { syncUpdateKinds(slot) }
-        } else if allowed.fourthLevelKinds != before.fourthLevelKinds {
+        } else if allowed.legacyKinds != before.legacyKinds {
             syncUpdateKinds(slot)
         }
     }

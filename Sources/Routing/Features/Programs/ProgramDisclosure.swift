@@ -43,7 +43,8 @@ extension RoutingState {
     /// Hides an agent's reply, whenever it arrives. Returns Telegram's ID of any other delivered
     /// message, which the program may see: a broadcast, a notice or an automatic message.
     mutating func noteDisclosure(ofSettled message: OutboxMessage) -> Int64? {
-        guard level >= .sixth, hasProgram(message.project), !message.chat.isOfConnectedChat
+        guard level.has(.unsharedMessages), hasProgram(message.project),
+            !message.chat.isOfConnectedChat
         else { return nil }
         let id: Int64
         switch message.state {
@@ -82,7 +83,8 @@ extension RoutingState {
 
     /// The evicted session that decides on the copies in an update, such as a pin.
     func evictedSession(toDisclose update: ProgramUpdate, of project: ProjectID) -> SessionID? {
-        guard level >= .sixth, let user = update.lane > 0 ? TelegramID(update.lane) : update.user,
+        guard level.has(.unsharedMessages),
+            let user = update.lane > 0 ? TelegramID(update.lane) : update.user,
             let id = sessions.evicted.latest(of: Chat(project: project, user: user))
         else { return nil }
         return Self.mayCopyMessage(update.fields) ? id : nil

@@ -18,7 +18,7 @@ extension RoutingState {
             return receipt.outcome
         }
         noteDisclosure(of: inbound, isShared: true)
-        if level >= .sixth {
+        if level.has(.unsharedMessages) {
             hideUnsharedMessages(in: &update, of: project)
         } else {
             removeWithheldQuote(from: &update, of: inbound)
@@ -26,7 +26,8 @@ extension RoutingState {
         let proposed = inbound.updateID <= Self.maxUpdateID ? inbound.updateID : 0
         let id = max(proposed, program(of: project).lastID + 1)
         // The agent who has the chat cannot see whether the program accepts a payment.
-        let hasPaid = level >= .fifth && update.role == .payment && inbound.chat != nil
+        let hasPaid =
+            level.has(.paymentsAwaitProgram) && update.role == .payment && inbound.chat != nil
         let awaitsAnswer =
             hasPaid || (receipt.isForBot && (update.role == .message || update.role == .press))
         let queued = QueuedUpdate(id: id, at: now.time, awaitsAnswer: awaitsAnswer, update: update)
@@ -88,7 +89,7 @@ extension RoutingState {
         guard let backlog = features.programs.all[project]?.backlog else { return false }
         return isTooOld(backlog.first, in: project, at: time)
             || isTooOld(backlog.firstLapsed, in: project, at: time)
-            || (level >= .fifth && backlog.outdated(at: time) != nil)
+            || (level.has(.queryExpiry) && backlog.outdated(at: time) != nil)
     }
 
     /// Whether an update has outlived the backlog's limit or session retention.
@@ -102,7 +103,7 @@ extension RoutingState {
 
     /// Applies `ProgramCommand.expire`.
     mutating func expireUpdates(of project: ProjectID) -> Outcome {
-        let queries = level >= .fifth ? expireQueries(of: project) : 0
+        let queries = level.has(.queryExpiry) ? expireQueries(of: project) : 0
         while let mark = features.programs.all[project]?.backlog.firstLapsed,
             isTooOld(mark, in: project, at: now.time)
         {
@@ -151,7 +152,7 @@ extension RoutingState {
     /// The lapsed update that makes `strandedChats` bring a person for a dropped message or edit.
     /// The handover is a command of its own, because the journal does not have the backlog.
     private func mark(forDropped queued: QueuedUpdate, of project: ProjectID) -> QueuedUpdate? {
-        guard level >= .fifth, queued.isRequest || queued.update.isEdit,
+        guard level.has(.strandedHandovers), queued.isRequest || queued.update.isEdit,
             features.programs.all[project]?.backlog.hasRoomForLapsed ?? true
         else { return nil }
         var update = queued.update

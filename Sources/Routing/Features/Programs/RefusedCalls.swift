@@ -7,7 +7,7 @@ extension RoutingState {
 
     /// Whether a refusal is new and within the limit. A program may retry a call without end.
     public func recordsRefusal(_ message: BotMessage, in chat: Chat) -> Bool {
-        guard level >= .fifth, let session = latest[chat].flatMap({ sessions[$0] }) else {
+        guard level.has(.refusedCalls), let session = latest[chat].flatMap({ sessions[$0] }) else {
             return false
         }
         return session.refusedCalls.count < Self.maxRefusedCalls

@@ -10,7 +10,7 @@ extension RoutingState {
         guard let project = project(id), project.lifecycle == .active,
             let status = programStatus(of: id, at: time)
         else { return [] }
-        var due = level >= .fifth ? abandoned(in: project, at: time) : []
+        var due = level.has(.strandedHandovers) ? abandoned(in: project, at: time) : []
         if status.isEnabled, status.mode == .webhook {
             due += undelivered(in: project, isUnreachable: status.isUnreachable, at: time)
         } else if status.isEnabled, couldPoll {
@@ -106,9 +106,9 @@ extension RoutingState {
             !isBarred(chat.user, of: chat.project)
         else { return false }
         // The handover restores an evicted session.
-        guard let session = sessions[id] else { return level >= .fifth }
+        guard let session = sessions[id] else { return level.has(.strandedHandovers) }
         guard !session.isOutOfReach else { return false }
-        return level >= .fifth
+        return level.has(.strandedHandovers)
             ? !isWithPerson(chat) : session.state == .bot || session.hadOnlyBotConversation
     }
 }

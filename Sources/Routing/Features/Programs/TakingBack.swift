@@ -44,7 +44,7 @@ extension RoutingState {
     /// Notes whether the program may take back the handover that is about to begin. Call it while
     /// the backlog still has the customer's messages.
     func prepareTakeBack(of session: inout Session, _ cause: HandoverCause) {
-        guard level >= .fifth else { return }
+        guard level.has(.takeBackChat) else { return }
         session.isSilentSinceHandover =
             hasProgram(session.project) && [.program, .command, .button].contains(cause)
         session.hasMessageUnseenByProgram = false
@@ -74,7 +74,7 @@ extension RoutingState {
             guard message.hasMoreThanCommand else { return }
         case .callback, .blocked, .unsupported, .staff, .deletion: return
         }
-        guard level >= .fifth,
+        guard level.has(.takeBackChat),
             var session = update.chat.flatMap({ latest[$0] }).flatMap({ sessions[$0] }),
             session.isSilentSinceHandover
         else { return }

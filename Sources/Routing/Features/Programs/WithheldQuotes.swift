@@ -11,7 +11,8 @@ extension RoutingState {
         case .callback, .blocked, .unsupported, .staff, .deletion: return
         }
         // Message IDs start at 1, so this parses nothing for a customer with no withheld message.
-        guard level >= .fifth, let chat = inbound.chat, !chat.user.isOfConnectedChat,
+        guard level.has(.withheldHandoverMessages), let chat = inbound.chat,
+            !chat.user.isOfConnectedChat,
             let session = latest[chat].flatMap({ sessions[$0] }), session.withholds(editOf: 1),
             let reply = UpdateRedaction.parse(update.fields)?[update.kind.string]
         else { return }

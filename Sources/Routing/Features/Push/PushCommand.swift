@@ -28,7 +28,7 @@ public struct PushReport: Hashable, Sendable {
 
     /// Whether a status asks the sender to slow down. Edge's push service uses 406 for that.
     static func isThrottling(_ status: UInt32?, at level: FeatureLevel) -> Bool {
-        status == 429 || (status == 406 && level >= .fifth)
+        status == 429 || (status == 406 && level.has(.pushThrottling))
     }
 }
 

@@ -144,7 +144,7 @@ extension RoutingState {
 
     /// Traps if the devices, their index and their queues disagree. For tests.
     func checkPush() {
-        precondition(level >= .fourth || features.push == PushFeature())
+        precondition(level.has(.pushNotifications) || features.push == PushFeature())
         precondition(
             features.push.devices.count == features.push.ofAgent.values.reduce(0) { $0 + $1.count })
         precondition(
@@ -165,7 +165,7 @@ extension RoutingState {
             }
         }
         for (agent, held) in features.push.held {
-            precondition(level >= .fifth && (1...HeldNotice.limit).contains(held.count))
+            precondition(level.has(.heldPushes) && (1...HeldNotice.limit).contains(held.count))
             precondition(hasPushDevice(agent) && !desks[deskSlots[agent]!].connections.isEmpty)
         }
     }

@@ -16,7 +16,7 @@ extension RoutingState {
         guard hasPushDevice(agent), kind.level <= level else { return }
         if !isAtConsole(agent) {
             queuePush(kind, session, forDevicesOf: agent)
-        } else if level >= .fifth {
+        } else if level.has(.heldPushes) {
             hold(kind, session, for: agent)
         }
     }
@@ -41,7 +41,7 @@ extension RoutingState {
             }
             // The assignment may be of this command, whose session is not stored yet.
             if let waiting, waiting.kind.outranks(kind),
-                level < .fifth || (waiting.kind == .assigned && kind == .message)
+                !level.has(.pushReplacement) || (waiting.kind == .assigned && kind == .message)
                     || matters(waiting.kind, session, to: agent, at: now.time)
             {
                 queuePush(waiting.kind, session, for: id)

@@ -39,7 +39,7 @@ extension RoutingState {
         let text = ratingText(\.commentPrompt, for: holder)
         request.prompt = say(
             Prompt(text: text, keyboard: .forceReply, feature: .rating), in: &holder)
-        if level >= .fifth {
+        if level.has(.ratingCommentWindow) {
             request.promptedAt = now.time
         } else if holder.id == request.session {
             request.promptVersion = holder.version
@@ -69,7 +69,9 @@ extension RoutingState {
             !isBarred(message.user, of: update.project)
         else { return false }
         // Telegram keeps the forced reply selected, so a message for a menu or a person has it too.
-        if level >= .fifth, holder.state != .completed || !request.awaitsComment(at: time) {
+        if level.has(.ratingCommentWindow),
+            holder.state != .completed || !request.awaitsComment(at: time)
+        {
             return false
         }
         guard request.promptID == 0 else { return target == request.promptID }

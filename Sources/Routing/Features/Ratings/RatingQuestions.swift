@@ -83,7 +83,7 @@ extension RoutingState {
         guard say(question, in: &session) != nil else { return }
         var request = RatingRequest(
             session: session.id, number: number, agent: agent, askedAt: now.time)
-        if level >= .fifth { request.promptVersion = session.version }
+        if level.has(.ratingCommentWindow) { request.promptVersion = session.version }
         session.rating = SessionRating(questions: number, request: request)
         let link = session.customersLastTouch?.link
         record(.rating(RatingItem(step: .asked, agent: agent, link: link)), in: &session)
@@ -124,13 +124,17 @@ extension RoutingState {
 
     /// Whether a session must stay in memory, so that a later message can overtake its prompt.
     func hasOpenCommentPrompt(_ session: Session) -> Bool {
-        guard level >= .fifth, let request = session.rating.request else { return false }
+        guard level.has(.ratingCommentWindow), let request = session.rating.request else {
+            return false
+        }
         return request.prompt != nil && request.awaitsComment(at: now.time)
     }
 
     /// Notes that the customer has got a later message, which their next one may answer.
     func overtakeCommentPrompt(in session: inout Session) {
-        guard level >= .fifth, session.hasRating, session.rating.request?.prompt != nil else {
+        guard level.has(.ratingCommentWindow), session.hasRating,
+            session.rating.request?.prompt != nil
+        else {
             return
         }
         session.rating.request?.isOvertaken = true

@@ -134,7 +134,7 @@ extension RoutingState {
         guard conversion.kind != .test else { return false }
         switch attempt.result {
         case .delivered: features.revenue.destinations[id]!.delivered += 1
-        case .gone where level >= .fifth && !attempt.isSkipped:
+        case .gone where level.has(.conversionResending) && !attempt.isSkipped:
             features.revenue.destinations[id]!.givenUp += 1
         case .gone: features.revenue.destinations[id]!.skipped += 1
         case .failed:

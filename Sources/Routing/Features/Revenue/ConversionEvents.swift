@@ -31,7 +31,7 @@ extension RoutingState {
             let since = max(
                 now.time.adding(milliseconds: -window),
                 session.reportedClickAt?.adding(milliseconds: 1) ?? LogTime(milliseconds: 0))
-            let clicksSince = level >= .fifth ? since : nil
+            let clicksSince = level.has(.conversionClickWindow) ? since : nil
             convert(.reachedPerson, in: session, touch: touch, clicksSince: clicksSince)
             session.reportedClickAt = touch.clickedAt
             store(session)
@@ -44,9 +44,9 @@ extension RoutingState {
     {
         guard hasDestinations(session.project), session.chatKind == .bot else { return }
         let types = outcomeTypes(of: session.project)
-        let isCorrection = level >= .fifth && old != nil
+        let isCorrection = level.has(.correctedConversions) && old != nil
         let datedAt = isCorrection && old?.amount == nil && new.amount != nil ? now.time : nil
-        let amends = level >= .sixth && (old != nil || new.kind == .refund)
+        let amends = level.has(.amendmentsWhileDisabled) && (old != nil || new.kind == .refund)
         for destination in sendingDestinations(of: session.project, amending: amends) {
             guard let cause = reportedOutcome(from: old, to: new, for: destination, types),
                 let type = types.type(number: cause.type)
@@ -94,14 +94,14 @@ extension RoutingState {
             !new.isReported(as: name, to: destination.id)
         else { return nil }
         // It is queued when its sale comes, and would otherwise risk being sent twice.
-        if level >= .sixth, new.awaitsCredit { return nil }
+        if level.has(.refundsFollowSale), new.awaitsCredit { return nil }
         guard let old, old.type == new.type else { return new }
         if old.happenedAt != new.happenedAt {
             if old.neverHadTouch, !new.neverHadTouch { return new }
             // Meta may have found it too old. Below level 5, no mark says that it was accepted.
             if settings.kind == .meta, old.attributionMilliseconds != nil { return new }
         }
-        guard level >= .fifth, settings.kind == .meta else { return nil }
+        guard level.has(.correctedConversions), settings.kind == .meta else { return nil }
         let gainsAmount = old.amount?.currency.isISO != true && new.amount != nil
         return old.isVoided || (name == ConversionRule.metaPurchase && gainsAmount) ? new : nil
     }
@@ -133,7 +133,7 @@ extension RoutingState {
         _ subject: Conversion.Subject, in session: Session, for destination: ConversionDestination,
         _ complete: (inout Conversion) -> Void
     ) {
-        let isOrdered = level >= .fifth && destination.settings.kind == .postback
+        let isOrdered = level.has(.orderedPostbacks) && destination.settings.kind == .postback
         let sequence = queueConversion(subject, for: destination.id) {
             $0.laneClick = isOrdered ? session.customersFirstTouch?.key : nil
             complete(&$0)

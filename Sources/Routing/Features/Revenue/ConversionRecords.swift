@@ -73,7 +73,7 @@ extension RoutingState {
 
     /// Call after the last attempt of a conversion was added to the history.
     mutating func keepRecord(of conversion: Conversion, for id: ConversionDestinationID) {
-        guard level >= .fifth, conversion.subject != nil,
+        guard level.has(.conversionResending), conversion.subject != nil,
             let attempt = history(ofDestination: id).attempts.last
         else { return }
         write(ConversionRecord(conversion: conversion, attempt: attempt), for: id)

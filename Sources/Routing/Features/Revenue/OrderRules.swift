@@ -9,7 +9,7 @@ extension RoutingState {
         among related: [StoredOutcome]
     ) -> Outcome? {
         let types = outcomeTypes(of: chat.project)
-        guard level >= .fifth else {
+        guard level.has(.partialRefunds) else {
             // An ID has one refund and one other outcome, voided or not.
             guard related.allSatisfy({ $0.chat == chat }) else { return .refused(.alreadyExists) }
             let first = related.map(\.outcome).first {
@@ -39,7 +39,7 @@ extension RoutingState {
     func refusal(ofCorrecting old: CustomerOutcome, to new: CustomerOutcome, of chat: Chat)
         -> Refusal?
     {
-        guard level >= .fifth, !new.isVoided,
+        guard level.has(.partialRefunds), !new.isVoided,
             old.isVoided || old.kind != new.kind || old.amount?.currency != new.amount?.currency
         else { return nil }
         return outcomes(withTransaction: new.transactionID, in: chat.project)
@@ -50,14 +50,14 @@ extension RoutingState {
     /// The credit for a customer's refunds among the outcomes of a transaction ID; nil if the order
     /// has no sale.
     func creditOfSale(among related: [StoredOutcome], of chat: Chat) -> OutcomeCredit? {
-        guard level >= .fifth else { return related.first?.outcome.credit }
+        guard level.has(.partialRefunds) else { return related.first?.outcome.credit }
         let sales = related.filter { $0.chat == chat && $0.outcome.kind == .sale }.map(\.outcome)
         return (sales.first { !$0.isVoided } ?? sales.last)?.credit
     }
 
     /// Gives an order's refunds the credit of its sale, which may have come after them.
     mutating func creditRefunds(ofTransaction id: Text, of chat: Chat) {
-        guard level >= .fifth else { return }
+        guard level.has(.partialRefunds) else { return }
         let related = outcomes(withTransaction: id, in: chat.project)
         guard let credit = creditOfSale(among: related, of: chat) else { return }
         let moved = related.filter {
@@ -70,13 +70,13 @@ extension RoutingState {
                 guard moved.contains(where: { $0.outcome.id == old.id }) else { return old }
                 var (withdrawn, new) = (old, old)
                 (withdrawn.isVoided, new.credit) = (true, credit)
-                if level >= .sixth { new.rememberBasis(of: old) }
+                if level.has(.refundsFollowSale) { new.rememberBasis(of: old) }
                 didChangeCustomerOutcome(from: old, to: withdrawn)
                 didChangeCustomerOutcome(from: nil, to: new)
                 return new
             }
             for (old, new) in zip(before, session.outcomes)
-            where level >= .sixth && old.neverHadTouch && !new.neverHadTouch {
+            where level.has(.refundsFollowSale) && old.neverHadTouch && !new.neverHadTouch {
                 convert(creditedRefund: new, in: session)
             }
             store(session)

@@ -73,7 +73,7 @@ public enum OutcomeCommand: Hashable, Sendable {
         case .record(let id, _, _): chat = state.sessions[id]?.chat
         case .recordForCustomer(let customer, _, _): chat = customer
         case .correct(let outcome, let id, _, let change):
-            guard state.level >= .sixth, let session = state.sessions[id],
+            guard state.level.has(.datedOutcomes), let session = state.sessions[id],
                 let old = session.outcome(outcome)
             else { return nil }
             if change.happenedAt ?? old.happenedAt == old.happenedAt {
@@ -152,7 +152,7 @@ extension OutcomeCommand: CommandFamily {
         case .correct(let outcome, let id, _, _):
             ids = [id]
             // The transaction ID is known once the outcome's own session is in memory.
-            if state.level >= .fifth, let session = state.sessions[id],
+            if state.level.has(.partialRefunds), let session = state.sessions[id],
                 let transaction = session.outcome(outcome)?.transactionID
             {
                 ids = state.sessions(withTransaction: transaction, in: session.project)
@@ -289,7 +289,9 @@ extension AuditSubject {
             let key = state.outcomeTypes(of: session.project).type(number: outcome.type)?.key.string
             let words = [key, outcome.amount?.description, outcome.isVoided ? "voided" : nil]
             facts.add(Text("outcome \(id)"), Text(words.compactMap { $0 }.joined(", ")))
-            if state.level >= .sixth { facts.add("happenedAt", outcome.happenedAt.milliseconds) }
+            if state.level.has(.datedOutcomes) {
+                facts.add("happenedAt", outcome.happenedAt.milliseconds)
+            }
         }
     }
 }

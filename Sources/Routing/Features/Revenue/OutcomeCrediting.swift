@@ -66,7 +66,7 @@ extension RoutingState {
     /// Gives a corrected outcome the credit of its new time and kind. An erased outcome keeps its
     /// credit, because nothing connects it with the rest of its order any more.
     func recredit(_ new: inout CustomerOutcome, after old: CustomerOutcome, in session: Session) {
-        guard level >= .sixth, !isForgotten(session) else { return }
+        guard level.has(.datedOutcomes), !isForgotten(session) else { return }
         if new.followsSale {
             // `creditRefunds` follows if the order has a sale.
             if !old.followsSale, old.asRecorded.kind == .refund { new.credit = OutcomeCredit() }
@@ -94,7 +94,7 @@ extension RoutingState {
     /// Notes who had a session until now, in projects that record outcomes.
     func endServingPeriod(in session: inout Session, before agent: AgentID) {
         let owner = session.lastOwner
-        guard owner != agent, session.openedAt < now.time, level >= .sixth,
+        guard owner != agent, session.openedAt < now.time, level.has(.datedOutcomes),
             features.revenue.outcomeTypes[session.project] != nil
         else { return }
         session.agentTrail.endPeriod(of: owner, at: now.time)

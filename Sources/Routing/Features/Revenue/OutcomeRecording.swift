@@ -61,7 +61,7 @@ extension RoutingState {
     private mutating func receive(payment arrival: inout Arrival, of chat: Chat, in slot: Int)
         -> SessionID
     {
-        if level >= .sixth, var full = latest[chat].flatMap({ sessions[$0] }),
+        if level.has(.fullSessionPayments), var full = latest[chat].flatMap({ sessions[$0] }),
             full.state != .completed, full.outcomes.count >= OutcomeLimits.perSessionWithPayments
         {
             let isWithAgents = full.state != .bot && !isBarred(chat.user, of: chat.project)
@@ -103,28 +103,30 @@ extension RoutingState {
         var session: Session
         if let known, source == .agent || !needsHolder(after: known, in: slot) {
             let hasRoom =
-                level >= .fifth && source == .telegram
+                level.has(.paymentOutcomeLimit) && source == .telegram
                 ? known.outcomes.count < OutcomeLimits.perSessionWithPayments
                 : known.hasRoomForOutcome
             guard hasRoom else { return .refused(.invalid("too many outcomes")) }
             session = known
         } else {
             session = newOutcomeHolder(chat, after: known, in: slot)
-            if level >= .sixth { session.agentTrail.inherited = serving }
+            if level.has(.datedOutcomes) { session.agentTrail.inherited = serving }
         }
         var outcome = CustomerOutcome(
             id: OutcomeID(now.index), at: now.time, source: source, type: type.number,
             kind: type.kind, amount: entry.amount, transactionID: entry.transactionID,
             recordedBy: recorder)
-        if level >= .fifth { outcome.attributionMilliseconds = types.attributionMilliseconds }
-        if level >= .fifth, !entry.transactionID.isEmpty {
+        if level.has(.storedAttributionWindow) {
+            outcome.attributionMilliseconds = types.attributionMilliseconds
+        }
+        if level.has(.partialRefunds), !entry.transactionID.isEmpty {
             (outcome.isNamedByTransaction, outcome.refundID) = (true, entry.refundID)
             outcome.revision = related.nextRevision(of: type.kind, refundID: entry.refundID)
         }
         outcome.dating = entry.happenedAt.map { dating($0, in: session) }
         if isRefund, let inherited = creditOfSale(among: related, of: chat) {
             outcome.credit = inherited
-        } else if level < .sixth || !outcome.followsSale {
+        } else if !level.has(.refundsFollowSale) || !outcome.followsSale {
             outcome.credit = credit(of: outcome, in: session)
             // The session may have been created or assigned by this very entry.
             if source != .agent, outcome.dating == nil { outcome.credit.agent = serving }
@@ -201,7 +203,9 @@ extension RoutingState {
         }
         if !old.transactionID.isEmpty {
             new.original = old.asRecorded
-            if level >= .sixth, old.kind == .sale, new.kind != .sale { new.isFormerSale = true }
+            if level.has(.refundsFollowSale), old.kind == .sale, new.kind != .sale {
+                new.isFormerSale = true
+            }
         }
         recredit(&new, after: old, in: session)
         session.outcomes = session.outcomes.map { $0.id == id ? new : $0 }

@@ -22,8 +22,8 @@ extension CustomerOutcome {
 extension RoutingState {
     /// Call when a destination has accepted a conversion, whose session is still in memory.
     mutating func markReported(_ conversion: Conversion, to id: ConversionDestinationID) {
-        guard level >= .fifth, let settings = conversionDestination(id)?.settings,
-            settings.kind == .meta || (level >= .sixth && !settings.sendsNetAmounts),
+        guard level.has(.correctedConversions), let settings = conversionDestination(id)?.settings,
+            settings.kind == .meta || (level.has(.postbackMarks) && !settings.sendsNetAmounts),
             let subject = conversion.subject,
             let name = settings.name(of: subject.trigger),
             var session = sessions[subject.session], !session.isErased,

@@ -57,7 +57,7 @@ extension RoutingState {
         for id in session.outcomes.map(\.transactionID) where !id.isEmpty {
             precondition(sessions(withTransaction: id, in: session.project).contains(session.id))
             let count = outcomes(withTransaction: id, in: session.project).count
-            let limit = level >= .fifth ? OutcomeLimits.perTransaction : 2
+            let limit = level.has(.partialRefunds) ? OutcomeLimits.perTransaction : 2
             precondition(!session.isErased && count <= limit)
         }
     }

@@ -157,7 +157,7 @@ extension AuditSubject {
                 }
                 facts.add(Text("rule \(value)"), Text(grants.joined(", ")))
             }
-            if state.level >= .sixth { state.addGrantHolders(to: &facts) }
+            if state.level.has(.accessRuleChecks) { state.addGrantHolders(to: &facts) }
         }
     }
 

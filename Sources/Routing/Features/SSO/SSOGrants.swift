@@ -128,7 +128,7 @@ extension RoutingState {
 
     /// A permission that a manager has removed or added no longer belongs to a rule.
     mutating func releaseGrants(in id: ProjectID, editedFrom before: [Member]) {
-        guard level >= .sixth, !features.sso.identities.isEmpty else { return }
+        guard level.has(.accessRuleChecks), !features.sso.identities.isEmpty else { return }
         var edited: [AgentID: Permissions] = [:]
         for member in before + project(id)!.members {
             edited[member.agent, default: []].formSymmetricDifference(member.permissions)

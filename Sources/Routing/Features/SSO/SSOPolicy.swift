@@ -32,7 +32,7 @@ extension RoutingState {
         }
         if old != new.provider { _ = reportSSOChecks(failure: "") }
         storeSSO(new)
-        if level >= .sixth { withdrawGrantsWithoutRule() }
+        if level.has(.accessRuleChecks) { withdrawGrantsWithoutRule() }
         for desk in desks.indices {
             let id = desks[desk].account.id
             if !mayUsePassword(id), ssoIdentity(of: id) == nil { signOutEverywhere(desk) }

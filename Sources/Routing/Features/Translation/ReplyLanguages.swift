@@ -20,7 +20,7 @@ extension RoutingState {
 
     /// Discards a detection whose evidence has changed. Nodes then derive it from the history.
     func dropDetectedLanguage(of session: inout Session) {
-        guard level >= .sixth else { return }
+        guard level.has(.languageRedetection) else { return }
         session.replyLanguage?.detected = ""
         if session.replyLanguage == ReplyLanguage() { session.replyLanguage = nil }
     }

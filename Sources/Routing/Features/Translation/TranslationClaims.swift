@@ -167,7 +167,7 @@ extension RoutingState {
 
     /// Traps if a message has two claims, or a deleted project has settings. For tests.
     func checkTranslations() {
-        precondition(level >= .fourth || features.translation.all.isEmpty)
+        precondition(level.has(.translation) || features.translation.all.isEmpty)
         for (project, stored) in features.translation.all {
             precondition(lifecycle(of: .project(project)) ?? .deleted != .deleted)
             precondition(stored.usage.characters >= 0)

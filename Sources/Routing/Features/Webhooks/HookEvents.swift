@@ -105,7 +105,7 @@ extension RoutingState {
                 failed(id, reason)
                 features.hooks.all[id]!.settings.isEnabled = false
             }
-            if level >= .fourth {
+            if level.has(.deliveryHistory) {
                 recordAttempt(report, of: delivery)
                 recorded.note(id)
             }

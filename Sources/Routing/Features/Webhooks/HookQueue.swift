@@ -72,7 +72,7 @@ struct HookQueue: Equatable, Sendable {
             return lanes[Priority.activity.rawValue].waiting.first?.sequence
         }
         guard count > Hook.Limits.pending else { return nil }
-        guard level >= .third else { return next(after: .min)?.sequence }
+        guard level.has(.webhookPriorities) else { return next(after: .min)?.sequence }
         return lanes.first { !$0.waiting.isEmpty }?.waiting.first?.sequence
     }
 

@@ -48,7 +48,7 @@ struct AgentHandlers: Handlers {
             let command = Command.createAgent(
                 by: call.caller.agent, login: login, name: name, passwordHash: hash,
                 isAdmin: body.isAdmin ?? false,
-                loginKey: node.level >= .third ? LoginIndex.hash(of: login) : nil)
+                loginKey: node.level.has(.uniqueLogins) ? LoginIndex.hash(of: login) : nil)
             let check = call.tokenCheck(creatingAdministrator: body.isAdmin == true)
             call.submit(command, unless: check) { id in
                 guard let agent = state.agent(AgentID(id)) else {
@@ -90,7 +90,7 @@ struct AgentHandlers: Handlers {
         if body.password != nil, id == call.caller.agent {
             // Whoever has the token would have a sign-in by it, also when the token is revoked.
             try call.requireSignIn()
-            if node.level >= .second { change.staying = call.caller.tokenHash }
+            if node.level.has(.passwordChangeSignsOut) { change.staying = call.caller.tokenHash }
         }
         let send = { (change: AgentChange) in
             let command = Command.updateAgent(id, by: call.caller.agent, change)

@@ -37,14 +37,14 @@ struct OwnAccountHandlers: Handlers {
 
     /// The caller's preferences; nil below feature level 3 and for an API token.
     private func preferences(of caller: Caller) -> [String: String]? {
-        guard node.level >= .third, caller.scopes == nil else { return nil }
+        guard node.level.has(.accountPreferences), caller.scopes == nil else { return nil }
         let pairs = state.preferences(of: caller.agent).map { ($0.name.string, $0.value.string) }
         return Dictionary(pairs) { first, _ in first }
     }
 
     private func setPreferences(_ call: APICall) throws(Problem) {
         try call.requireSignIn()
-        guard node.level >= .third else { throw .needsLevel }
+        guard node.level.has(.accountPreferences) else { throw .needsLevel }
         let given = try call.body(API.Preferences.self).preferences
         let changes = given.prefix(AccountPreference.maxCount).map {
             AccountPreference(name: Text($0.key), value: Text($0.value))

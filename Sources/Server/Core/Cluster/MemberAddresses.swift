@@ -3,6 +3,7 @@ import Base
 import HTTPService
 import NodeRuntime
 import Raft
+import Routing
 import Transport
 
 /// Keeps the members' peer addresses distinct and complete when the membership changes.
@@ -40,7 +41,7 @@ extension OperatorHandlers {
     /// section after its first start. Other members need the address to send it a snapshot.
     func recordOwnAddress(then proceed: @escaping () -> Void) {
         let id = configuration.node
-        guard node.level >= .third, let address = configuredAddress,
+        guard node.level.has(.memberAddresses), let address = configuredAddress,
             node.statusView.membership.contains(where: { $0.node == id.rawValue && $0.peer == nil })
         else { return proceed() }
         // A node without an address dials the others, so a failure does not prevent the addition.

@@ -71,7 +71,9 @@ final class OperatorHandlers: ContextUser {
             let (id, address) = (NodeID(add.node), try API.within("add", peerAddress(of: add)))
             // Any member, the new one included, may run release 0.1.0, which never dials a name.
             let all = node.statusView.membership.compactMap(\.peer) + ["\(address)"]
-            if node.level < .third, let name = all.last(where: { SocketAddress($0) == nil }) {
+            if !node.level.has(.memberAddresses),
+                let name = all.last(where: { SocketAddress($0) == nil })
+            {
                 throw .needsLevel(forName: name)
             }
             logChange("add node \(id) at \(address)")

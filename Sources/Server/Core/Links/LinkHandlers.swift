@@ -70,7 +70,7 @@ struct LinkHandlers: Handlers {
         let check: APICall.Precheck = {
             node.state.hasLookAlike(of: settings, besides: link?.id) ? Self.codeTaken : nil
         }
-        let needsCheck = node.level < .fourth && settings.code != link?.settings.code
+        let needsCheck = !node.level.has(.uniqueLinkCodes) && settings.code != link?.settings.code
         call.submit(
             command, unless: needsCheck ? check : nil,
             refused: { Self.linkProblem($0, call.caller) }, done: done)

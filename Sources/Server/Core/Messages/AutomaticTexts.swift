@@ -13,7 +13,7 @@ extension RoutingState {
     func checkFallbacks(
         in texts: @autoclosure () -> [(field: String, text: Text)], of project: ProjectID?
     ) throws(Problem) {
-        guard level < .fifth else { return }
+        guard !level.has(.placeholderFallbacks) else { return }
         let placeholders = emptyPlaceholders(of: project)
         if texts().contains(where: { $0.text.hasFallback(for: placeholders) }) { throw .needsLevel }
     }

@@ -8,7 +8,7 @@ import Wire
 extension ProjectHandlers {
     /// Stores the bot ID of a new token, if the feature level allows it.
     func recordBotID(of token: String?, in settings: inout ProjectSettings) {
-        guard let token, node.level >= .fourth else { return }
+        guard let token, node.level.has(.uniqueBots) else { return }
         settings.botID = BotToken.botID(of: Text(token))
     }
 

@@ -53,7 +53,7 @@ struct LifecycleHandlers: Handlers {
 
     private func archive(_ target: Archivable, _ call: APICall) throws(Problem) {
         let body = call.exchange.request.body.isEmpty ? Body() : try call.body(Body.self)
-        guard node.level >= .third else { throw .needsLevel }
+        guard node.level.has(.archiving) else { throw .needsLevel }
         if case .project(let id) = target, state.lifecycle(of: target) == .active,
             state.openCount(in: id) > 0, body.confirm != true
         {
@@ -66,7 +66,7 @@ struct LifecycleHandlers: Handlers {
     }
 
     private func delete(_ target: Archivable, _ call: APICall) throws(Problem) {
-        guard node.level >= .third else { throw .needsLevel }
+        guard node.level.has(.archiving) else { throw .needsLevel }
         guard state.lifecycle(of: target) != nil else { throw .notFound }
         guard call.parameter("confirm") == "true" else {
             throw Self.needsConfirmation(

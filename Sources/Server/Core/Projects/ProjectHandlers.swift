@@ -53,7 +53,7 @@ struct ProjectHandlers: Handlers {
         if body.webhookSecret == nil {
             let secret = Text(Base64URL.string(SecureRandom.bytes(32)))
             settings.sealedSecret = secrets.seal(secret, for: .webhookSecret)
-            if node.level >= .third { settings.intake = .polling }
+            if node.level.has(.longPolling) { settings.intake = .polling }
         }
         try body.apply(to: &settings, secrets: secrets)
         try state.checkFallbacks(in: settings.ratings.outboundTexts(notIn: .init()), of: nil)
@@ -83,7 +83,8 @@ struct ProjectHandlers: Handlers {
         call.submit(command, unless: check, refused: Self.botProblem) { _ in
             if let project = state.project(project.id) { hours.resolve(project) }
             // At level 3 the command itself starts the sync.
-            if node.level < .third, settings.needsSync(after: project.settings) {
+            if !node.level.has(.replicatedWebhookSync), settings.needsSync(after: project.settings)
+            {
                 intake.requestSync(project.id)
             }
             respondProject(project.id, call)

@@ -66,7 +66,7 @@ struct SessionActionHandlers: Handlers {
         ifSeen field: String?, _ make: (Int64) -> SeenCommand
     ) throws(Problem) -> Command {
         guard let index = try Self.index(seen: field) else { return make(0).action }
-        return node.level >= .fifth ? .ifSeen(make(index)) : make(index).action
+        return node.level.has(.seenCondition) ? .ifSeen(make(index)) : make(index).action
     }
 
     /// The value of the field `seen`.

@@ -49,7 +49,7 @@ struct PasswordLinkHandlers: Handlers {
     /// Replaces the password with a hash that none matches, which also ends every earlier link.
     private func invite(_ call: APICall) throws(Problem) {
         guard call.caller.isAdmin else { throw .forbidden }
-        guard node.level >= .second else { throw .needsLevel }
+        guard node.level.has(.invitations) else { throw .needsLevel }
         let id = try call.id(0, as: AgentID.self)
         guard let agent = state.agent(id) else { throw .notFound }
         guard id != call.caller.agent else {

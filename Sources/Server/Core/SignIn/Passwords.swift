@@ -93,7 +93,7 @@ final class Passwords: ContextUser {
                 hint: "Wait a minute and try again.")
         }
         if let current { return verifyOwn(current, call) { _ in proceed() } }
-        guard node.level >= .third else { return proceed() }
+        guard node.level.has(.twoFactor) else { return proceed() }
         // The account may have enrolled at another node a moment ago.
         context.catchUp(call.exchange) { [self] () throws(Problem) in
             guard state.twoFactor(of: call.caller.agent) == nil, state.ssoSettings.provider == nil

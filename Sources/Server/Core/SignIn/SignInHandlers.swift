@@ -59,12 +59,12 @@ struct SignInHandlers: Handlers {
         guard state.agent(agent.id)?.passwordHash == agent.passwordHash else {
             return refuse(exchange, wrongPassword)
         }
-        let isReplicated = node.level >= .third
+        let isReplicated = node.level.has(.signInDetails)
         if !isReplicated { passwords.gate.localNetworks[agent.id, default: .init()].add(network) }
         let token = SecureRandom.bytes(32)
         var details = SignInDetails(
             network: network, client: exchange.signInClient, hasSecondFactor: hasSecondFactor)
-        details.isByLink = method == .link && node.level >= .sixth
+        details.isByLink = method == .link && node.level.has(.securityAudit)
         let command = Command.signIn(
             agent.id, tokenHash: SHA256.hash(token), idleMilliseconds: Self.signInIdle,
             absoluteMilliseconds: Self.signInAbsolute, details: isReplicated ? details : nil)

@@ -7,7 +7,7 @@ import Routing
 /// account has a second factor.
 extension APICall {
     private var restrictsTokens: Bool {
-        node.level < .fourth
+        !node.level.has(.tokenManagedAccounts)
             && (state.isTwoFactorRequired || !state.sealedTwoFactorSecrets.isEmpty)
     }
 
@@ -27,7 +27,8 @@ extension APICall {
         guard caller.scopes != nil || state.agent(caller.agent)?.isTokenManaged == true else {
             return true
         }
-        return node.level < .fourth ? !(account.isAdmin && restrictsTokens) : account.isTokenManaged
+        return !node.level.has(.tokenManagedAccounts)
+            ? !(account.isAdmin && restrictsTokens) : account.isTokenManaged
     }
 
     /// The check of a new account; nil if it needs none.
@@ -47,7 +48,7 @@ extension APICall {
     }
 
     private func tokenCheck(refuses: @escaping () -> Bool) -> Precheck? {
-        guard caller.scopes != nil, node.level < .fourth else { return nil }
+        guard caller.scopes != nil, !node.level.has(.tokenManagedAccounts) else { return nil }
         return { restrictsTokens && refuses() ? Self.needsSignIn : nil }
     }
 

@@ -57,7 +57,7 @@ struct TwoFactorHandlers: Handlers {
         routes.api(.delete, "/agents/*/two-factor", scope: .manage, resetTwoFactor)
         routes.api(.get, "/two-factor", scope: .read) { call throws(Problem) in
             guard call.caller.isAdmin else { throw .forbidden }
-            guard node.level >= .third else { throw .needsLevel }
+            guard node.level.has(.twoFactor) else { throw .needsLevel }
             call.respond(policy)
         }
         routes.api(.put, "/two-factor", scope: .manage, setPolicy)
@@ -67,7 +67,7 @@ struct TwoFactorHandlers: Handlers {
 
     private func requireSignIn(_ call: APICall) throws(Problem) {
         try call.requireSignIn()
-        guard node.level >= .third else { throw .needsLevel }
+        guard node.level.has(.twoFactor) else { throw .needsLevel }
     }
 
     private func showStatus(_ call: APICall) throws(Problem) {
@@ -175,7 +175,7 @@ struct TwoFactorHandlers: Handlers {
     private func resetTwoFactor(_ call: APICall) throws(Problem) {
         try call.requireIndependentSignIn()
         guard call.caller.isAdmin else { throw .forbidden }
-        guard node.level >= .third else { throw .needsLevel }
+        guard node.level.has(.twoFactor) else { throw .needsLevel }
         let id = try call.id(0, as: AgentID.self)
         guard id != call.caller.agent else {
             throw .invalid(
@@ -198,7 +198,7 @@ struct TwoFactorHandlers: Handlers {
 
     private func setPolicy(_ call: APICall) throws(Problem) {
         guard call.caller.isAdmin else { throw .forbidden }
-        guard node.level >= .third else { throw .needsLevel }
+        guard node.level.has(.twoFactor) else { throw .needsLevel }
         let isRequired = try call.body(PolicyChange.self).required
         if !isRequired { try call.requireIndependentSignIn() }
         call.submit(

@@ -239,7 +239,7 @@ final class BotAPIHandler: ContextUser {
         } completion: { [self] response in
             let (project, messages) = (bot.project, BotMessage.all(by: method, arguments, response))
             // A record marks its message as known to the program, so a hidden one must get none.
-            let mayBeHidden = method.keepsContent && node.level >= .sixth
+            let mayBeHidden = method.keepsContent && node.level.has(.unsharedMessages)
             for (user, message) in messages where !mayBeHidden {
                 history.record(message, in: Chat(project: project, user: user))
             }

@@ -60,7 +60,8 @@ extension BotMessage {
         extras = MessageExtras(message, keptText: message.text)
         // At time 0 no date counts as late: the message was sent just now. The fields of level 6
         // are only for what people write.
-        extras.context = MessageContext(message, now: LogTime(milliseconds: 0), level: .fifth)
+        extras.context = MessageContext(
+            message, now: LogTime(milliseconds: 0), level: Behaviour.quotedTexts.levelBefore)
     }
 
     /// Sets the buttons from a `reply_markup`.

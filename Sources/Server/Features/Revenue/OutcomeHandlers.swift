@@ -89,7 +89,9 @@ struct OutcomeHandlers: Handlers {
         }
         var change = try call.body(API.OutcomeChangeBody.self).change(of: outcome)
         // A caller that sends back the outcome as it has read it needs no higher feature level.
-        if state.level < .sixth, change.happenedAt == outcome.at { change.happenedAt = nil }
+        if !state.level.has(.datedOutcomes), change.happenedAt == outcome.at {
+            change.happenedAt = nil
+        }
         submit(.correct(outcome.id, in: id, by: agent, change), call, status: 200) { _ in [id] }
     }
 

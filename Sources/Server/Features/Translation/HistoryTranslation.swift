@@ -226,7 +226,7 @@ final class HistoryTranslation: ContextUser {
 
     /// Brings the session's language up to date. If that is not stored, the next request does it.
     private func storeLanguage() {
-        guard !node.isRetired, node.level >= .fifth, let session = keptSession else {
+        guard !node.isRetired, node.level.has(.replyLanguages), let session = keptSession else {
             return respond()
         }
         LanguageDetection.run(for: session, call) { [self] language in

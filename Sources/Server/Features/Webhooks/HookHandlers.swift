@@ -144,7 +144,7 @@ struct HookHandlers: Handlers {
 
     private func listAttempts(_ call: APICall) throws(Problem) {
         let id = try managedHook(call).id
-        guard node.level >= .fourth else { throw .needsLevel }
+        guard node.level.has(.deliveryHistory) else { throw .needsLevel }
         call.respond(items: Array(state.history(ofHook: id).attempts.reversed()), next: nil) {
             API.AttemptView(
                 $0, endpoint: id.rawValue, event: HookDelivery.Kind(rawValue: $0.kind)?.word ?? "")
