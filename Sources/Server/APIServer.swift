@@ -16,7 +16,7 @@ package final class APIServer: NodeDelegate {
     private let passwords: Passwords
     private let moderation: TextModeration
     private let clicks: ClickHandler
-    private let updates: UpdateHandler
+    private let updates: UpdatePipeline
     private let botAPI: BotAPIHandler
     private let monitoring: MonitoringHandlers
 
@@ -28,8 +28,12 @@ package final class APIServer: NodeDelegate {
         passwords = Passwords(context: context, decoyHash: services.decoyHash)
         moderation = TextModeration(node: node)
         clicks = ClickHandler(node: node, services: services)
-        updates = UpdateHandler(
-            node: node, services: services, clicks: clicks, moderation: moderation)
+        updates = UpdatePipeline(
+            node: node, services: services, clicks: clicks,
+            features: [
+                moderation, BroadcastUpdates(node: node), MenuUpdates(node: node),
+                RatingUpdates(node: node), PaymentUpdates(node: node), ProgramUpdates(node: node),
+            ])
         botAPI = BotAPIHandler(
             context: context, calls: services.programCalls, files: services.botFiles)
         monitoring = MonitoringHandlers(
@@ -139,7 +143,9 @@ package final class APIServer: NodeDelegate {
             if !context.admitGuest(exchange) { context.refuse(exchange, .joining) }
             return
         }
-        if request.hasPathPrefix(UpdateHandler.webhookPrefix) { return updates.webhook(exchange) }
+        if request.hasPathPrefix(WebhookAuthenticator.pathPrefix) {
+            return updates.authenticate(exchange)
+        }
         if clicks.clickPrepared(exchange) || context.admitGuest(exchange) { return }
         let segments = request.routeSegments
         let method = request.method == .head ? HTTPMethod.get : request.method
@@ -199,11 +205,11 @@ package final class APIServer: NodeDelegate {
     package func receive(
         _ update: Update, body: [UInt8], of project: ProjectID, completion: @escaping (Bool) -> Void
     ) {
-        updates.receive(update, body: body, of: project, completion: completion)
+        updates.admit(IncomingUpdate(update, body: body, of: project, from: .polling(completion)))
     }
 
     package func deliver(_ parked: ParkedUpdate, completion: @escaping (Bool) -> Void) {
-        updates.deliver(parked, completion: completion)
+        updates.decode(parked.body, of: parked.chat.project, from: .parked(completion))
     }
 
     package func runMethod(
@@ -229,7 +235,7 @@ package final class APIServer: NodeDelegate {
     package func keysChanged() {
         context.keysChanged()
         clicks.keysChanged()
-        updates.keysChanged()
+        updates.authenticator.keysChanged()
         botAPI.gate.forgetTokens()
         monitoring.operators.keysChanged()
     }

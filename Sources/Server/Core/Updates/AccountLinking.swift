@@ -15,20 +15,20 @@ struct AccountLinking {
         (self.node, answers) = (node, services.callbackAnswers)
     }
 
-    /// Completes with false if Telegram must deliver the update again.
     func redeem(
-        _ start: AccountLinkStart, in project: ProjectID, completion: @escaping (Bool) -> Void
+        _ start: AccountLinkStart, in project: ProjectID,
+        completion: @escaping (UpdateOutcome) -> Void
     ) {
         let command = StaffCommand.redeemLink(
             start.code.agent, secretHash: start.code.secretHash, start.account, in: project,
             updateID: start.updateID)
         node.submit(.staff(command)) { answer in
-            guard case .applied(_, let outcome) = answer else { return completion(false) }
-            completion(true)
-            if outcome == .duplicate { node.metrics.count(.updatesDuplicate) }
+            guard case .applied(_, let outcome) = answer else {
+                return completion(.refused("the account link was not committed"))
+            }
             guard case .done(let number) = outcome, let result = AccountLinkResult(rawValue: number)
-            else { return }
-            node.metrics.count(.updatesAccepted)
+            else { return completion(outcome == .duplicate ? .duplicate : .ignored) }
+            completion(.accepted(result: number))
             guard start.account.isOfPerson,
                 let token = node.secrets.botToken(of: node.state.project(project))
             else { return }

@@ -17,7 +17,7 @@ struct ChatConversion {
 
     /// Whether an update is a client's edit that would open their first session.
     func isEditedRequest(_ update: ChatUpdate) -> Bool {
-        guard state.level >= .sixth, !update.isOldEdit(at: now),
+        guard state.level.has(.unseenEdits), !update.isOldEdit(at: now),
             case .edit(let message)? = content(of: update, for: TelegramID(0), topicName: "")
         else { return false }
         return message.isCorrection && message.extras.addressing != .aside
@@ -44,7 +44,7 @@ struct ChatConversion {
                 fileID: written.fileID)
             inbound.extras = MessageExtras(written, keptText: written.text)
             var context = MessageContext(written, now: now, level: state.level) ?? MessageContext()
-            if isEdit, staff == nil, chat.kind == .business, state.level >= .sixth {
+            if isEdit, staff == nil, chat.kind == .business, state.level.has(.unseenEdits) {
                 let seconds = min(max(written.date, 0), now.milliseconds / 1000)
                 context.originalAt = LogTime(milliseconds: seconds * 1000)
             }
@@ -65,7 +65,7 @@ struct ChatConversion {
             context.forwardedAuthor =
                 message.forwardedSender != 0
                 ? message.forwardedSender : written.contact?.userID ?? 0
-            if state.level >= .sixth {
+            if state.level.has(.quotedPersonErasure) {
                 context.forwardedSubject = message.forwardedSubject
                 context.repliedSubject = message.repliedSubject
                 context.repliedHiddenName = message.repliedHiddenName
@@ -128,7 +128,7 @@ struct ChatConversion {
     private func staff(_ sender: ChatParty, writing message: ChatMessage) -> Staff? {
         if sender.isBot { return Staff(.bot) }
         let person = TelegramID(isFromOwner(message) ? chat.telegramID : sender.id)
-        guard isFromOwner(message) || state.level >= .sixth,
+        guard isFromOwner(message) || state.level.has(.telegramAnswerRule),
             state.ownsApprovedAccount(person, in: chat.project)
         else { return nil }
         let agent = state.staffMember(person, in: chat.project)?.agent
@@ -137,7 +137,7 @@ struct ChatConversion {
 
     private func addressing(of message: ChatMessage, by staff: Staff?) -> MessageContext.Addressing
     {
-        guard state.level >= .sixth else { return .unchecked }
+        guard state.level.has(.telegramAnswerRule) else { return .unchecked }
         // Another account's owner must not answer a session in which they are the customer.
         guard chat.kind == .group else { return staff?.role == .colleague ? .aside : .unchecked }
         guard staff == nil else { return message.isCommand ? .aside : .unchecked }

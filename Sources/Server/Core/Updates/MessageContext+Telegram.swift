@@ -11,7 +11,8 @@ extension MessageContext {
     /// The context of a message that arrives at `now`; nil if there is nothing to keep.
     init?(_ message: borrowing Message, now: LogTime, level: @autoclosure () -> FeatureLevel) {
         let writtenAt = Self.lateTime(message.editDate ?? message.date, now: now)
-        let hasDetails = (message.fileKey != 0 || !message.repliedText.isEmpty) && level() >= .sixth
+        let hasDetails =
+            (message.fileKey != 0 || !message.repliedText.isEmpty) && level().has(.quotedTexts)
         guard writtenAt != nil || message.topic != 0 || message.references != nil || hasDetails
         else { return nil }
         self.init()

@@ -13,11 +13,13 @@ extension Message {
     }
 }
 
-extension Update {
+extension IncomingUpdate {
     /// Whether it is an edit of a message that its customer can no longer edit.
     func isOldEdit(at now: LogTime) -> Bool {
-        guard case .editedMessage(let message) = content else { return false }
-        return message.isTooOldToEdit(at: now)
+        if case .editedMessage(let message) = update.content {
+            return message.isTooOldToEdit(at: now)
+        }
+        return chatUpdate?.isOldEdit(at: now) == true
     }
 }
 

@@ -69,7 +69,9 @@ struct PendingChatUpdate {
         }
         guard let place = place(in: chat) else { return .ignore(isServed: true) }
         // A deletion can overtake its message, even a customer's first.
-        if !hasNotedDeletion, state.level >= .sixth, case .deletion(_, _, let ids) = content {
+        if !hasNotedDeletion, state.level.has(.earlyDeletions),
+            case .deletion(_, _, let ids) = content
+        {
             return .submit(.noteDeletion(chat.id, messageIDs: ids))
         }
         let conversion = ChatConversion(chat: chat, state: state, now: now)

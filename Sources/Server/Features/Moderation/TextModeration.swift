@@ -5,7 +5,7 @@ import Routing
 import Wire
 
 /// Checks the texts that this node receives against their project's moderation rules.
-final class TextModeration {
+final class TextModeration: UpdateFeature {
     private let node: NodeHandle
     private var moderators: [ProjectID: ProjectModerator] = [:]
 
@@ -23,7 +23,7 @@ final class TextModeration {
     /// Gives an update the verdict on what its customer wrote or brought from another chat. The
     /// text that a message replies to and its quoted excerpt are dropped if a rule discards or
     /// hides them, so that a reply is no way around the rule and is not lost for another's words.
-    func moderate(_ update: inout InboundUpdate) {
+    private func moderate(_ update: inout InboundUpdate) {
         let project = update.project
         func withoutHiddenQuote(_ message: InboundMessage, isStaff: Bool = false) -> InboundMessage
         {
@@ -56,8 +56,11 @@ final class TextModeration {
         update.verdict = text.flatMap { verdict(on: $0, .inbound, in: project) }
     }
 
-    /// False if the project is known to have no rules.
-    func mayModerate(_ project: ProjectID) -> Bool { moderators[project]?.hasWordRules ?? true }
+    func extendsPlainMessages(of project: ProjectID) -> Bool { moderator(of: project).hasWordRules }
+
+    func extend(_ incoming: IncomingUpdate) {
+        if extendsPlainMessages(of: incoming.project) { moderate(&incoming.inbound) }
+    }
 
     private func moderator(of project: ProjectID) -> ProjectModerator {
         if let known = moderators[project] { return known }

@@ -1,22 +1,50 @@
+import NodeRuntime
 import Routing
 import Telegram
 import Wire
 
-/// Converts a Telegram update into the command of a project with a bot program.
-extension UpdateHandler {
-    /// Who pressed a button; nil for other updates.
-    func presser(in update: Update) -> Presser? {
-        guard case .callbackQuery(let query) = update.content, query.from.id > 0,
-            node.level >= .fifth
-        else { return nil }
-        let user = query.from
-        return .customer(name: user.name, username: user.username, language: user.languageCode)
+/// Commits the updates of a project with a bot program together with the program's copy.
+struct ProgramUpdates: UpdateFeature {
+    let node: NodeHandle
+
+    private var state: RoutingState { _read { yield node.state } }
+
+    func extendsPlainMessages(of project: ProjectID) -> Bool { state.hasProgram(project) }
+
+    /// `handoverCause` needs it to tell whether an edit is for a person.
+    func needsSession(_ incoming: IncomingUpdate) -> Bool {
+        guard case .editedMessage = incoming.update.content else { return false }
+        return state.hasProgram(incoming.project)
     }
 
-    /// The command for an update whose JSON is `body`.
-    func programCommand(for inbound: InboundUpdate, presser: Presser?, body: [UInt8]) -> Command {
-        let raw = RawUpdate(body)
-        if inbound.chat?.user.isOfConnectedChat == true {
+    func extend(_ incoming: IncomingUpdate) {
+        if incoming.isPlainMessage || state.hasProgram(incoming.project) {
+            incoming.command = command
+            // The program answers the presses of its own buttons, and may support any update.
+            if case .answerPress(let query) = incoming.followUp, BotButton.isReserved(query.data) {
+                return
+            }
+            return incoming.followUp = nil
+        }
+        // A program's buttons stay in the chats after it is turned off.
+        guard case .callback(_, let data) = incoming.inbound.content else { return }
+        if data == BotButton.agent, node.level.has(.agentButtonWithoutProgram) {
+            incoming.command = command
+        } else if !BotButton.isReserved(data), node.level.has(.pressesOutsidePrivateChats),
+            let raw = RawUpdate(incoming.body), isOutsidePrivateChat(raw)
+        {
+            incoming.setContent(.unsupported(kind: raw.kind))
+        }
+    }
+
+    private func command(for incoming: IncomingUpdate) -> Command {
+        var inbound = incoming.inbound
+        let isOfConnectedChat = inbound.chat?.user.isOfConnectedChat == true
+        if incoming.isWithheld || (isOfConnectedChat && state.isFromBarredAuthor(inbound)) {
+            return .program(.update(state.storedPart(of: inbound), asks: nil, nil))
+        }
+        let raw = RawUpdate(incoming.body)
+        if isOfConnectedChat {
             // The program gets these whatever becomes of them in a session.
             let copy = raw.map { ProgramUpdate($0).withinSizeLimit }
             return .program(.update(state.storedPart(of: inbound), asks: nil, copy))
@@ -27,19 +55,18 @@ extension UpdateHandler {
             let order = update?.role == .press ? update : nil
             return .program(.update(state.storedPart(of: inbound), asks: nil, order))
         }
-        var inbound = inbound
         if case .callback = inbound.content, let raw, isOutsidePrivateChat(raw) {
             inbound.content = .unsupported(kind: raw.kind)
         } else {
-            inbound.presser = presser
+            inbound.presser = incoming.update.presser(at: node.level)
         }
         let asks = state.handoverCause(of: inbound)
         return .program(.update(inbound, asks: asks, update))
     }
 
     /// Whether a button was pressed on an inline message, in a group or in a Business chat.
-    func isOutsidePrivateChat(_ press: RawUpdate) -> Bool {
-        if press.isInBusinessChat, node.level >= .fifth { return true }
+    private func isOutsidePrivateChat(_ press: RawUpdate) -> Bool {
+        if press.isInBusinessChat, node.level.has(.connectedChats) { return true }
         return press.isInline || (press.chat ?? 0) < 0
     }
 

@@ -1,17 +1,59 @@
+import NodeRuntime
 import Routing
 import Telegram
 import Wire
 
 /// Converts a Telegram update into the content of a command.
-extension UpdateHandler {
-    /// An update as the router takes it.
-    func content(of update: Update, in project: ProjectID) -> InboundUpdate.Content {
+struct UpdateConversion {
+    let node: NodeHandle
+    let clicks: ClickHandler
+
+    private var state: RoutingState { _read { yield node.state } }
+
+    func convert(_ incoming: IncomingUpdate) {
+        guard case .message(let message) = incoming.update.content, message.from.id > 0 else {
+            incoming.inbound.content = content(of: incoming.update, in: incoming.project)
+            guard case .callback(_, let data) = incoming.inbound.content,
+                ButtonPress(data: data) != nil
+            else { return }
+            return incoming.inbound.presser = incoming.update.presser(at: node.level)
+        }
+        let converted = inbound(message, in: incoming.project)
+        if case .text = converted.start, state.isManageBotPress(converted, in: incoming.project) {
+            return incoming.inbound.content = .unsupported(kind: "message")
+        }
+        incoming.isPlainMessage =
+            incoming.update.isOrdinaryMessage && message.replyTo == nil && message.payment == nil
+        incoming.inbound.content = .message(converted)
+    }
+
+    func convert(
+        _ incoming: IncomingUpdate, _ update: ChatUpdate, _ resolution: ChatIntake.Resolution
+    ) {
+        incoming.chatUpdate = update
+        guard case .content(let converted) = resolution else {
+            convert(incoming)
+            if case .nothing(isServed: false) = resolution,
+                case .other(let kind) = incoming.update.content
+            {
+                incoming.followUp = .countUnsupported(kind: kind)
+            }
+            return
+        }
+        incoming.inbound.content = converted
+        incoming.connectedChat = incoming.inbound.chat
+        guard case .message(let message, _) = update, case .written(let written) = message.content
+        else { return }
+        if !written.isSupported { incoming.followUp = .countUnsupported(kind: written.kind) }
+        if message.isTruncated { incoming.isTruncated = true }
+    }
+
+    /// The content of any update but a person's message.
+    private func content(of update: Update, in project: ProjectID) -> InboundUpdate.Content {
         switch update.content {
-        case .message(let message) where message.from.id > 0:
-            .message(inbound(message, in: project))
         case .editedMessage(let message) where message.from.id > 0:
             .edit(inbound(message, in: project))
-        case .reaction(let reaction) where reaction.user > 0 && node.level >= .third:
+        case .reaction(let reaction) where reaction.user > 0 && node.level.has(.reactions):
             .edit(inbound(reaction))
         case .reaction: .unsupported(kind: "message_reaction")
         case .callbackQuery(let query) where query.from.id > 0:
@@ -25,32 +67,13 @@ extension UpdateHandler {
         }
     }
 
-    /// The data of the Unsubscribe button, if a message replies to a broadcast.
-    func broadcastButton(repliedToBy update: Update) -> Text? {
-        guard case .message(let message) = update.content, let data = message.repliedButton,
-            ButtonPress(data: data)?.feature == .subscription, node.level >= .fifth
-        else { return nil }
-        return data
-    }
-
-    /// What a payment or refund message reports. The state machine decides whether it is recorded.
-    func payment(in update: Update) -> TelegramPayment? {
-        guard case .message(let message) = update.content, let facts = message.payment,
-            message.from.id > 0, node.level >= .fourth
-        else { return nil }
-        // An amount that cannot be represented is still in the message's text.
-        let amount = Currency(facts.currency).flatMap { try? Money(decimal: facts.amount, $0) }
-        let id = facts.chargeID.prefix(bytes: OutcomeLimits.transactionBytes)
-        return facts.isRefund ? .refunded(amount, chargeID: id) : .paid(amount, chargeID: id)
-    }
-
     private func inbound(_ message: Message, in project: ProjectID) -> InboundMessage {
         let sender = message.from.id
         let start = message.startPayload.map { clicks.start($0, from: sender, in: project) }
         var text = message.text
         // A token is for routing, not for reading, unless it is for another project's bot.
         if case .click(let link, _, _, _, _, let clicked, _) = start,
-            node.level < .second
+            !node.level.has(.startTokenText)
                 || clicked.map({ $0 == project }) ?? state.link(link)?.leads(to: project) ?? false
         {
             text = "/start"
@@ -60,8 +83,10 @@ extension UpdateHandler {
             username: message.from.username, language: message.from.languageCode,
             messageID: message.messageID, kind: message.knownKind, text: text,
             fileID: message.fileID, start: start)
-        if node.level >= .second { inbound.extras = MessageExtras(message, keptText: text) }
-        if message.contact?.userID == message.from.id, node.level >= .fourth,
+        if node.level.has(.messageExtras) {
+            inbound.extras = MessageExtras(message, keptText: text)
+        }
+        if message.contact?.userID == message.from.id, node.level.has(.ownContact),
             case .contact(var person) = inbound.extras.enclosure
         {
             person.isOwn = true
@@ -75,7 +100,7 @@ extension UpdateHandler {
     }
 
     private func add(_ context: MessageContext, to inbound: inout InboundMessage) {
-        guard node.level < .third else {
+        guard !node.level.has(.messageContext) else {
             inbound.extras.context = context
             return
         }
@@ -83,18 +108,6 @@ extension UpdateHandler {
         guard !footnotes.isEmpty else { return }
         if !inbound.text.isEmpty { inbound.text.utf8.append(UInt8(ascii: "\n")) }
         inbound.text.utf8 += footnotes.utf8
-    }
-
-    /// The evicted session that must be borrowed before `content` can convert an update, or before
-    /// `handoverCause` can tell whether an edit needs a person.
-    func unreadSession(completing update: Update, in project: ProjectID) -> SessionID? {
-        switch update.content {
-        case .message(let message) where message.isFromBot,
-            .editedMessage(let message) where message.isFromBot || state.hasProgram(project):
-            let id = state.latestSession(project: project, user: TelegramID(message.from.id))
-            return id.flatMap { state.firstUnread(from: $0, limit: 1) }
-        case .message, .editedMessage, .reaction, .callbackQuery, .myChatMember, .other: return nil
-        }
     }
 
     /// A message from the bot must not reset the customer's language, name or topic.
@@ -119,6 +132,25 @@ extension UpdateHandler {
         context.writtenAt = MessageContext.lateTime(reaction.date, now: node.logTime)
         add(context, to: &inbound)
         return inbound
+    }
+}
+
+extension Update {
+    /// Whether it is a message or an edit that the bot itself has sent.
+    var isFromBot: Bool {
+        switch content {
+        case .message(let message), .editedMessage(let message): message.isFromBot
+        case .reaction, .callbackQuery, .myChatMember, .other: false
+        }
+    }
+
+    /// Who pressed a button; nil for other updates.
+    func presser(at level: FeatureLevel) -> Presser? {
+        guard case .callbackQuery(let query) = content, query.from.id > 0,
+            level.has(.presserDetails)
+        else { return nil }
+        let user = query.from
+        return .customer(name: user.name, username: user.username, language: user.languageCode)
     }
 }
 
