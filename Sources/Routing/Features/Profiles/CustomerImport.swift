@@ -101,10 +101,7 @@ extension RoutingState {
         of session: inout Session, with profile: CustomerProfile, in slot: Int
     ) {
         let old = session.profile
-        var new = profile
-        (new.revision, new.changedAt) = (now.index, now.time)
-        session.profile = new
-        if old.dedicatedAgent != new.dedicatedAgent { session.lead.firstAnswer = nil }
+        revise(&session, with: profile)
         followProfile(of: &session, changedFrom: old, in: slot)
     }
 }

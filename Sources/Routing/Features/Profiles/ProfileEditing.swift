@@ -169,12 +169,10 @@ extension RoutingState {
 
     /// Sends the event `customer.updated`; the caller stores the session.
     mutating func setProfile(
-        _ profile: CustomerProfile, of session: inout Session, by agent: AgentID?
+        _ new: CustomerProfile, of session: inout Session, by agent: AgentID?
     ) {
         let (schema, old) = (customerSchema(of: session.project), session.profile)
-        var new = profile
-        (new.revision, new.changedAt) = (now.index, now.time)
-        session.profile = new
+        revise(&session, with: new)
         tellHooks(.customerUpdated, in: session) { event, content in
             event.agent = agent
             if old.dedicatedAgent != new.dedicatedAgent {
@@ -186,5 +184,16 @@ extension RoutingState {
             content.changedFields = schema.fields.filter { old[$0.number] != new[$0.number] }
                 .map(\.key)
         }
+    }
+
+    /// Gives a session the next revision of its profile. Once the dedicated agent has changed, a
+    /// lost reply no longer undoes anything.
+    func revise(_ session: inout Session, with profile: CustomerProfile) {
+        if session.hasLead, session.profile.dedicatedAgent != profile.dedicatedAgent {
+            session.lead.firstAnswer = nil
+        }
+        var new = profile
+        (new.revision, new.changedAt) = (now.index, now.time)
+        session.profile = new
     }
 }
