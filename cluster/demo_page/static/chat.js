@@ -110,7 +110,8 @@ byID('composer').onsubmit = async (event) => {
     if (!await post(path, { text: written, reply_to: replyTo })) text.value ||= written;
 };
 
-byID('attach').onclick = () => photo.click();
+// The second click of a double click on Start can land here.
+byID('attach').onclick = (event) => event.detail > 1 || photo.click();
 
 photo.onchange = () => {
     const file = photo.files?.[0];
