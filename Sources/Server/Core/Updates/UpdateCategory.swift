@@ -25,7 +25,7 @@ enum UpdateCategory {
             self = .message
             return
         }
-        let link = level.has(.connectedChats) ? AccountLinkStart(update).map(Self.accountLink) : nil
+        let link = level.has(.staffAccounts) ? AccountLinkStart(update).map(Self.accountLink) : nil
         switch update.content {
         case .message(let message):
             self = link ?? (message.isSupported ? .message : .unsupported(kind: message.kind))

@@ -89,7 +89,9 @@ final class UpdatePipeline {
 
     /// Borrows the customer's evicted session if the update depends on it, and converts the update.
     private func readSession(_ incoming: IncomingUpdate) {
-        guard !incoming.update.isOrdinaryMessage, let id = unreadSession(of: incoming) else {
+        guard !incoming.update.isOrdinaryMessage, !isBehindParked(incoming),
+            let id = unreadSession(of: incoming)
+        else {
             conversion.convert(incoming)
             return keepOrder(incoming)
         }
@@ -115,12 +117,7 @@ final class UpdatePipeline {
 
     /// No update may pass the parked ones of its chat.
     private func keepOrder(_ incoming: IncomingUpdate) {
-        if node.hasParkedUpdates, !incoming.source.isParked, let chat = incoming.chat,
-            state.hasParkedUpdates(of: chat)
-        {
-            return park(incoming)
-        }
-        extend(incoming)
+        if isBehindParked(incoming) { park(incoming) } else { extend(incoming) }
     }
 
     private func extend(_ incoming: IncomingUpdate) {
@@ -234,6 +231,11 @@ final class UpdatePipeline {
             case .applied, .refused, .unknown, .readable: respond(incoming, .refused(why))
             }
         }
+    }
+
+    private func isBehindParked(_ incoming: IncomingUpdate) -> Bool {
+        node.hasParkedUpdates && !incoming.source.isParked
+            && incoming.chat.map { state.hasParkedUpdates(of: $0) } == true
     }
 
     private func unreadSession(of incoming: IncomingUpdate) -> SessionID? {

@@ -18,6 +18,7 @@ struct ProgramUpdates: UpdateFeature {
     }
 
     func extend(_ incoming: IncomingUpdate) {
+        // A plain message gets here only if its project has a program.
         if incoming.isPlainMessage || state.hasProgram(incoming.project) {
             incoming.command = command
             // The program answers the presses of its own buttons, and may support any update.
