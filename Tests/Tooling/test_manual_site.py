@@ -61,11 +61,9 @@ def test_the_reference_has_every_route_and_schema(site):
 
 @pytest.mark.parametrize("target", ["agents.md#nowhere", "nowhere.md", "../internals/nowhere.md"])
 def test_a_broken_link_fails_the_build_and_keeps_the_earlier_site(site, tmp_path, target):
-    for name in ("docs", "cluster", "Sources/Assignment"):
+    for name in ("docs", "cluster", "Sources"):
         shutil.copytree(ROOT / name, tmp_path / name)
-    for name in ("CHANGELOG.md", "SECURITY.md", "Sources/Base/Release.swift",
-                 "Sources/Console/Assets/icon.svg"):
-        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+    for name in ("CHANGELOG.md", "SECURITY.md"):
         shutil.copy(ROOT / name, tmp_path / name)
     shutil.copytree(site, tmp_path / ".build/manual")
     (tmp_path / ".build/manual-build").mkdir()
