@@ -147,9 +147,15 @@ def test_the_demo_runs_and_ctrl_c_leaves_nothing(tmp_path, prepend):
         with PushService() as service:
             device = api.post("/api/v1/me/push/devices", service.subscribe().json)
             api.put("/api/v1/me/phone-availability", {"seconds": 600})
-            wait_until("the simulated agents make way for the phone", lambda: all(
-                member["presence"] != "receiving"
-                for each in api.get("/api/v1/me")["projects"] for member in each["members"]))
+
+            def presences():
+                """In the user's own projects. The demo page's stream has other agents."""
+                me = api.get("/api/v1/me")
+                return {member["presence"] for each in me["projects"] for member in each["members"]
+                        if me["agent"]["id"] in [one["id"] for one in each["members"]]}
+
+            wait_until("the simulated agents make way for the phone",
+                       lambda: (found := presences()) and "receiving" not in found)
             api.send("DELETE", f"/api/v1/me/push/devices/{device['id']}")
         # From another terminal, a node restarts with the demo's build.
         program = os.path.realpath(binary("roundhouse"))

@@ -37,9 +37,10 @@ def tagged_desk(cluster, standin, tag="vip"):
 
 
 def without_indexes(value):
+    """Leaves out what a restart changes."""
     if isinstance(value, dict):
         return {key: without_indexes(item) for key, item in value.items()
-                if key not in ("index", "searchIndex")}
+                if key not in ("index", "searchIndex", "leaderChanges")}
     return [without_indexes(item) for item in value] if isinstance(value, list) else value
 
 
