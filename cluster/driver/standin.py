@@ -129,6 +129,36 @@ class StandIn:
         `records_requests`, or BotFather's `privacy_mode`, `joins_groups` and `business_mode`."""
         self.post(f"/standin/bots/{bot}/configure", settings)
 
+    def lose_data_centre(self, bot: str) -> None:
+        """Holds the bot's new updates, and every call but `getMe`, `getUpdates` and those about
+        the webhook, until `restore_data_centre`."""
+        self.post(f"/standin/bots/{bot}/lose-data-centre", {})
+
+    def restore_data_centre(self, bot: str) -> None:
+        """Runs the held calls in order, including those whose caller has given up."""
+        self.post(f"/standin/bots/{bot}/restore-data-centre", {})
+
+    def slow_429(self, bot: str, count: int = 1, stored: bool = False) -> None:
+        """The next calls that send or edit a message take 7 s and get `429 retry after 8`.
+        With `stored`, they take effect all the same."""
+        self.post(f"/standin/bots/{bot}/faults", {
+            "method": "messages", "effect": "slow_429", "count": count, "stored": stored})
+
+    def flood_wait(self, bot: str, seconds: int, chats: list[int] | None = None) -> None:
+        """Refuses messages and edits in these chats, or in all, with 429. 0 seconds ends that."""
+        self.post(f"/standin/bots/{bot}/flood-wait", {"seconds": seconds, "chats": chats})
+
+    def cut_webhook_route(self, bot: str, url: str, error: str = "Connection timed out") -> None:
+        """Makes the host and port of a URL unreachable for the bot's updates. While some are
+        pending, `getWebhookInfo` gets this error every 10 s."""
+        self.post(f"/standin/bots/{bot}/webhook-route", {
+            "address": urllib.parse.urlsplit(url).netloc, "error": error})
+
+    def restore_webhook_route(self, bot: str, url: str) -> None:
+        """Ends `cut_webhook_route`."""
+        self.post(f"/standin/bots/{bot}/webhook-route", {
+            "address": urllib.parse.urlsplit(url).netloc})
+
     def calls(self, bot):
         """The bot's calls that name a chat, including the refused ones."""
         return self.get(f"/standin/bots/{bot}/calls")

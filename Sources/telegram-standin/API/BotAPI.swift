@@ -39,7 +39,24 @@ struct BotAPI {
         let isKnown = Self.methods.contains(method)
         world.calls[isKnown ? method : "unknown", default: 0] += 1
         bot.note(call: method, arguments)
+        guard bot.dataCentre.isLost, isKnown, !Self.localMethods.contains(method) else {
+            return attempt(method, of: bot, arguments, answer: answer)
+        }
+        if !bot.dataCentre.hold(call: { attempt(method, of: bot, arguments, answer: answer) }) {
+            answer(Reply.tooMany(seconds: 60).response)
+        }
+    }
+
+    private func attempt(
+        _ method: String, of bot: Bot, _ arguments: Arguments, answer: @escaping Answer
+    ) {
         let done: (Reply) -> Void = { answer($0.response) }
+        if Self.writesMessage(method),
+            let seconds = bot.floodWaits.remaining(
+                for: arguments.int("chat_id"), now: world.clock.machineSeconds)
+        {
+            return done(.tooMany(seconds: seconds))
+        }
         switch bot.faults.take(for: method) {
         case nil: perform(method, of: bot, arguments, answer: done)
         case .fail(let code, let description, let retryAfter):
@@ -54,8 +71,22 @@ struct BotAPI {
             perform(method, of: bot, arguments) { reply in
                 _ = world.loop.schedule(after: .milliseconds(milliseconds)) { done(reply) }
             }
+        case .slow429(let isStored):
+            if isStored { perform(method, of: bot, arguments) { _ in } }
+            world.clock.after(7) { done(.tooMany(seconds: 8)) }
         }
     }
+
+    /// Whether a method sends or edits a message.
+    static func writesMessage(_ method: String) -> Bool {
+        method != "sendchataction"
+            && ["send", "edit", "copy", "forward"].contains(where: method.hasPrefix)
+    }
+
+    /// The methods that the server answers without asking the data centre.
+    private static let localMethods: Set<String> = [
+        "getme", "getupdates", "setwebhook", "deletewebhook", "getwebhookinfo", "close", "logout",
+    ]
 
     /// The methods there are, in lower case.
     static let methods: Set<String> = [

@@ -28,6 +28,27 @@ struct BotControl {
         case (.post, "refuse-webhook"):
             bot.refusesNextWebhook = true
             return ControlAPI.json(bot)
+        case (.post, "lose-data-centre"):
+            bot.dataCentre.lose()
+            return ControlAPI.json(bot)
+        case (.post, "restore-data-centre"):
+            bot.restoreDataCentre()
+            return ControlAPI.json(bot)
+        case (.post, "flood-wait"):
+            guard let seconds = body["seconds"]?.int else {
+                throw ControlError(400, "seconds is required")
+            }
+            bot.floodWaits.impose(
+                on: body["chats"]?.elements?.compactMap(\.int),
+                until: world.clock.machineSeconds + Double(seconds))
+            return ControlAPI.json(bot)
+        case (.post, "webhook-route"):
+            guard let address = body["address"]?.string else {
+                throw ControlError(400, "address is required, as HOST:PORT")
+            }
+            bot.unreachableWebhooks[address] = body["error"]?.text
+            bot.webhook?.updatesArrived()
+            return ControlAPI.json(bot)
         case (.post, "configure"):
             if let milliseconds = body["delay_milliseconds"]?.int {
                 guard (0...60_000).contains(milliseconds) else {
@@ -99,9 +120,10 @@ struct BotControl {
         case "drop_afterwards": effect = .dropAfterwards
         case "delay": effect = .delay(milliseconds: milliseconds)
         case "delay_answer": effect = .delayAnswer(milliseconds: milliseconds)
+        case "slow_429": effect = .slow429(isStored: body["stored"]?.bool ?? false)
         default:
             throw ControlError(
-                400, "effect must be fail, drop, drop_afterwards, delay or delay_answer")
+                400, "effect must be fail, drop, drop_afterwards, delay, delay_answer or slow_429")
         }
         return Fault(
             method: body["method"]?.string?.lowercased() ?? "*", effect: effect,

@@ -8,6 +8,9 @@ import Wire
 ///     POST   /standin/bots/B/revoke                     {token?}
 ///     POST   /standin/bots/B/renumber                   {from}: restarts the update IDs
 ///     POST   /standin/bots/B/refuse-webhook             the next webhook's host is unknown
+///     POST   /standin/bots/B/webhook-route              {address, error?}: connections to it fail
+///     POST   /standin/bots/B/lose-data-centre|restore-data-centre
+///     POST   /standin/bots/B/flood-wait                 {seconds, chats?}
 ///     POST   /standin/bots/B/updates                    {kind: value}: any update
 ///     POST   /standin/bots/B/configure                  {delay_milliseconds?, rate_limited?,
 ///                                                       privacy_mode?, joins_groups?,
@@ -166,6 +169,7 @@ struct ControlAPI {
             "connections": .int(Int64(bot.webhook?.connectionsOpen ?? 0)),
             "chats": .int(Int64(bot.conversations.count)),
             "faults": .int(Int64(bot.faults.faults.count)),
+            "held_calls": .int(Int64(bot.dataCentre.heldCalls.count)),
             "callbacks": [
                 "open": .int(Int64(bot.openCallbacks.count)),
                 "answered": .int(Int64(bot.callbacksAnswered)),

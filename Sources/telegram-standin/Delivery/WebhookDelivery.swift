@@ -48,6 +48,8 @@ final class WebhookDelivery {
     private var lastSuccess = -1e9
     private var first410: Double?
     private(set) var lastError: (date: Int64, message: Text)?
+    /// When the current attempt to connect to an unreachable address fails.
+    private var connectDeadline: Double?
     private var timer: LoopTimer?
     private var isStopped = false
 
@@ -55,6 +57,8 @@ final class WebhookDelivery {
     static let goneLimit = 23.0 * 3600
     /// A pause grows up to between this and twice as much.
     static let longestDelay = 60.0
+    /// How long an attempt to connect to an unreachable address takes, in Telegram's seconds.
+    static let connectTimeout = 10.0
 
     init(
         bot: Bot, settings: Settings, url: WebURL, address: SocketAddress, world: World
@@ -94,8 +98,13 @@ final class WebhookDelivery {
         guard !isStopped else { return }
         var wakeAt = Double.infinity
         load()
-        open(&wakeAt)
-        send(&wakeAt)
+        if let error = bot.unreachableWebhooks["\(url.host):\(url.port)"], !queues.isEmpty {
+            failToConnect(error, &wakeAt)
+        } else {
+            connectDeadline = nil
+            open(&wakeAt)
+            send(&wakeAt)
+        }
         if wakeAt.isFinite {
             timer?.reschedule(after: world.clock.duration(wakeAt - world.clock.seconds))
         }
@@ -201,6 +210,17 @@ final class WebhookDelivery {
             idle.append(connection)
             connection.open()
         }
+    }
+
+    /// Records one failed connection after another. No update was sent, so none has to pause.
+    private func failToConnect(_ error: Text, _ wakeAt: inout Double) {
+        let now = world.clock.seconds
+        if let connectDeadline, connectDeadline <= now {
+            lastError = (world.clock.unixTime, error)
+            self.connectDeadline = nil
+        }
+        wakeAt = connectDeadline ?? now + Self.connectTimeout
+        connectDeadline = wakeAt
     }
 
     /// A connection took an answer, failed, or was closed while idle.

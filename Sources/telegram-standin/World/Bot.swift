@@ -25,6 +25,10 @@ final class Bot {
     let files = FileShelf()
     /// What was asked to go wrong.
     var faults = FaultList()
+    var dataCentre = DataCentre()
+    var floodWaits = FloodWaits()
+    /// The webhook addresses, as `host:port`, to which no connection succeeds, with the error.
+    var unreachableWebhooks: [String: Text] = [:]
     /// Where updates go; nil leaves them to `getUpdates`.
     var webhook: WebhookDelivery?
     /// The kinds of updates wanted; nil is the default set.
@@ -197,6 +201,15 @@ final class Bot {
         return nil
     }
 
+    /// Ends the loss of the data centre. The held messages all arrive, because TDLib waits out the
+    /// short flood waits that such a burst causes.
+    func restoreDataCentre() {
+        let wasRateLimited = isRateLimited
+        isRateLimited = false
+        for action in dataCentre.restore() { action() }
+        isRateLimited = wasRateLimited
+    }
+
     // MARK: Updates
 
     /// The kinds that are sent without being asked for.
@@ -231,12 +244,16 @@ final class Bot {
         return recording?.updates ?? []
     }
 
-    /// Queues an update and gives its number; nil when it is not wanted, or is intercepted.
+    /// Queues an update and gives its number; nil if it is unwanted, intercepted or held.
     @discardableResult
     func push(_ kind: Text, _ value: JSONValue, queue: Int64, lifetime: Double) -> Int64? {
         guard wants(kind) else { return nil }
         if recording?.intercepts == true {
             recording?.updates.append(.object([.init(kind, value)]))
+            return nil
+        }
+        if dataCentre.isLost {
+            dataCentre.hold(update: { self.push(kind, value, queue: queue, lifetime: lifetime) })
             return nil
         }
         let now = world.clock.seconds

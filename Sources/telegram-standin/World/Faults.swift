@@ -14,13 +14,21 @@ struct Fault {
         case delay(milliseconds: Int)
         /// The call is done now and answered after this many milliseconds.
         case delayAnswer(milliseconds: Int)
+        /// The data centre fails, and TDLib repeats the query after 1, 2 and 4 s. It reports the
+        /// fourth failure as `429 retry after 8`, although an attempt may have stored the message.
+        case slow429(isStored: Bool)
     }
 
-    /// In lower case; "*" is every method.
+    /// In lower case. "*" is every method, and "messages" each one that sends or edits a message.
     let method: String
     let effect: Effect
     /// How many calls it still meets.
     var remaining: Int
+
+    /// Whether it concerns a call of this method.
+    func meets(_ called: String) -> Bool {
+        method == "*" || method == called || method == "messages" && BotAPI.writesMessage(called)
+    }
 }
 
 /// What was asked to go wrong, first come, first served.
@@ -42,8 +50,7 @@ struct FaultList {
 
     /// The fault that a call of this method meets, used up by one.
     mutating func take(for method: String) -> Fault.Effect? {
-        guard let index = faults.firstIndex(where: { $0.method == "*" || $0.method == method })
-        else { return nil }
+        guard let index = faults.firstIndex(where: { $0.meets(method) }) else { return nil }
         let effect = faults[index].effect
         faults[index].remaining -= 1
         if faults[index].remaining <= 0 { faults.remove(at: index) }

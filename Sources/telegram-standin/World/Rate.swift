@@ -52,3 +52,21 @@ struct GroupSendLimit {
         expiries = Array(repeating: time, count: Self.messages)
     }
 }
+
+/// Long flood waits that a test has imposed, in the machine's seconds.
+struct FloodWaits {
+    private var botUntil = 0.0
+    private var chatsUntil: [Int64: Double] = [:]
+
+    /// Refuses messages to these chats until this time, or to every chat if `chats` is nil.
+    mutating func impose(on chats: [Int64]?, until time: Double) {
+        guard let chats else { return botUntil = time }
+        for chat in chats { chatsUntil[chat] = time }
+    }
+
+    /// The seconds that a message to this chat must still wait; nil if it may be sent.
+    func remaining(for chat: Int64?, now: Double) -> Int? {
+        let wait = max(botUntil, chat.flatMap { chatsUntil[$0] } ?? 0) - now
+        return wait > 0 ? Int(wait.rounded(.up)) : nil
+    }
+}
