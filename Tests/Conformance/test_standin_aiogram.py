@@ -331,7 +331,9 @@ def test_errors_are_told_as_telegram_tells_them():
                     await bot.send_message(chat, "x")
                 assert error.value.message == text
             for text, problem in [
-                (" \n ", "Bad Request: message text is empty"),
+                ("", "Bad Request: message text is empty"),
+                (" \n ", "Bad Request: text must be non-empty"),
+                ("\u200b\u2800", "Bad Request: text must be non-empty"),
                 ("x" * 4097, "Bad Request: message is too long"),
             ]:
                 with pytest.raises(TelegramBadRequest) as error:

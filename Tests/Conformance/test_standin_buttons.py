@@ -36,3 +36,19 @@ def test_private_chat_commands_hide_the_default_list_until_they_are_deleted(stan
     standin.result("deleteMyCommands", scope=scope)
     assert standin.chat(7)["commands"] == default
     assert standin.call("setMyCommands", commands=own, language_code="pt-br")[0] == 400
+
+
+def test_a_web_app_needs_https(standin):
+    button = {"text": "Shop", "web_app": {"url": "http://example.com"}}
+    reason = "Web App URL 'http://example.com' is invalid: Only HTTPS links are allowed"
+    for field, subject in (("inline_keyboard", "inline keyboard"), ("keyboard", "keyboard")):
+        refusal = send(standin, **{field: [[button]]})
+        assert refusal["description"] == f"Bad Request: {subject} button {reason}"
+
+
+def test_unlabelled_and_surplus_buttons_are_dropped(standin):
+    def rows(*labels):
+        return [[{"text": label, "callback_data": "x"} for label in row] for row in labels]
+
+    sent = send(standin, inline_keyboard=rows([""], ["a\tb", ""], "c" * 13))["result"]
+    assert sent["reply_markup"]["inline_keyboard"] == rows(["a b"], "c" * 12)

@@ -50,8 +50,9 @@ def test_html_becomes_entities(standin):
                           text='😀 <b>a &lt; <a href="https://example.com">b</a></b>')
     assert sent["text"] == "😀 a < b"
     assert sent["entities"] == [
-        {"offset": 3, "length": 5, "type": "bold"},
-        {"offset": 7, "length": 1, "type": "text_link", "url": "https://example.com"}]
+        {"offset": 3, "length": 4, "type": "bold"},
+        {"offset": 7, "length": 1, "type": "text_link", "url": "https://example.com/"},
+        {"offset": 7, "length": 1, "type": "bold"}]
     assert standin.call("sendMessage", chat_id=7, parse_mode="HTML", text="<b>open")[0] == 400
 
 

@@ -34,22 +34,7 @@ struct Arguments {
         arguments.values = []
         arguments.readJSON(item.serialized())
         arguments.values.append((item["type"]?.text ?? "", item["media"]?.text ?? ""))
-        arguments.values += values
-        return arguments
-    }
-
-    /// The arguments with HTML in the text or caption turned into entities; nil if it is malformed.
-    func applyingHTML() -> Arguments? {
-        guard self["parse_mode"].string.lowercased() == "html" else { return self }
-        let (name, list): (Text, Text) =
-            has("text") ? ("text", "entities") : ("caption", "caption_entities")
-        guard let parsed = HTMLText(self[name].string) else { return nil }
-        var arguments = self
-        arguments.values =
-            [
-                ("parse_mode", ""), (name, Text(parsed.text)),
-                (list, Text(JSONValue.array(parsed.entities).serialized())),
-            ] + values
+        arguments.values += values.filter { !["caption", "parse_mode"].contains($0.name) }
         return arguments
     }
 

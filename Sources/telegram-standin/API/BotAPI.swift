@@ -105,10 +105,7 @@ struct BotAPI {
     private func perform(
         _ method: String, of bot: Bot, _ arguments: Arguments, answer: @escaping (Reply) -> Void
     ) {
-        guard let formatted = arguments.applyingHTML() else {
-            return answer(.bad("can't parse entities: unsupported or unbalanced tag"))
-        }
-        let messages = MessageMethods(world: world, bot: bot, arguments: formatted)
+        let messages = MessageMethods(world: world, bot: bot, arguments: arguments)
         let commands = CommandMethods(bot: bot, arguments: arguments)
         switch method {
         case "getme": answer(.ok(Self.me(bot)))

@@ -51,12 +51,18 @@ struct CommandMethods {
 
     private static func isLetter(_ byte: UInt8) -> Bool { (0x61...0x7a).contains(byte) }
 
+    private static func trimmed(_ text: Text) -> Text {
+        var rest = text.utf8.drop { $0 <= 0x20 }
+        while let last = rest.last, last <= 0x20 { rest.removeLast() }
+        return Text(Array(rest))
+    }
+
     private static func problem(_ command: JSONValue) -> String? {
         guard let typed = command["command"]?.text, let description = command["description"]?.text
         else { return "can't parse BotCommand: expected a command and a description" }
-        var name = MessageMethods.trimmed(typed).utf8[...]
+        var name = trimmed(typed).utf8[...]
         if name.first == UInt8(ascii: "/") { name.removeFirst() }
-        let length = MessageText.codePoints(MessageMethods.trimmed(description))
+        let length = MessageText.codePoints(trimmed(description))
         if name.isEmpty { return "command must be non-empty" }
         if name.count > maxName { return "command length must not exceed \(maxName)" }
         if length == 0 { return "command description must be non-empty" }

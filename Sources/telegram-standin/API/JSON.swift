@@ -6,6 +6,11 @@ extension JSONValue {
     init(present members: KeyValuePairs<Text, JSONValue?>) {
         self = .object(members.compactMap { name, value in value.map { Member(name, $0) } })
     }
+
+    /// This object with another value for one of its members.
+    func replacing(_ name: Text, with value: JSONValue) -> JSONValue {
+        .object((members ?? []).map { $0.name == name ? Member(name, value) : $0 })
+    }
 }
 
 extension HTTPResponse {

@@ -40,11 +40,14 @@ struct MessageMethods {
             ? inChat(access, body) : inBusinessChat(needing: .reply, body)
     }
 
-    /// Like `inAnyChat`, for a request with a text and buttons, which are checked first.
-    private func writingInChat(_ access: ChatAccess, _ body: (Conversation) -> Reply) -> Reply {
-        if let problem = markupProblem() { return problem }
-        if !arguments["parse_mode"].isEmpty { return .bad("unsupported parse_mode") }
-        return TextChecks.problem(arguments) ?? inAnyChat(access, body)
+    /// Like `inAnyChat`, for a request with buttons, which are checked first.
+    private func writingInChat(
+        _ access: ChatAccess, _ body: (Conversation, ReplyMarkup) -> Reply
+    ) -> Reply {
+        .catching { () throws(BadRequest) in
+            let markup = try ReplyMarkup(arguments)
+            return inAnyChat(access) { body($0, markup) }
+        }
     }
 
     private var topic: Int64? { arguments.int("message_thread_id").flatMap { $0 > 0 ? $0 : nil } }
@@ -59,13 +62,17 @@ struct MessageMethods {
     // MARK: Writing
 
     func sendMessage() -> Reply {
-        let text = Self.trimmed(arguments["text"])
-        return Self.problem(inText: text) ?? send(.text, text: text)
+        .catching { () throws(BadRequest) in send(.text, text: try FormattedText(textOf: arguments))
+        }
     }
 
     func sendFile(_ kind: Text) -> Reply {
-        let caption = Self.trimmed(arguments["caption"])
-        if let problem = Self.problem(inCaption: caption) { return problem }
+        .catching { () throws(BadRequest) in
+            sendFile(kind, caption: try FormattedText(captionOf: arguments))
+        }
+    }
+
+    private func sendFile(_ kind: Text, caption: FormattedText) -> Reply {
         guard let upload = arguments.upload(kind) else {
             let value = arguments[kind]
             if value.isEmpty { return .bad("there is no \(kind) in the request") }
@@ -102,17 +109,18 @@ struct MessageMethods {
     }
 
     func send(
-        _ content: ChatMessage.Content, text: Text, adjust: (inout ChatMessage) -> Void = { _ in }
+        _ content: ChatMessage.Content, text: FormattedText = FormattedText(),
+        adjust: (inout ChatMessage) -> Void = { _ in }
     ) -> Reply {
         send(kind: content.kind, text: text, adjust: adjust) { content }
     }
 
     /// Sends what `content` gives once nothing is in the way.
     private func send(
-        kind: Text, text: Text, adjust: (inout ChatMessage) -> Void,
+        kind: Text, text: FormattedText, adjust: (inout ChatMessage) -> Void,
         _ content: () -> ChatMessage.Content
     ) -> Reply {
-        writingInChat(.write) { conversation in
+        writingInChat(.write) { conversation, markup in
             var topic = topic(in: conversation)
             if let topic, !conversation.topics.contains(topic) { return Self.threadNotFound }
             var replyTo = arguments.int("reply_to_message_id")
@@ -143,37 +151,36 @@ struct MessageMethods {
             }
             var message = ChatMessage(
                 id: conversation.takeMessageID(), isFromBot: true, date: world.clock.unixTime,
-                content: content(), text: text, entities: entities(),
-                replyTo: replyTo, mediaGroup: album, replyMarkup: inlineKeyboard(), topic: topic,
-                thread: conversation.thread(ofReplyTo: replyTo))
+                content: content(), text: text.text, entities: text.entitiesJSON(in: world),
+                replyTo: replyTo, mediaGroup: album, replyMarkup: markup.inlineKeyboard,
+                topic: topic, thread: conversation.thread(ofReplyTo: replyTo))
             adjust(&message)
-            conversation.show(ReplyMarkup(arguments), of: message.id)
+            conversation.show(markup, of: message.id)
             conversation.append(message)
             return .ok(message.json(in: conversation))
         }
     }
 
     func editMessageText() -> Reply {
-        let text = Self.trimmed(arguments["text"])
-        return Self.problem(inText: text) ?? edit(.text(text))
+        .catching { () throws(BadRequest) in edit(.text(try FormattedText(textOf: arguments))) }
     }
 
     func editMessageCaption() -> Reply {
-        let caption = Self.trimmed(arguments["caption"])
-        return Self.problem(inCaption: caption) ?? edit(.caption(caption))
+        .catching { () throws(BadRequest) in edit(.caption(try FormattedText(captionOf: arguments)))
+        }
     }
 
     func editMessageReplyMarkup() -> Reply { edit(.buttons) }
 
     private enum Edit {
-        case text(Text)
-        case caption(Text)
+        case text(FormattedText)
+        case caption(FormattedText)
         case buttons
     }
 
     /// Every edit also replaces the message's buttons.
     private func edit(_ edit: Edit) -> Reply {
-        writingInChat(.edit) { conversation in
+        writingInChat(.edit) { conversation, markup in
             let owner = conversation.account?.owner
             guard let id = arguments.int("message_id"), let old = conversation.message(id) else {
                 return .bad(owner == nil ? "message to edit not found" : "MESSAGE_ID_INVALID")
@@ -189,13 +196,13 @@ struct MessageMethods {
             switch (old.content, edit) {
             case (_, .buttons): break
             case (.text, .text(let new)), (.files, .caption(let new)):
-                (text, entities) = (new, self.entities())
+                (text, entities) = (new.text, new.entitiesJSON(in: world))
             case (.files, .text): return .bad("there is no text in the message to edit")
             case (.text, .caption): return .bad("there is no caption in the message to edit")
             case (.other, _): return .bad("message can't be edited")
             }
-            let markup = inlineKeyboard()
-            if old.text == text, old.entities == entities, old.replyMarkup == markup {
+            let buttons = markup.inlineKeyboard
+            if old.text == text, old.entities == entities, old.replyMarkup == buttons {
                 return .bad(
                     "message is not modified: specified new message content and reply markup are "
                         + "exactly the same as a current content and reply markup of the message")
@@ -205,7 +212,7 @@ struct MessageMethods {
                 $0.text = text
                 $0.entities = entities
                 $0.editDate = date
-                $0.replyMarkup = markup
+                $0.replyMarkup = buttons
             }
             return .ok(changed?.json(in: conversation) ?? true)
         }
@@ -281,61 +288,5 @@ struct MessageMethods {
         bot.files.publish(file, until: world.clock.seconds + 3600)
         return .ok(
             .object((file.json.members ?? []) + [.init("file_path", .text(file.path))]))
-    }
-
-    // MARK: Details
-
-    private func markupProblem() -> Reply? {
-        guard case .invalid(let problem) = ReplyMarkup(arguments) else { return nil }
-        return .bad(problem)
-    }
-
-    /// The buttons below a message; other markups show nothing in the message.
-    private func inlineKeyboard() -> JSONValue? {
-        guard case .inline(let rows) = ReplyMarkup(arguments) else { return nil }
-        return ["inline_keyboard": rows]
-    }
-
-    /// The entities of the text or the caption, cut to the trimmed text.
-    private func entities() -> JSONValue? {
-        let isText = arguments.has("entities")
-        guard let list = arguments.json(isText ? "entities" : "caption_entities")?.elements,
-            !list.isEmpty
-        else { return nil }
-        let text = arguments[isText ? "text" : "caption"]
-        let dropped = Int64(text.utf8.prefix { $0 <= 0x20 }.count)
-        let units = Int64(MessageText.utf16Units(Self.trimmed(text)))
-        let kept: [JSONValue] = list.compactMap { entity in
-            let offset = (entity["offset"]?.int ?? 0) - dropped
-            let (start, end) = (max(0, offset), min(units, offset + (entity["length"]?.int ?? 0)))
-            guard start < end else { return nil }
-            let range: [Text: Int64] = ["offset": start, "length": end - start]
-            return .object(
-                (entity.members ?? []).map { member in
-                    range[member.name].map { .init(member.name, .int($0)) } ?? member
-                })
-        }
-        return kept.isEmpty ? nil : .array(kept)
-    }
-
-    private static func problem(inText text: Text) -> Reply? {
-        if text.isEmpty { return .bad("message text is empty") }
-        return problem(in: text, limit: MessageText.limit, what: "message")
-    }
-
-    private static func problem(inCaption caption: Text) -> Reply? {
-        problem(in: caption, limit: MessageText.captionLimit, what: "message caption")
-    }
-
-    private static func problem(in text: Text, limit: Int, what: String) -> Reply? {
-        if !UTF8Form.isValid(text.utf8) { return .bad("text must be encoded in UTF-8") }
-        return MessageText.codePoints(text) > limit ? .bad("\(what) is too long") : nil
-    }
-
-    /// The text as Telegram stores it: without white space at both ends.
-    static func trimmed(_ text: Text) -> Text {
-        var rest = text.utf8.drop { $0 <= 0x20 }
-        while let last = rest.last, last <= 0x20 { rest.removeLast() }
-        return Text(Array(rest))
     }
 }

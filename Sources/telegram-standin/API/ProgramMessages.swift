@@ -6,7 +6,7 @@ extension MessageMethods {
         guard let latitude = arguments.json("latitude"), let longitude = arguments.json("longitude")
         else { return .bad("latitude or longitude is empty") }
         let location: JSONValue = ["latitude": latitude, "longitude": longitude]
-        return send(.other(kind: "location", location), text: "")
+        return send(.other(kind: "location", location))
     }
 
     func sendInvoice() -> Reply {
@@ -24,7 +24,7 @@ extension MessageMethods {
             "start_parameter": .text(arguments["start_parameter"]),
             "currency": .text(arguments["currency"]), "total_amount": .int(total),
         ]
-        return send(.other(kind: "invoice", invoice), text: "") {
+        return send(.other(kind: "invoice", invoice)) {
             $0.invoicePayload = arguments["payload"]
         }
     }
@@ -38,8 +38,8 @@ extension MessageMethods {
             "type": "user", "sender_user": original.json(in: source)["from"] ?? nil,
             "date": .int(original.date),
         ]
-        let reply = send(original.content, text: original.text) {
-            $0.entities = original.entities
+        let reply = send(original.content) {
+            ($0.text, $0.entities) = (original.text, original.entities)
             if isForward { $0.fields = [.init("forward_origin", origin)] }
         }
         guard !isForward, case .ok(let message, _) = reply else { return reply }

@@ -46,4 +46,15 @@ enum Reply {
 
     /// A call that is wrong in some way.
     static func bad(_ what: String) -> Reply { .error(400, Text("Bad Request: \(what)")) }
+
+    /// The reply that `body` returns, or the refusal that it throws.
+    static func catching(_ body: () throws(BadRequest) -> Reply) -> Reply {
+        do { return try body() } catch { return .bad(error.reason) }
+    }
+}
+
+/// Why a call is refused with status 400.
+struct BadRequest: Error {
+    let reason: String
+    init(_ reason: String) { self.reason = reason }
 }

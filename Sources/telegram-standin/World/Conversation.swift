@@ -98,7 +98,7 @@ final class Conversation {
             (keyboard, isKeyboardOneTime, forcedReply) = (rows, isOneTime, nil)
         case .removeKeyboard: (keyboard, forcedReply) = (nil, nil)
         case .forceReply: (keyboard, forcedReply) = (nil, message)
-        case .inline, .none, .invalid: break
+        case .inline, .none: break
         }
     }
 
