@@ -9,8 +9,8 @@ import pathlib
 from collections.abc import Iterator
 
 from . import (
-    auto_completion, claims, lost_requests, readiness, reassignment, speakers, turn, undelivered,
-    wgl)
+    auto_completion, claims, lost_requests, readiness, reassignment, relay, speakers, turn,
+    undelivered, wgl)
 from .timeline import COMPLETED, Impossible, replay
 
 # Ways in which nobody named the agent.
@@ -381,12 +381,30 @@ def ready_nodes_serve(evidence: Evidence) -> Iterator[str]:
     yield from readiness.ready_but_refusing(evidence.of("readyz"), evidence.faults)
 
 
+def replies_stay_queued(evidence: Evidence) -> Iterator[str]:
+    """While Telegram has lost its data centre, only a bot's first messages go into the stall."""
+    yield from relay.sent_into_stall(evidence.of("telegram-stall"))
+
+
+def other_chats_go_on(evidence: Evidence) -> Iterator[str]:
+    """While two chats are limited, the bot's other customers get their replies."""
+    yield from relay.held_for_other_chats(
+        evidence.of("telegram-chat-limit"), evidence.of("reply"),
+        {session["id"]: int(session["user"]) for session in evidence.sessions
+         if session["project"] in evidence.round_robin})
+
+
+def webhook_moves_once(evidence: Evidence) -> Iterator[str]:
+    """A webhook leaves a node that Telegram cannot reach, and then stays where it is."""
+    yield from relay.misplaced_webhooks(evidence.of("telegram-unreachable"))
+
+
 CHECKS = [
     nodes_agree, processes_stay, answers_expected, updates_once, one_open_session, one_owner,
     exact_turn, nobody_absent, claims_linearizable, cursor_linearizable, replies_once,
     clicks_once, reads_agree, one_speaker, program_updates, messages_reach, requests_listed,
     timers_wait, nobody_waits_too_long, planned_changes_deliver, question_or_person,
-    ready_nodes_serve]
+    ready_nodes_serve, replies_stay_queued, other_chats_go_on, webhook_moves_once]
 
 
 def judge(evidence):

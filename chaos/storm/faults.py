@@ -11,14 +11,22 @@ import dataclasses
 import random
 import signal
 import time
+from collections.abc import Callable
 from typing import Any
 
-from .planned import planned_change
+from driver.seeding import TOKEN
+
+from . import relay, webhook_bot
+from .planned import election_count, planned_change
 
 # Seconds that a fault lasts, from and to.
 SHORT, MIDDLE, LONG = (0.4, 2.0), (1.5, 4.0), (3.0, 6.0)
 # Longer than a node may take to notice a fault and become unready.
 UNTIL_UNREADY = (13.0, 14.0)
+# How long two chats are limited.
+LIMIT_SECONDS = 16.0
+# A leader moves a webhook after 30 s of errors, for which it looks every 10 s.
+UNTIL_MOVED = (55.0, 60.0)
 # Seconds of calm between a fault's end and the next one's begin.
 CALM = (1.0, 3.0)
 # How many of the faults come while the one before still lasts.
@@ -157,6 +165,52 @@ def telegram_one_node(storm: Any, chance: random.Random) -> Begun | None:
     node = storm.pick(chance)
     return node and Begun(
         f"node {node} gets 502 from Telegram", storm.bot_api.fail(storm.network.host(node)))
+
+
+def telegram_slow_429(storm: Any, chance: random.Random) -> Begun:
+    """Some messages get `429 retry after 8` after 7 s, and half of those arrive."""
+    return Begun("some messages get a slow 429", storm.bot_api.slow_429())
+
+
+def _observed(storm: Any, op: str, text: str, end: Callable[[], relay.Json]) -> Begun:
+    """A fault whose `end` reports what the nodes did meanwhile, for the checks in `relay`."""
+    call, elections = storm.history.invoke(op), election_count(storm)
+    return Begun(text, lambda: call.ok(**end(), elections=election_count(storm) - elections))
+
+
+def telegram_stall(storm: Any, chance: random.Random) -> Begun | None:
+    """The Bot API loses its data centre, with nothing else wrong."""
+    if storm.calm_leader() is None:
+        return None
+    loss = storm.bot_api.lose_data_centre()
+
+    def end() -> relay.Json:
+        storm.bot_api.restore_data_centre()
+        return loss.report()
+    return _observed(storm, "telegram-stall", "Telegram loses its data centre", end)
+
+
+def telegram_chat_limit(storm: Any, chance: random.Random) -> Begun | None:
+    """Two chats of the round robin's bot get a flood wait, with nothing else wrong."""
+    if storm.calm_leader() is None:
+        return None
+    limit = storm.bot_api.chat_limit = relay.ChatLimit(
+        TOKEN.partition(":")[0], storm.history.now() + LIMIT_SECONDS * 1000)
+    return _observed(storm, "telegram-chat-limit", "Telegram limits two chats", limit.report)
+
+
+def telegram_unreachable(storm: Any, chance: random.Random) -> Begun | None:
+    """Telegram cannot reach the node that has a webhook, with nothing else wrong."""
+    webhook = storm.bot_api.webhooks[webhook_bot.BOT]
+    if storm.calm_leader() is None or not webhook.url:
+        return None
+    node, earlier = webhook.node, len(webhook.moves)
+    webhook.unreachable = node
+
+    def end() -> relay.Json:
+        webhook.unreachable = None
+        return {"node": node, "moves": webhook.moves[earlier:]}
+    return _observed(storm, "telegram-unreachable", f"Telegram cannot reach {node}", end)
 
 
 def _cut(storm, pairs, share=1.0):
@@ -402,10 +456,12 @@ class Kind:
     begin: object
     seconds: tuple
     needs: str | None = None
+    is_alone: bool = False
+    """No other fault begins while it lasts, because its effect is measured."""
 
 
 KINDS = {
-    "kill-leader": Kind(kill_leader, (OBSERVED_SECONDS, OBSERVED_SECONDS + 1)),
+    "kill-leader": Kind(kill_leader, (OBSERVED_SECONDS, OBSERVED_SECONDS + 1), is_alone=True),
     "kill": Kind(kill_any, SHORT),
     "kill-all": Kind(kill_all, SHORT),
     "pause-leader": Kind(pause_leader, SHORT),
@@ -415,6 +471,10 @@ KINDS = {
     "transfer": Kind(transfer, SHORT),
     "telegram-outage": Kind(telegram_outage, (2.0, 14.0)),
     "telegram-one-node": Kind(telegram_one_node, UNTIL_UNREADY, needs="addresses"),
+    "telegram-slow-429": Kind(telegram_slow_429, LONG),
+    "telegram-stall": Kind(telegram_stall, (10.0, 35.0), is_alone=True),
+    "telegram-chat-limit": Kind(telegram_chat_limit, (LIMIT_SECONDS, LIMIT_SECONDS), is_alone=True),
+    "telegram-unreachable": Kind(telegram_unreachable, UNTIL_MOVED, is_alone=True),
     "isolate-leader": Kind(isolate_leader, MIDDLE),
     "isolate-minority": Kind(isolate_minority, LONG),
     "shatter": Kind(shatter, SHORT),
@@ -457,7 +517,7 @@ def plan(seed, kinds, minutes):
         if at + seconds > minutes * 60:
             return planned
         planned.append(Planned(at, kind, seconds, chance.getrandbits(32)))
-        if kind != "kill-leader" and chance.random() < OVERLAPPING:
+        if not KINDS[kind].is_alone and chance.random() < OVERLAPPING:
             at += chance.uniform(0.2, 0.8) * seconds
         else:
             at += seconds + chance.uniform(*CALM)

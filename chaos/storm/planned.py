@@ -15,7 +15,7 @@ TAKEOVER_SECONDS = 0.5
 def planned_change(storm: Any, leader: int, text: str) -> Iterator[None]:
     """Surrounds an operator's action on the leader of a calm cluster. No other fault can begin
     meanwhile, because this blocks the storm's thread."""
-    elections = _elections(storm)
+    elections = election_count(storm)
     time.sleep(SETTLE_SECONDS)
     if storm.leader() != leader:
         yield
@@ -25,10 +25,10 @@ def planned_change(storm: Any, leader: int, text: str) -> Iterator[None]:
     call = history.invoke("planned-change", text=text, first=history.seen_index)
     yield
     time.sleep(TAKEOVER_SECONDS)
-    call.ok(last=history.seen_index, elections=_elections(storm) - elections)
+    call.ok(last=history.seen_index, elections=election_count(storm) - elections)
 
 
-def _elections(storm: Any) -> int:
+def election_count(storm: Any) -> int:
     """How often a node has missed its leader. A transfer of leadership skips the pre-vote."""
     return sum(path.read_bytes().count(b'"role":"preCandidate"')
                for path in storm.cluster.directory.glob("node*.log"))

@@ -4,17 +4,20 @@ listener receives the projects' outgoing webhooks."""
 import asyncio
 import collections
 import json
+import math
 import random
 from collections.abc import Callable
 from http import HTTPStatus
 from typing import Any
 
-from . import undelivered
+from . import program, relay, undelivered, webhook_bot
 
 # How long a message takes, from and to: a leader may die between the call and its response.
 ANSWER_SECONDS = (0.05, 0.25)
 # The share of the messages that arrive although their call gets a 502.
 DELIVERED_IN_OUTAGE = 0.3
+# The share of the messages that get a slow 429 while that fault lasts. Half of them arrive.
+SLOW_SHARE, SLOW_SECONDS = 0.3, 7
 ANSWER = {"message_id": 0, "date": 0, "chat": {"id": 0, "type": "private", "first_name": "C"}}
 
 
@@ -27,7 +30,11 @@ class BotAPI:
         self.history = history
         self.sent = []
         self.chats = {}
+        self.webhooks = collections.defaultdict(webhook_bot.Webhook)
+        self.chat_limit = None
+        self._loss = None
         self._outages = []
+        self._slow_periods = []
         self._message_ids = collections.Counter()
         self._random = random.Random(port)
         self._server = None
@@ -49,6 +56,20 @@ class BotAPI:
         """Responds with 502 to one host, or to all. Returns the function that ends this."""
         self._outages.append(host)
         return lambda: self._outages.remove(host)
+
+    def slow_429(self) -> Callable[[], None]:
+        """Responds to some messages with the 429 that hides a server error, until it is ended."""
+        self._slow_periods.append(None)
+        return self._slow_periods.pop
+
+    def lose_data_centre(self) -> relay.DataCentreLoss:
+        """Holds every call that needs the data centre, until `restore_data_centre`."""
+        self._loss = relay.DataCentreLoss()
+        return self._loss
+
+    def restore_data_centre(self) -> None:
+        loss, self._loss = self._loss, None
+        self._server.get_loop().call_soon_threadsafe(loss.ended.set)
 
     async def _serve(self, reader, writer):
         host, *_ = writer.get_extra_info("peername") or [""]
@@ -74,22 +95,42 @@ class BotAPI:
         if path == undelivered.HOOK_PATH:
             undelivered.record(self.history, json.loads(body))
             return HTTPStatus.OK, None
-        is_down = None in self._outages or host in self._outages
         token, _, method = path.removeprefix("/bot").lower().partition("/")
-        result: Any = True
-        if method == "sendmessage":
-            message = json.loads(body)
-            if not is_down or self._random.random() < DELIVERED_IN_OUTAGE:
-                result = self._take(message)
-            await asyncio.sleep(self._random.uniform(*ANSWER_SECONDS))
+        bot, _, secret = token.partition(":")
+        message = json.loads(body) if method == "sendmessage" else None
+        if (loss := self._loss) and method not in relay.LOCAL_METHODS:
+            # A bot program's calls are passed on, not queued.
+            if message and message["text"] != program.ANSWER:
+                loss.stalled[bot].append(self.history.now())
+            await loss.ended.wait()
+        is_down = None in self._outages or host in self._outages
+        if message:
+            return await self._send(bot, message, is_down)
         if is_down:
             return HTTPStatus.BAD_GATEWAY, None
-        bot, _, secret = token.partition(":")
         if not secret:
             return HTTPStatus.NOT_FOUND, {
                 "ok": False, "error_code": 404, "description": "Not Found"}
-        if method == "getme":
-            result = {"id": int(bot), "is_bot": True, "first_name": "B", "username": f"b{bot}_bot"}
+        if method == "setwebhook":
+            self.webhooks[bot].point(json.loads(body)["url"])
+        return HTTPStatus.OK, {"ok": True, "result": {
+            "getme": {"id": int(bot), "is_bot": True, "first_name": "B", "username": f"b{bot}_bot"},
+            "getmycommands": [], "getwebhookinfo": self.webhooks[bot].info()}.get(method, True)}
+
+    async def _send(self, bot: str, message: Any, is_down: bool) -> tuple[HTTPStatus, Any]:
+        now, limit = self.history.now(), self.chat_limit
+        if limit and limit.refuses(bot, int(message["chat_id"]), now):
+            return _too_many_requests(math.ceil((limit.until - now) / 1000))
+        if self._slow_periods and self._random.random() < SLOW_SHARE:
+            if self._random.random() < 0.5:
+                self._take(message)
+            await asyncio.sleep(SLOW_SECONDS)
+            return _too_many_requests(8)
+        arrives = not is_down or self._random.random() < DELIVERED_IN_OUTAGE
+        result = self._take(message) if arrives else None
+        await asyncio.sleep(self._random.uniform(*ANSWER_SECONDS))
+        if is_down:
+            return HTTPStatus.BAD_GATEWAY, None
         return HTTPStatus.OK, {"ok": True, "result": result}
 
     def _take(self, message):
@@ -105,3 +146,9 @@ class BotAPI:
             "received", user=chat, message=result["message_id"], text=message["text"],
             forces_reply="force_reply" in markup).ok()
         return result
+
+
+def _too_many_requests(seconds: int) -> tuple[HTTPStatus, Any]:
+    return HTTPStatus.TOO_MANY_REQUESTS, {
+        "ok": False, "error_code": 429, "description": f"Too Many Requests: retry after {seconds}",
+        "parameters": {"retry_after": seconds}}

@@ -5,7 +5,7 @@ import threading
 
 from driver.seeding import SECRET, seed, sign_in_all
 
-from . import absence_bot, menu_bot, program, readiness, timer_bot, undelivered
+from . import absence_bot, menu_bot, program, readiness, timer_bot, undelivered, webhook_bot
 from .client import Browser, NodeClient
 from .customers import Bot, Customers
 from .desk import Agent, Manager
@@ -22,7 +22,8 @@ TURN, CLAIM = 0, 1
 
 class Workload:
     """Two projects with six agents and a manager, one with a program, one with a menu, one with a
-    short auto-complete time, one with absent agents, and the customers of all six."""
+    short auto-complete time, one with absent agents, one with a registered webhook, and the
+    customers of all seven."""
 
     def __init__(self, history, seed_number, rate, click_rate):
         self.history = history
@@ -82,6 +83,10 @@ class Workload:
         self.bot_api = BotAPI(hub, bot_port, self.history)
         browsers += [self._prepare_menu(clients, limits), *self._prepare_timer(clients)]
         browsers += self._prepare_absences(clients)
+        self.deliveries = webhook_bot.Deliveries(
+            self.customers,
+            Bot(seed(admin, [], webhook_bot.SETTINGS).project, len(self.bots) + 3, 0, []),
+            self.bot_api.webhooks[webhook_bot.BOT], self.manager.browser)
         for project in (*self.lists, self.program_project, self.menu_project, self.timer_project,
                         self.absence_project):
             admin.post(f"/api/v1/projects/{project}/hooks", {
@@ -178,7 +183,7 @@ class Workload:
         customers = asyncio.create_task(self.customers.run())
         await asyncio.gather(
             customers, self.program.run(customers), self.partner.run(), self.manager.run(),
-            self.hasty.run(), self.absent_team.run(),
+            self.hasty.run(), self.absent_team.run(), self.deliveries.run(),
             menu_bot.turn_day_and_night(self.customers, self.manager.browser, self.menu_project),
             timer_bot.alternate_modes(self.customers, self.manager.browser, self.timer_project),
             *(readiness.probe(self.customers, each.url) for each in self.customers.clients),
