@@ -10518,12 +10518,22 @@ components:
             - `badToken`: The bot token is missing, unreadable or rejected by Telegram. Set a new token and resend.
             - `walletBlocked`: The wallet rule found an unapproved address when the message was to be sent. Approve the
               address and resend, or send a new message.
-            - `refused`: Telegram rejected the request. Fix the error described in `failure`.
+            - `refused`: The request failed for another reason. See `failureCause` and `advice`.
             - In a Business account or a group, also the codes of `ReplyObstacle`.
           type: string
           enum: [blockedBot, deactivated, chatNotFound, notAllowed, badToken, walletBlocked, refused, switchedOff,
             notApproved, disconnected, noReplyRight, noDeleteRight, windowClosed, paused, botRemoved, cannotWrite,
             topicClosed, topicDeleted, groupUpgraded]
+        failureCause:
+          type: string
+          description: >-
+            A more precise cause than `failureCode`, if one is known. `advice` explains it. Later releases may add
+            values. The current ones are `voiceForbidden`, `mediaForbidden`, `privacy`, `paidMessages`,
+            `blockedByOwner`, `invalidRecipient`, `noWriteAccess`, `topicMissing`, `chatMoved`, `botRestricted`,
+            `botLoggedOut`, `tooLong`, `emptyText`, `invalidLink`, `invalidFormatting`, `invalidButtons`,
+            `invalidQuote`, `fileTooLarge`, `invalidFile`, `invalidAlbum`, `uploadFailed`, `fileLost`, `nodeCutOff`,
+            `messageGone`, `notEditable`, `notDeletable`, `proxyRefused`, and `blockedBot`, `deactivated` and
+            `chatNotFound` where Telegram words the error differently, as for an album.
         advice: {type: string, description: A human-readable suggestion for resolving the failure.}
         outbox:
           $ref: '#/components/schemas/ID'
@@ -12386,6 +12396,7 @@ components:
                   url: {type: string}
                   expected: {type: array, items: {type: string}, description: "Expected usernames, URLs, update types or rights."}
                   cause: {type: string, description: "The kind of a polling, webhook or delivery failure."}
+                  failureCause: {type: string, description: As in the history item of a failed message.}
                   reason: {type: string, description: The failure as Telegram or the node reported it.}
               agent: {$ref: '#/components/schemas/Named'}
               link: {$ref: '#/components/schemas/Named'}

@@ -74,6 +74,8 @@ extension API {
         var expected: [String]?
         /// The kind of a failure, which determines the fix.
         var cause: String?
+        /// As in a history item.
+        var failureCause: String?
         /// The failure as Telegram or the node reported it.
         var reason: String?
     }

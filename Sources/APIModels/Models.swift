@@ -500,6 +500,7 @@ package enum API {
         var failure: String?
         /// What a failure means, and what to do; see `DeliveryWords`.
         var failureCode: String?
+        var failureCause: String?
         var advice: String?
         var outbox: String?
         /// The ordinal of the message that was changed or deleted, where that is known.
@@ -573,6 +574,7 @@ package enum API {
             json.field("delivery", ifAny: delivery)
             json.field("failure", ifAny: failure)
             json.field("failureCode", ifAny: failureCode)
+            json.field("failureCause", ifAny: failureCause)
             json.field("advice", ifAny: advice)
             json.field("outbox", ifAny: outbox)
             json.field("of", ifAny: of)

@@ -83,6 +83,13 @@ struct CodedFinding {
         return .init(cause: cause, reason: failure.reason.string)
     }
 
+    private static func values(failed messages: Int, _ reason: Text) -> API.FindingValues {
+        let words = DeliveryWords(reason: reason)
+        return .init(
+            count: messages, cause: words.code, failureCause: words.cause,
+            reason: StoredReason.text(reason))
+    }
+
     private static func link(_ finding: Checkup.LinkFinding, in state: RoutingState) -> Self {
         switch finding {
         case .work(let links):
@@ -175,11 +182,7 @@ struct CodedFinding {
         case .botAPIDown(let messages, let reason):
             Self("botAPIDown", .init(count: messages, reason: reason.string))
         case .failed(_, let messages, let reason):
-            Self(
-                "deliveryFailed",
-                .init(
-                    count: messages, cause: DeliveryWords(reason: reason).code,
-                    reason: StoredReason.text(reason)))
+            Self("deliveryFailed", values(failed: messages, reason))
         case .uncertain(_, let messages, let reason):
             Self("deliveryUncertain", .init(count: messages, reason: StoredReason.text(reason)))
         }

@@ -5,57 +5,45 @@ import Wire
 /// Why a message to a customer failed, by the reason that is kept, and what to do about it. The
 /// codes are part of the API, so never renamed.
 package struct DeliveryWords {
-    /// What the reason means.
-    let kind: BotFailure.Kind
-    private let isWalletBlocked: Bool
-    private let obstacle: ReplyObstacle?
+    /// The API's `failureCode`, whose values are fixed.
+    let code: String
+    /// The API's `failureCause`; nil unless it says more than `code`.
+    let cause: String?
+    /// What to do, in one or two sentences.
+    let advice: String
 
     /// The words for a reason that `DeliveryState.failed` has.
     init(reason: Text) {
-        kind = reason == StoredReason.noToken ? .unauthorized : BotFailure.Kind(reason: reason)
-        isWalletBlocked = reason == WalletRule.failure
-        obstacle = ReplyObstacle(reason: reason)
-    }
-
-    /// The code of the failure.
-    var code: String {
-        if let obstacle { return obstacle.rawValue }
-        if isWalletBlocked { return "walletBlocked" }
-        return switch kind {
-        case .blockedByUser: Unreachable.blockedBot.word
-        case .userDeactivated: Unreachable.deactivated.word
-        case .chatNotFound: Unreachable.chatNotFound.word
-        case .forbidden: Unreachable.notAllowed.word
-        case .unauthorized, .notFound: "badToken"
-        case .messageTooLong, .messageEmpty, .conflict, .migrated, .badRequest: "refused"
+        if let obstacle = ReplyObstacle(reason: reason) {
+            // Telegram's error follows in parentheses. A group can forbid files and allow texts.
+            let error = Text(Array(reason.utf8.dropFirst(obstacle.reason.utf8.count + 2)))
+            let isAboutFile = FailureCause(reason: error) == .mediaForbidden
+            code = obstacle.rawValue
+            cause = isAboutFile ? FailureCause.mediaForbidden.rawValue : nil
+            advice = isAboutFile ? FailureCause.mediaForbidden.advice : obstacle.advice
+        } else {
+            let general = Self.general(reason)
+            let precise = FailureCause(reason: reason) ?? general
+            code = general.rawValue
+            cause = precise == general ? nil : precise.rawValue
+            advice = precise.advice
         }
     }
 
-    /// What to do, in one or two sentences.
-    var advice: String {
-        if let obstacle { return obstacle.advice }
-        if isWalletBlocked {
-            return "Remove the address from the text or the customer's fields, or ask a manager "
-                + "to approve it and send the message again."
+    private static func general(_ reason: Text) -> FailureCause {
+        if reason == StoredReason.noToken { return .badToken }
+        if reason == WalletRule.failure { return .walletBlocked }
+        // The refusal of a link or a button quotes its URL, which can have any word.
+        if [.invalidLink, .invalidButtons].contains(FailureCause(reason: reason)) {
+            return .refused
         }
-        return switch kind {
-        case .blockedByUser:
-            "The customer blocked the bot. Complete the session; the customer can return by "
-                + "writing to the bot again."
-        case .userDeactivated:
-            "The customer's Telegram account is deactivated. Complete the session."
-        case .chatNotFound:
-            "The bot cannot write to this customer until the customer presses Start in its chat. "
-                + "Complete the session for now."
-        case .forbidden:
-            "Telegram does not allow the bot to write to this customer. Ask a manager to check "
-                + "that the customer wrote to this bot and that the bot is not restricted, then "
-                + "send the message again."
-        case .unauthorized, .notFound:
-            "Ask a manager to set a new bot token in the project settings, then send the message "
-                + "again."
-        case .messageTooLong, .messageEmpty, .conflict, .migrated, .badRequest:
-            "Fix the cause of the failure, then send the message again."
+        return switch BotFailure.Kind(reason: reason) {
+        case .blockedByUser: .blockedBot
+        case .userDeactivated: .deactivated
+        case .chatNotFound: .chatNotFound
+        case .forbidden: .notAllowed
+        case .unauthorized, .notFound: .badToken
+        case .messageTooLong, .messageEmpty, .conflict, .migrated, .badRequest: .refused
         }
     }
 }

@@ -121,6 +121,6 @@ extension RoutingState {
         (view.delivery, view.failure) = state.words
         guard case .failed(let reason) = state else { return }
         let words = DeliveryWords(reason: reason)
-        (view.failureCode, view.advice) = (words.code, words.advice)
+        (view.failureCode, view.failureCause, view.advice) = (words.code, words.cause, words.advice)
     }
 }

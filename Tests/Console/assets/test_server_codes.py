@@ -35,7 +35,9 @@ FINDINGS = codes("Text/CheckupCodes.swift", FINDING)
 RELEASES = codes("Views/ReleaseViews.swift", r'(?:of\(agent, |the\(\s*|code: )"(\w+)"')
 UNREACHABLE = codes("Text/DeliveryWords.swift", WORD, "extension Unreachable")
 OBSTACLES = codes("../RoutingModel/Outbox/ReplyObstacle.swift", r"\n    case (\w+)\n")
+CAUSES = codes("Text/FailureCause.swift", r"(?m)^    case (\w+)$")
 GROUPS = {
+    "delivery.advice.": CAUSES,
     "why.reason.": codes("Text/Words.swift", r'\(\.\w+, "(\w+)", "'),
     "why.cause.": codes("Text/Words.swift", WORD, "extension Decision.Cause"),
     "why.method.": codes("Text/Words.swift", WORD, "extension Decision.Way"),
@@ -47,7 +49,7 @@ GROUPS = {
     "checkup.finding.": FINDINGS,
     "checkup.fix.": FINDINGS - WITHOUT_FIX,
     "checkup.cause.": codes("Text/CheckupCodes.swift", WORD) | UNREACHABLE
-    | codes("Text/DeliveryWords.swift", r'"(\w+)"', "var code: String"),
+    | codes("Text/DeliveryWords.swift", r"(?:return|:) \.(\w+)\b", "func general"),
     "deliveries.reason.":
         codes("Conversions/ConversionFacts.swift", WORD, "var word: String")
         | codes("../Routing/Core/Links/ReportableClick.swift", WORD, "var word: String"),

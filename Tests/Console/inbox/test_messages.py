@@ -80,7 +80,8 @@ def test_a_change_that_telegram_refuses_says_why(chat):
     bubble.get_by_role("button", name="Edit").click()
     page.get_by_role("dialog").get_by_label("Text").fill("other words")
     page.get_by_role("dialog").get_by_role("button", name="Save").click()
-    expect(page.locator(".event .aftermath")).to_contain_text("message to edit not found")
+    expect(page.locator(".event .aftermath").get_by_title("message to edit not found")
+           ).to_contain_text("The message is no longer in the chat")
     expect(page.locator(".event").get_by_role("button", name="Try again")).to_be_visible()
     expect(bubble.locator(".text")).to_have_text("words")
 

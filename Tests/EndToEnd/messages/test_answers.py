@@ -120,8 +120,9 @@ def act(action):
     (refuse(400, "Bad Request: chat not found"), "chatNotFound", "presses Start"),
     (refuse(403, "Forbidden: bot can't send messages to the user"), "notAllowed", "restricted"),
     (refuse(401, "Unauthorized"), "badToken", "Ask a manager to set a new bot token"),
-    (refuse(400, "Bad Request: can't parse entities"), "refused", "Fix the cause of the failure"),
-], ids=["blocked", "deactivated", "not-found", "not-allowed", "bad-token", "refused"])
+    (refuse(400, "Bad Request: can't parse entities"), "refused", "with less formatting"),
+    (refuse(400, "Bad Request: SOMETHING_NEW"), "refused", "show this error to a manager"),
+], ids=["blocked", "deactivated", "not-found", "not-allowed", "bad-token", "refused", "unknown"])
 def test_why_a_message_failed_is_told_apart_with_what_to_do(desk, happens, code, advice):
     user, session = begin(desk)
     happens(desk, user)

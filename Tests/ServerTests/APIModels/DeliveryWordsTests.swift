@@ -19,7 +19,7 @@ import Wire
             ("Unauthorized", "badToken", "Ask a manager to set a new bot token"),
             ("Not Found", "badToken", "then send the message again"),
             ("the project has no bot token that this cluster can read", "badToken", "token"),
-            ("Bad Request: message is too long", "refused", "Fix the cause of the failure"),
+            ("Bad Request: message is too long", "refused", "Shorten it"),
         ] as [(Text, String, String)])
     func `a reason has a code and words for what to do`(
         reason: Text, code: String, advice: String

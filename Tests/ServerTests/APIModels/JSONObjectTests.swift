@@ -89,7 +89,8 @@ import Wire
             replyToNumber: "i", summary: true, writtenAt: "j", topic: "k", quote: "l",
             repliedText: "L",
             unsupported: false, opening: "m", source: "n", delivery: "o", failure: "p",
-            failureCode: "q", advice: "r", outbox: "s", of: "t", ofNumber: "u", changed: true,
+            failureCode: "q", failureCause: "Q", advice: "r", outbox: "s", of: "t", ofNumber: "u",
+            changed: true,
             deleted: true, override: false, remark: "v", pool: Self.named, mentions: [Self.named],
             snooze: API.SnoozeDetails(until: "w"), handover: API.HandoverDetails(cause: "button"),
             menu: API.MenuDetails(

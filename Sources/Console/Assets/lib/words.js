@@ -109,6 +109,12 @@ export const obstacleWords = ({ code, text, advice }) => ({
     advice: textOr(`words.obstacle.${code}.advice`, advice),
 });
 
+/** What happened to a failed message and what to do, or null if only the error itself says it. */
+export function failureWords(code, cause) {
+    const { text, advice } = obstacleWords({ code });
+    return textOr(`delivery.advice.${cause}`, text ? `${text} ${advice}` : null);
+}
+
 /**
  * What to call a menu's step. The server has only the ID for a handover without a name or message,
  * and in the history of earlier releases. An ID that the editor made up means nothing to a reader.

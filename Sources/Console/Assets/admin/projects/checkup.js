@@ -6,6 +6,7 @@ import { duration, full } from '../../lib/format.js';
 import { has, loadTexts, parts, t, textOr } from '../../lib/i18n.js';
 import { alertOf, trouble } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
+import { failureWords } from '../../lib/words.js';
 import { checkHelp } from '../../state/help.js';
 import { pill } from '../page.js';
 
@@ -115,5 +116,5 @@ function findingText({ code, values, text, agent, link, pool, session, chat }) {
 
 function fixText({ code, values }) {
     const key = values?.cause ? `checkup.cause.${values.cause}` : `checkup.fix.${code}`;
-    return textOr(key, null);
+    return failureWords(values?.cause, values?.failureCause) ?? textOr(key, null);
 }

@@ -3,7 +3,7 @@
 import { call } from '../../lib/api.js';
 import { h, icon } from '../../lib/dom.js';
 import { t, textOr } from '../../lib/i18n.js';
-import { obstacleWords } from '../../lib/words.js';
+import { failureWords } from '../../lib/words.js';
 import { loadTalk, resend } from '../../state/load.js';
 import { hasEnded, isWritable, needsDecision, session } from '../../state/store.js';
 import { alertsAbout } from '../../state/alerts.js';
@@ -23,18 +23,18 @@ export function delivery(state) {
 }
 
 /** Why a delivery failed or is uncertain, and what to do. `failure` is Telegram's own text. */
-function deliveryAdvice({ delivery: outcome, kind, failure, failureCode, advice }) {
+function deliveryAdvice({ delivery: outcome, kind, failure, failureCode, failureCause, advice }) {
     const isChange = kind !== 'message';
     if (outcome === 'uncertain') {
         return isChange ? t('delivery.uncertainChange') : t('delivery.uncertain');
     }
-    const obstacle = obstacleWords({ code: failureCode });
-    if (obstacle.text) return `${obstacle.text} ${obstacle.advice}`;
+    const words = failureWords(failureCode, failureCause);
+    if (words) return h('span', { title: failure }, words);
     const reason = failureCode === 'walletBlocked' ? t('delivery.walletBlocked')
         : failure || t('delivery.rejected');
     return [
         isChange ? t('delivery.failedChange', { reason }) : t('delivery.failed', { reason }), ' ',
-        textOr(`delivery.advice.${failureCode}`, advice),
+        textOr(`delivery.advice.${failureCause ?? failureCode}`, advice),
     ];
 }
 
