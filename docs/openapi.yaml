@@ -12331,7 +12331,8 @@ components:
               reports 100 or more pending updates, a delivery failure in the last hour, an incomplete
               `allowed_updates` list, and failures of polling or of registering changed settings.
             - `links`: A link is disabled or expired, leads to a bot other than the token's, uses a deleted pool, or has
-              a rule that leads to a project without a bot token.
+              a rule that leads to a project without a bot token. If the links work but have `dependsOnNode`, the
+              finding `linksWork` is a `warning`, and its `values.url` is the node's public URL.
             - `roster`: The project or a pool has no active member with the `reply` permission.
             - `scope`: The project or a pool has no member who is in scope and has a seat. The check also reports a link
               whose language or `prefer` rule matches no such member, and members who are out of scope while sessions
@@ -14583,6 +14584,11 @@ components:
         id: {$ref: '#/components/schemas/ID'}
         code: {type: string}
         url: {type: string, description: "The link's URL, based on the public URL of the responding node."}
+        dependsOnNode:
+          type: boolean
+          description: >-
+            True if the cluster has several nodes and no other one shares that public URL, so that `url` fails while the
+            responding node is down. Otherwise absent.
         startUrl:
           type: string
           description: >-

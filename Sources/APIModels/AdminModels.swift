@@ -219,6 +219,8 @@ extension API {
         var id: String
         var code: String
         var url: String
+        /// True if `url` leads to only one of several nodes, and otherwise absent.
+        package var dependsOnNode: Bool?
         /// Absent below level 4, where a code as the start value is not attributed.
         var startUrl: String?
         var name: String

@@ -94,6 +94,9 @@ struct CodedFinding {
         switch finding {
         case .work(let links):
             links == 0 ? Self("noLinks") : Self("linksWork", .init(count: links))
+        // A new code would reach clients that reject unknown ones, as soon as a cluster upgrades.
+        case .workAtOneNode(let links, let url):
+            Self("linksWork", .init(count: links, url: url.string))
         case .off: Self("linkDisabled")
         case .expired(_, let at): Self("linkExpired", .init(at: at.text))
         case .toOtherBot(_, let username): Self("linkToOtherBot", .init(username: username.string))

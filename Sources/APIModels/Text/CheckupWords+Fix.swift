@@ -66,6 +66,9 @@ extension CheckupWords {
         case .toOtherBot: "Set the project's bot username to the bot that the token belongs to."
         case .toUnready: "Set a bot token for that project, or change the link's rules."
         case .withoutPool: "Choose another pool for the link, or clear its pool."
+        case .workAtOneNode:
+            "Ask an operator to give all nodes one public URL, behind a load balancer or DNS "
+                + "failover. Then publish the links' new addresses."
         case .work: nil
         }
     }

@@ -132,6 +132,9 @@ package struct CheckupWords {
         case .work(let links):
             evidence.text =
                 links == 0 ? "The project has no links." : "\(count(links, "link")) working."
+        case .workAtOneNode(let links, let url):
+            evidence.text =
+                "\(count(links, "link")) working, but only while the node at \(url) is up."
         case .off(let link): tell(link) { "The link \($0) is disabled." }
         case .expired(let link, let at):
             tell(link) { "The link \($0) expired \(ago(at)), at \(at.text)." }

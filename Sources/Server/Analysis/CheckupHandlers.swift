@@ -47,6 +47,7 @@ struct CheckupHandlers: Handlers {
         }
         var evidence = CheckupEvidence(
             bot: answers.bot, webhook: webhook, addresses: addresses.map { Text($0) })
+        evidence.unsharedURL = context.unsharedURL.map { Text($0) }
         evidence.reader = call.caller.agent
         evidence.switches = answers.switches
         guard let checkup = state.checkup(of: project, evidence, at: time) else {

@@ -18,6 +18,16 @@ def three(module_cluster):
     return module_cluster(nodes=3, own_telegram=True)
 
 
+@pytest.fixture
+def three_with_one_url(new_cluster):
+    """Node 1's address stands in for a load balancer's."""
+    cluster = new_cluster(3, start=False, own_telegram=True)
+    for node in cluster.nodes:
+        node.environment["ROUNDHOUSE_PUBLIC_URL"] = cluster[1].url
+    cluster.start()
+    return cluster
+
+
 def checkup(desk, node=1):
     """The whole answer of a node."""
     admin = desk.admin.at(desk.cluster[node].url)
@@ -70,7 +80,8 @@ def members(desk, **changes):
 
 
 @pytest.mark.quick
-def test_the_ten_checks_are_good_at_every_node(three):
+def test_the_ten_checks_are_good_at_every_node(three_with_one_url):
+    three = three_with_one_url
     desk = Desk(three, three.standin, ["Ana", "Wei"], permissions=ALL, links=["poster"])
     desk.open_consoles()
     register(desk)
@@ -131,9 +142,53 @@ def test_the_webhook_is_missing_leads_elsewhere_or_fails(three):
     expect(desk, "webhook", "warning", "delivery error", " second", " ago")
 
 
-def test_links_that_are_off_or_have_expired(new_desk):
-    desk = new_desk("Ana", permissions=ALL, links=["poster", "letter"])
+def depends_on_node(desk, node=1):
+    """The field `dependsOnNode` of each of the project's links."""
+    links = desk.admin.at(desk.cluster[node].url).get("/api/v1/links", fresh=1)["items"]
+    return [each.get("dependsOnNode") for each in links if each["project"] == desk.id]
+
+
+def test_links_depend_on_a_node_that_has_its_own_url(three):
+    desk = Desk(three, three.standin, ["Ana"], permissions=ALL)
+    expect(desk, "links", "ok", "no links")
+    desk.add_link()
+    found = expect(desk, "links", "warning", f"only while the node at {three[1].url} is up")
+    assert "load balancer" in found["fix"]
+    for node in (1, 2, 3):
+        [finding] = checkup(desk, node)["checks"][TEN.index("links")]["evidence"]
+        assert finding["code"] == "linksWork"
+        assert finding["values"] == {"count": 1, "url": three[node].url}
+        assert depends_on_node(desk, node) == [True]
+
+
+def test_links_depend_on_a_node_without_a_public_url(new_cluster):
+    cluster = new_cluster(3, start=False, own_telegram=True)
+    for node in cluster.nodes:
+        settings = json.loads(node.path.read_text())
+        del settings["public"]["url"]
+        node.path.write_text(json.dumps(settings))
+    cluster.start()
+    desk = Desk(cluster, cluster.standin, ["Ana"], permissions=ALL, links=["poster"])
+    expect(desk, "links", "warning", cluster[1].url)
+
+
+def test_links_with_a_shared_url_depend_on_no_node_while_the_others_are_down(three_with_one_url):
+    cluster = three_with_one_url
+    desk = Desk(cluster, cluster.standin, ["Ana"], permissions=ALL, links=["poster"])
+    cluster.advance_until("the log has every node's URL", lambda: len(
+        desk.admin.get(f"/api/v1/projects/{desk.id}/webhook")["entrances"]) == 3)
+    cluster[2].kill()
+    cluster[3].kill()
+    wait_until("node 1 has no peers", lambda: len(desk.admin.get("/api/v1/me")["nodes"]) == 1)
+    [link] = desk.admin.get("/api/v1/links")["items"]
+    assert "dependsOnNode" not in link
+
+
+def test_links_that_are_off_or_have_expired(new_cluster):
+    cluster = new_cluster(1, own_telegram=True)
+    desk = Desk(cluster, cluster.standin, ["Ana"], permissions=ALL, links=["poster", "letter"])
     expect(desk, "links", "ok", "2 links")
+    assert depends_on_node(desk) == [None, None]
     links = {each["name"]: each["id"] for each in desk.admin.get("/api/v1/links")["items"]
              if each["project"] == desk.id}
     desk.admin.put(f"/api/v1/links/{links['poster']}", {"enabled": False})

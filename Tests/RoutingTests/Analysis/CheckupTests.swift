@@ -131,6 +131,17 @@ import Wire
         office.expect(.links, .warning, .link(.expired(short, end)), .link(.work(1)))
     }
 
+    @Test func `Only working links are said to depend on one node`() {
+        var office = Office()
+        let url: Text = "https://node1.example"
+        office.evidence.unsharedURL = url
+        office.expect(.links, .ok, .link(.work(0)))
+        let off = office.world.link(office.project, "old") { $0.isEnabled = false }
+        office.expect(.links, .warning, .link(.off(off)))
+        _ = office.world.link(office.project, "poster")
+        office.expect(.links, .warning, .link(.off(off)), .link(.workAtOneNode(1, url: url)))
+    }
+
     @Test func `A link whose rule leads to a project without a token, or whose pool is gone`() {
         var office = Office()
         let other = office.world.project([])

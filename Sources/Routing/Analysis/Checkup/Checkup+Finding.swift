@@ -94,6 +94,8 @@ extension Checkup {
     public enum LinkFinding: Hashable, Sendable {
         /// So many links work.
         case work(Int)
+        /// This many links work, but only while the node at this URL is up.
+        case workAtOneNode(Int, url: Text)
         /// It is switched off.
         case off(LinkID)
         /// It has expired.
@@ -108,7 +110,7 @@ extension Checkup {
         var verdict: Verdict {
             switch self {
             case .work: .ok
-            case .off, .expired, .toUnready, .withoutPool: .warning
+            case .workAtOneNode, .off, .expired, .toUnready, .withoutPool: .warning
             case .toOtherBot: .problem
             }
         }

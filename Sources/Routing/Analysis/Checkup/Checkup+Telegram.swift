@@ -98,7 +98,11 @@ extension RoutingState {
             }
             if findings.count == before { working += 1 }
         }
-        if findings.isEmpty || working > 0 { findings.append(.work(working)) }
+        if working > 0, let url = evidence.unsharedURL {
+            findings.append(.workAtOneNode(working, url: url))
+        } else if findings.isEmpty || working > 0 {
+            findings.append(.work(working))
+        }
         return findings
     }
 }

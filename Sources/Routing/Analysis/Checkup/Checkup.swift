@@ -149,6 +149,8 @@ public struct CheckupEvidence: Hashable, Sendable {
     public var webhook: Answer<Webhook>
     /// How the nodes are reached from outside, each without a final slash.
     public var addresses: [Text]
+    /// The base of the links' URLs, if it leads to only one of several nodes.
+    public var unsharedURL: Text?
     /// Who reads the checkup. It says nothing about projects that they do not manage.
     public var reader: AgentID?
 

@@ -27,9 +27,11 @@ struct LinkHandlers: Handlers {
     }
 
     private func linkView(_ link: Link) -> API.LinkView {
-        API.LinkView(
+        var view = API.LinkView(
             link, base: configuration.publicListener.baseURL,
             botBase: configuration.telegram.linkURL, in: state)
+        view.dependsOnNode = context.unsharedURL == nil ? nil : true
+        return view
     }
 
     private func createLink(_ call: APICall) throws(Problem) {

@@ -12,13 +12,19 @@ await loadTexts('link');
 export const lifecycleOf = ({ status, projectStatus }) =>
     ['deleted', 'archived'].find((each) => [status, projectStatus].includes(each)) ?? 'active';
 
+const hasExpired = (link) => Boolean(link.expires) && new Date(link.expires) < new Date();
+
+/** Whether a link redirects its visitors. */
+export const isWorking = (link) =>
+    lifecycleOf(link) === 'active' && link.enabled && !hasExpired(link);
+
 /** Whether a link is active, disabled, expired, archived or deleted. */
 export function linkStatus(link) {
     if (link.status === 'active' && link.projectStatus === 'archived') {
         return pill(t('link.projectArchived'), 'warn');
     }
     if (lifecycleOf(link) !== 'active') return statusPill(lifecycleOf(link));
-    if (link.expires && new Date(link.expires) < new Date()) return pill(t('link.expired'), 'warn');
+    if (hasExpired(link)) return pill(t('link.expired'), 'warn');
     return link.enabled ? pill(t('link.active'), 'good') : pill(t('link.disabled'));
 }
 

@@ -8,6 +8,7 @@ import { t } from '../../lib/i18n.js';
 import { queued } from '../../lib/modules.js';
 import { alertOf, tell } from '../../lib/notice.js';
 import { drawEach } from '../../lib/placeholder.js';
+import { checkHelp } from '../../state/help.js';
 import { listsFeature, project as projectOf, state } from '../../state/store.js';
 import { listAll } from '../agents/accounts.js';
 import { listedStatus, noneListed, statusFilter } from '../lifecycle.js';
@@ -16,7 +17,7 @@ import {
 } from '../page.js';
 import { address, copy } from './address.js';
 import { openLink } from './linkpage.js';
-import { codeInput, explainTakenCode, lifecycleOf, linkStatus } from './linkparts.js';
+import { codeInput, explainTakenCode, isWorking, lifecycleOf, linkStatus } from './linkparts.js';
 import { projectReport } from './linkreport.js';
 
 await loadStyles('/assets/admin/links/links.css');
@@ -50,7 +51,7 @@ export async function openLinks(page, item, tab) {
         const links = await listAll('/links', status);
         if (status !== listedStatus()) return;
         const focused = list.querySelector(':focus')?.dataset.toggle;
-        list.replaceChildren(table(t('link.tab.list'),
+        list.replaceChildren(...oneNodeWarning(links), table(t('link.tab.list'),
             [t('common.name'), t('common.project'), t('common.status'), t('link.expires'),
                 { name: t('link.people'), isNumeric: true },
                 { name: t('link.starts'), isNumeric: true }, ''],
@@ -61,6 +62,15 @@ export async function openLinks(page, item, tab) {
     await fill();
     page.replaceChildren(...head, statusFilter(() => again(fill)), list);
     return null;
+}
+
+/** The warning about working links that lead to only one node, as a list of at most one element. */
+function oneNodeWarning(links) {
+    const link = links.find((each) => each.dependsOnNode && isWorking(each));
+    if (!link) return [];
+    return [h('div.link-warning', { role: 'note' }, icon('warn'),
+        h('p', h('strong', t('link.oneNode', { url: new URL(link.url).origin })), ' ',
+            t('link.oneNodeFix'), ' ', checkHelp('links')))];
 }
 
 function row(link, draw) {

@@ -99,7 +99,11 @@ function row(check, project, register) {
             verdict !== 'ok' && checkHelp(check.id)));
 }
 
+/** Whether a finding is about links that work, but only while one node is up. */
+const isAboutOneNode = (code, values) => code === 'linksWork' && Boolean(values.url);
+
 function findingText({ code, values, text, agent, link, pool, session, chat }) {
+    if (isAboutOneNode(code, values)) return t('checkup.oneNode.finding', values);
     if (!has(`checkup.finding.${code}`)) return text;
     return parts(`checkup.finding.${code}`, {
         ...values,
@@ -115,6 +119,7 @@ function findingText({ code, values, text, agent, link, pool, session, chat }) {
 }
 
 function fixText({ code, values }) {
+    if (isAboutOneNode(code, values)) return t('checkup.oneNode.fix');
     const key = values?.cause ? `checkup.cause.${values.cause}` : `checkup.fix.${code}`;
     return failureWords(values?.cause, values?.failureCause) ?? textOr(key, null);
 }
