@@ -4451,6 +4451,74 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/projects/{id}/bot-test:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: getBotTest
+      tags: [administration]
+      summary: Retrieve the latest connection test
+      description: Poll this route until the test's `state` is no longer `running`. Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The test, or null if the project has none.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [test]
+                properties:
+                  test: {oneOf: [{$ref: '#/components/schemas/BotTest'}, {type: 'null'}]}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: startBotTest
+      tags: [administration]
+      summary: Start a connection test
+      description: >-
+        Checks the bot's token and connection, and returns a one-time link. The bot sends the test's messages to the
+        first person who opens it within 5 minutes, and waits 2 minutes for their button press. Replaces the project's
+        previous test, even a running one, and ignores `Idempotency-Key`. Requires the `manage` permission and feature
+        level 7.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {type: object}}}
+      responses:
+        '201':
+          description: The new test.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [test, url]
+                properties:
+                  test: {$ref: '#/components/schemas/BotTest'}
+                  url:
+                    type: [string, 'null']
+                    description: The link, which is shown only here. Null if the first step has failed.
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
   /api/v1/projects/{id}/menu:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -9581,6 +9649,38 @@ components:
             type: object
             required: [node, url]
             properties: {node: {type: integer}, url: {type: string}}
+    BotTest:
+      type: object
+      description: A round trip through Telegram with a project's bot. It contains no secret and no personal data.
+      required: [id, state, startedAt, deadline, steps, failure, report]
+      properties:
+        id: {type: string}
+        state: {type: string, enum: [running, passed, failed]}
+        startedAt: {type: string, format: date-time}
+        deadline: {type: [string, 'null'], format: date-time, description: When the running step times out.}
+        steps:
+          type: array
+          description: Every step, in order. Those after a failed one are skipped.
+          items:
+            type: object
+            required: [name, state, milliseconds]
+            properties:
+              name: {type: string, enum: [connection, start, text, picture, edit, delete, download, button, press]}
+              state: {type: string, enum: [pending, running, passed, failed, skipped]}
+              milliseconds:
+                type: [integer, 'null']
+                description: How long the step took. For `start` and `press`, this includes the wait for the person.
+        failure:
+          type: [object, 'null']
+          required: [cause, text, detail]
+          properties:
+            cause:
+              type: string
+              enum: [tokenRejected, otherBot, unreachable, rateLimited, refused, downloadFailed, otherPoller,
+                otherWebhook, noWebhook, webhookFailing, missingUpdates, notOpened, notPressed, interrupted]
+            text: {type: string, description: The cause and its remedy in English.}
+            detail: {type: [string, 'null'], description: Telegram's description or the network error.}
+        report: {type: string, description: The result as plain text for a bug report.}
     WebhookPoint:
       type: object
       required: [url, node, gone, by, at, confirmed]
@@ -13571,7 +13671,7 @@ components:
             enabledTwoFactor, removedTwoFactor, replacedRecoveryCodes, usedRecoveryCode, changedTwoFactorPolicy,
             changedSSO, changedSSOAccount, suspendedAgent, signedIn, signedOut, failedSignIns, changedClusterMembers,
             restoredCluster, recoveredCluster,
-            changedPushDevices, changedTelegramAccount, changedColleagues, changedChatTags,
+            changedPushDevices, changedTelegramAccount, changedColleagues, changedChatTags, testedBot,
             createdBroadcast, changedBroadcast, removedBroadcast, startedBroadcast, pausedBroadcast, resumedBroadcast,
             cancelledBroadcast, sentBroadcastTrial,
             approvedChat, changedChat, declinedChat, removedChat,

@@ -106,7 +106,7 @@ extension API.AuditView.Subject {
             .changedMenuDraft, .publishedMenu, .unpublishedMenu,
             .changedCustomerSchema, .changedOutcomeTypes, .changedSpend, .changedTranslation,
             .createdSegment, .changedSegment, .removedSegment, .exportedCustomers,
-            .importedCustomers, .changedColleagues,
+            .importedCustomers, .changedColleagues, .testedBot,
             .startedCustomerAction, .cancelledCustomerAction, .changedSubscription,
             .changedModeration, .storedFile, .deletedFile, .archivedProject, .restoredProject,
             .deletedProject:

@@ -22,6 +22,8 @@ package final class BotServices {
     package let typing: TypingIndicator
     package let readMarks: ReadMarks
     package let programCalls: ProgramCalls
+    package let testWatch: BotTestWatch
+    package let testSender: BotTestSender
     package var webhooks: WebhookRegistrar { WebhookRegistrar(node: node) }
     let webhookCertificates: WebhookCertificates
     package let reach: ReachWatch
@@ -50,6 +52,8 @@ package final class BotServices {
         typing = TypingIndicator(client: client)
         readMarks = ReadMarks(client: client)
         programCalls = ProgramCalls(node: node, client: client)
+        testWatch = BotTestWatch(node: node)
+        testSender = BotTestSender(node: node, client: client)
         webhookCertificates = WebhookCertificates(node: node, listenerTLS: listenerTLS)
         reach = ReachWatch(node: node)
         commandSync = CommandSync(node: node, client: client)
@@ -59,7 +63,7 @@ package final class BotServices {
     package var jobs: [any Job] {
         [
             delivery, fileSender, intake, frontDoor, reach, webhookCertificates, programCalls,
-            commandSync, DeliveryFailures(node: node),
+            commandSync, DeliveryFailures(node: node), testWatch,
         ]
     }
 

@@ -19,12 +19,13 @@ struct Features: Equatable, Sendable {
     var moderation = ModerationFeature()
     var customerActions = CustomerActionFeature()
     var sso = SSOFeature()
+    var botTests = BotTestFeature()
 
     static let all: [any Feature.Type] = [
         ProgramFeature.self, BroadcastFeature.self, MenuFeature.self, PushFeature.self,
         RatingFeature.self, WebhookFeature.self, RevenueFeature.self, ProfileFeature.self,
         TranslationFeature.self, ModerationFeature.self, CustomerActionFeature.self,
-        SSOFeature.self,
+        SSOFeature.self, BotTestFeature.self,
     ]
 
     static func definition(of table: RowTable) -> TableDefinition {

@@ -457,6 +457,8 @@ extension Behaviour {
 // MARK: Level 7
 
 extension Behaviour {
+    /// A manager can test a project's bot with a round trip through Telegram.
+    @inlinable public static var botTests: Self { Self(.seventh) }
     /// The cluster records its recent changes of leader.
     @inlinable public static var leaderChanges: Self { Self(.seventh) }
     /// When an agent leaves, the customers who have waited longest are reassigned first.

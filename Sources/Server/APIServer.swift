@@ -95,6 +95,7 @@ package final class APIServer: NodeDelegate {
             StaffHandlers(context: context),
             LifecycleHandlers(context: context, projects: projects, links: links, agents: agents),
             BotCheckHandlers(context: context, botInquiries: services.botInquiries),
+            BotTestHandlers(context: context, watch: services.botTestWatch),
             PoolHandlers(context: context),
             StoredFileHandlers(context: context, fileSender: services.fileSender),
             DataLossHandlers(context: context),

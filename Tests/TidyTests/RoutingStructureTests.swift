@@ -17,6 +17,7 @@ import Testing
 
     /// Each feature's folder, its property in `Features`, and the words that name it.
     static let features: [String: (property: String, words: [String])] = [
+        "BotTests": ("botTests", ["botTest", "BotTest"]),
         "Broadcasts": ("broadcasts", ["broadcast"]),
         "CustomerActions": ("customerActions", ["customerAction"]),
         "Menus": ("menus", ["menu"]),

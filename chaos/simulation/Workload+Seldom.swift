@@ -9,7 +9,7 @@ extension Workload {
 
     /// One of the commands that are given seldom.
     func seldom(_ project: ProjectID) throws {
-        switch cluster.chance.number(0...13) {
+        switch cluster.chance.number(0...14) {
         case 0: try reopen(project)
         case 1: try cluster.chance.happens(permille: 500) ? signOutOrMove() : secure()
         case 2: try style()
@@ -20,6 +20,7 @@ extension Workload {
         case 8: try tryHook(project)
         case 10, 11: try expire(project)
         case 12, 13: try useCompanySignIn(project)
+        case 14: try testBot(project)
         default: try forget(project)
         }
     }

@@ -61,6 +61,7 @@ extension AdminCommand {
                 ["confirm": .bool(arguments.flags.contains("confirm"))])
             let removed = done["removed"]?.string.map { "; removed the webhook \($0)" } ?? ""
             output.done("Roundhouse now polls Telegram for updates\(removed)", done)
+        case ("test", 2): try testBot(of: words[1])
         case ("archive", 2), ("restore", 2), ("delete", 2):
             try changeLifecycle(words, of: "project", id: projectID(words[1]))
         default: throw AdminCommand.wrong("project")

@@ -101,6 +101,11 @@ extension CommandSpec {
             "project polling PROJECT", "Switch to long polling",
             [Option("--confirm", "Also remove a webhook that another program registered")],
             example: "project polling shop_bot"),
+        .init(
+            "project test PROJECT", "Test the bot with a round trip through Telegram",
+            details: "Prints a one-time link to open in Telegram, and then the result of each "
+                + "step. Exits with 69 if the test fails.",
+            example: "project test shop_bot"),
     ]
 
     private static let agents: [CommandSpec] = [

@@ -67,6 +67,13 @@ package final class BotFiles {
             isWanted = { exchange.isOpen }
             hasHungUp = { exchange.hasClientFinished }
         }
+
+        /// The node's own request, which counts against no agent's quota.
+        init(own id: Text, token: Text) {
+            file = DownloadCache.Key(token: token, fileID: id)
+            (agent, seeks) = (AgentID(0), false)
+            (isWanted, hasHungUp) = ({ true }, { false })
+        }
     }
 
     private let cache: DownloadCache

@@ -62,6 +62,10 @@ package struct NodeServices {
     package let readMarks: ReadMarks
     /// Passes the calls of bot programs on to Telegram.
     package let programCalls: ProgramCalls
+    /// Checks the connection at the start of a connection test.
+    package let botTestWatch: BotTestWatch
+    /// Sends the messages of a connection test.
+    package let botTestSender: BotTestSender
 
     init(of node: Node) {
         let bots = node.bots
@@ -93,5 +97,7 @@ package struct NodeServices {
         typing = bots.typing
         readMarks = bots.readMarks
         programCalls = bots.programCalls
+        botTestWatch = bots.testWatch
+        botTestSender = bots.testSender
     }
 }

@@ -49,6 +49,8 @@ public struct AuditLine: Hashable, Sendable {
         case changedColleagues = 165
         /// The customer tags of a Business account or group were changed.
         case changedChatTags = 166
+        /// A connection test of a project's bot was started.
+        case testedBot = 167
         /// A file was added to a project's store.
         case storedFile = 241
         /// A file was deleted from a project's store.

@@ -224,4 +224,6 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case signInAudit = 244
     /// The links of ad campaigns: (project).
     case campaignLinks = 245
+    /// The latest connection test: (project).
+    case botTest = 250
 }

@@ -330,6 +330,12 @@ def check_bot(_: World, op: Operation) -> None:
     op.over("2,049 bytes of text", body={"token": TOKEN.rjust(2049, ".")})
 
 
+@case("startBotTest", "getBotTest")
+def bot_test(world: World, op: Operation) -> None:
+    world.call("POST", f"/projects/{world.project}/bot-test", {})
+    op.worst("no input", world.project, body={} if op.name == "startBotTest" else None)
+
+
 @case("inviteAgent")
 def invite_agent(world: World, op: Operation) -> None:
     op.worst("no input", world.new_agent()["id"])

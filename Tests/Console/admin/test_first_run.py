@@ -62,6 +62,16 @@ def expect_step(page, name):
     expect(page.locator("[aria-current=step]")).to_contain_text(name)
 
 
+def pass_the_test(page, standin, bot, user):
+    standin.set_language(user, "en")
+    press(page, "Start test")
+    link = page.get_by_role("link", name="Open in Telegram")
+    expect(link).to_have_attribute("href", re.compile(rf"/{bot}\?start="))
+    standin.customer_writes(bot, user, f"/start {link.get_attribute('href').split('=')[1]}")
+    standin.press(bot, user, "Finish the test")
+    expect(page.get_by_text("The test passed")).to_be_visible()
+
+
 @pytest.mark.quick
 def test_from_the_printed_link_to_a_message_by_polling(node, visit, standin):
     token = f"660001:{SECRET}"
@@ -124,16 +134,12 @@ def test_from_the_printed_link_to_a_message_by_polling(node, visit, standin):
     expect(first_reply).not_to_be_checked()
     press(page, "Continue")
 
-    expect(page.get_by_role("link", name="Open @acme_bot in Telegram")).to_have_attribute(
-        "href", "https://t.me/acme_bot")
-    expect(page.get_by_text("Waiting for the first message")).to_be_visible()
-    standin.customer_writes("acme_bot", 501, "Hello there")
-    arrival = page.locator(".setup-arrival")
-    expect(arrival).to_contain_text("Hello there")
-    expect(arrival).to_contain_text("Assigned to Ana Silva, because online first")
+    pass_the_test(page, standin, "acme_bot", 501)
     assert accessibility.violations(page) == []
-    page.get_by_role("link", name="Open the session").click()
-    expect(page.locator(".log")).to_contain_text("Hello there")
+    assert admin.sessions("all") == []
+    page.get_by_role("link", name="Go to the inbox").click()
+    standin.customer_writes("acme_bot", 501, "Hello there")
+    expect(ana.get_by_text("Hello there").first).to_be_visible()
     assert admin.get("/api/v1/projects")["items"][0]["intake"] == "polling"
 
     page.goto(welcome_link(node))
@@ -153,9 +159,10 @@ def test_a_team_of_one_receives_a_message_by_webhook(node, visit, standin):
     for step in ("Team", "Mode", "Test"):
         press(page, "Continue")
         expect_step(page, step)
+    pass_the_test(page, standin, "solo_bot", 502)
+    page.get_by_role("link", name="Go to the inbox").click()
     standin.customer_writes("solo_bot", 502, "Anybody there?")
-    expect(page.locator(".setup-arrival")).to_contain_text(
-        "Assigned to admin, the next eligible agent in the round robin.")
+    expect(page.get_by_text("Anybody there?").first).to_be_visible()
     wait_until("Telegram has the webhook", lambda: standin.post(
         f"/bot{token}/getWebhookInfo", {})["result"]["url"].startswith(f"{node.url}/telegram/"))
 
@@ -180,6 +187,6 @@ def test_a_public_address_recommends_a_webhook_and_a_missing_one_is_reported(new
     expect(page.get_by_label("Public address", exact=True)).to_have_value(
         "https://support.example.com")
     page.get_by_role("navigation", name="Steps").get_by_role("link", name="Test").click()
-    expect(page.locator(".setup-warning")).to_contain_text("no webhook is registered")
-    office.customer_writes("Marta", "Hello")
-    expect(page.locator(".setup-arrival")).to_contain_text("The session is waiting")
+    press(page, "Start test")
+    expect(page.locator(".bottest-failed")).to_contain_text("The bot has no webhook")
+    expect(page.get_by_role("link", name="Skip the test")).to_be_visible()

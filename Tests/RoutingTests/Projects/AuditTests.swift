@@ -268,7 +268,7 @@ import Wire
             .raisedLevel, .rotatedKey, .storedFile, .deletedFile,
             .createdDestination, .changedDestination, .removedDestination,
             .correctedOutcome, .changedPushDevices, .changedSpend,
-            .changedTelegramAccount, .changedColleagues, .changedChatTags,
+            .changedTelegramAccount, .changedColleagues, .changedChatTags, .testedBot,
             .changedSSO, .changedSSOAccount, .suspendedAgent,
             .signedIn, .signedOut, .failedSignIns, .changedClusterMembers,
             .restoredCluster, .recoveredCluster,

@@ -137,6 +137,7 @@ struct RandomWorld {
         case 19 where isNewest && dice.once(in: 8): .requests(.cancel(by: dice.pick(agents)))
         case 55 where isNewest: security()
         case 54 where isNewest && dice.once(in: 2): staffing()
+        case 53 where isNewest && dice.once(in: 2): testingBot()
         case 20: .setAway(dice.pick(agents), dice.once(in: 4))
         case 21...25: .renewLeases(node: 1, incarnation: 11, randomLeases())
         case 26:

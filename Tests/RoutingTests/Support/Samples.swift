@@ -126,6 +126,7 @@ enum Samples {
 
     private static var newer: [Command] {
         let parts: [[Command]] = [
+            botTests,
             albumsAndStoredFiles, eviction,
             [rotation, .requests(.cancel(by: AgentID(2)))], intake, [preferences, lifecycle],
             retention, security, botCalls, handovers, menus, profiles, outcomes, programUpdates,
@@ -151,6 +152,17 @@ enum Samples {
             personErasure,
         ]
         return parts.flatMap { $0 }
+    }
+
+    private static var botTests: [Command] {
+        let project = ProjectID(8)
+        let failed = BotTest.StepResult(milliseconds: 3, failure: .init(.refused, "n"))
+        return [
+            .botTest(.begin(project, by: AgentID(2), linkHash: "l", .init(milliseconds: 3))),
+            .botTest(.open(project, linkHash: "l", buttonHash: "b", updateID: 1)),
+            .botTest(.report(project, test: 9, .picture, failed)),
+            .botTest(.press(project, buttonHash: "b", updateID: 2)),
+        ]
     }
 
     private static var staffAccounts: [Command] {

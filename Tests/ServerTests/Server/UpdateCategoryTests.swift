@@ -17,6 +17,8 @@ import Wire
     }
 
     private static let linkStart = message(#""text":"/start \#(linkCode)""#)
+    private static let testCode = BotTestCode().text
+    private static let testStart = message(#""text":"/start \#(testCode)""#)
     private static let inGroup = message(#""text":"hi""#, in: #""id":-9,"type":"group""#)
     private static let press = #"{"id":"5",\#(person),"data":"d"}"#
 
@@ -41,6 +43,10 @@ import Wire
         ("edited_message", message(#""text":"hi""#), "change"),
         ("edited_message", linkStart, "accountLink"),
         ("callback_query", press, "press"),
+        ("message", testStart, "botTest"),
+        ("edited_message", testStart, "botTest"),
+        ("message", message(#""text":"/start rh-test-summer""#), "message"),
+        ("callback_query", #"{"id":"5",\#(person),"data":"\#(testCode)"}"#, "botTest"),
         ("poll", #"{"id":"1"}"#, "unsupported"),
     ])
     func `Each kind of update has its category`(field: String, json: String, expected: String)

@@ -11,6 +11,8 @@ enum UpdateCategory {
     case press(CallbackQuery)
     /// An agent links their Telegram account.
     case accountLink(AccountLinkStart)
+    /// The start message or the button press of a connection test.
+    indirect case botTest(BotTestUpdate)
     /// An update of a Business account or group.
     case connectedChat(ChatUpdate)
     case unsupported(kind: Text)
@@ -28,9 +30,14 @@ enum UpdateCategory {
         let link = level.has(.staffAccounts) ? AccountLinkStart(update).map(Self.accountLink) : nil
         switch update.content {
         case .message(let message):
-            self = link ?? (message.isSupported ? .message : .unsupported(kind: message.kind))
-        case .editedMessage, .reaction, .myChatMember: self = link ?? .change
-        case .callbackQuery(let query): self = .press(query)
+            self =
+                link ?? Self.testStart(message, level)
+                ?? (message.isSupported ? .message : .unsupported(kind: message.kind))
+        case .editedMessage(let message): self = link ?? Self.testStart(message, level) ?? .change
+        case .reaction, .myChatMember: self = .change
+        case .callbackQuery(let query):
+            let code = level.has(.botTests) ? BotTestCode(buttonData: query.data) : nil
+            self = code.map { .botTest(.press($0, query)) } ?? .press(query)
         case .other(let kind):
             let isRead = level.has(.connectedChats) && usesConnectedChats()
             let content = isRead ? ChatUpdate(kind: kind, body: body) : nil
@@ -38,11 +45,18 @@ enum UpdateCategory {
         }
     }
 
+    private static func testStart(_ message: Telegram.Message, _ level: FeatureLevel) -> Self? {
+        guard level.has(.botTests), let code = BotTestCode(startMessage: message.text) else {
+            return nil
+        }
+        return .botTest(.start(code, by: message.from))
+    }
+
     var followUp: FollowUp? {
         switch self {
         case .press(let query): .answerPress(query)
         case .unsupported(let kind): .countUnsupported(kind: kind)
-        case .message, .change, .accountLink, .connectedChat: nil
+        case .message, .change, .accountLink, .botTest, .connectedChat: nil
         }
     }
 }

@@ -18,6 +18,7 @@ final class UpdatePipeline {
     private let chatIntake: ChatIntake
     private let editCheck: EditCheck
     private let accountLinking: AccountLinking
+    private let botTests: BotTestUpdates
     private let responder: UpdateResponder
     private let features: [any UpdateFeature]
     /// What an ordinary message needs to know about its project, so that it never reads `state`.
@@ -33,6 +34,7 @@ final class UpdatePipeline {
         chatIntake = ChatIntake(node: node, services: services)
         editCheck = EditCheck(node: node, services: services)
         accountLinking = AccountLinking(node: node, services: services)
+        botTests = BotTestUpdates(node: node, services: services)
         responder = UpdateResponder(node: node, services: services)
     }
 
@@ -84,6 +86,10 @@ final class UpdatePipeline {
         case .accountLink(let start):
             // The link's secret must not reach the log.
             accountLinking.redeem(start, in: incoming.project) { self.respond(incoming, $0) }
+        case .botTest(let update):
+            botTests.take(update, id: incoming.update.id, in: incoming.project) {
+                self.respond(incoming, $0)
+            }
         }
     }
 

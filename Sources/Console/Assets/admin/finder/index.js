@@ -8,7 +8,8 @@ import { PAGES } from '../pages.js';
 import { FEATURE_TABS, listsTab, tabAddress, tabsOf } from '../projects/layout.js';
 
 await Promise.all([
-    loadTexts('ads'), loadTexts('chats'), loadTexts('features'), loadTexts('finder'),
+    loadTexts('ads'), loadTexts('botTest'), loadTexts('chats'), loadTexts('features'),
+    loadTexts('finder'),
     loadTexts('link'), loadTexts('program'), loadTexts('projects'), loadTexts('push'),
     loadTexts('ratings'), loadTexts('schema'), loadTexts('spend'), loadTexts('ssoSetup'),
     loadTexts('telegramAccount'), loadTexts('translation'), loadTexts('twoFactor')]);
@@ -76,7 +77,7 @@ export const TAB_CONTENTS = {
             'sendContactDetails'],
     },
     telegram: {
-        cards: ['projects.telegram.status', 'projects.telegram.connection'],
+        cards: ['projects.telegram.status', 'projects.telegram.connection', 'botTest.title'],
         rows: ['token', 'intake', 'webhookURL', 'webhookSecret'],
     },
     chats: {

@@ -6,6 +6,7 @@ import { h, icon } from '../../lib/dom.js';
 import { full, number } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { trouble } from '../../lib/notice.js';
+import { botTestPanel } from '../bottest/bottest.js';
 import { choice, line, urlError } from './controls.js';
 import { facts, lastErrorFact, section } from './form.js';
 import { options, projectForm, saveSettings } from './projectform.js';
@@ -77,6 +78,8 @@ async function startPolling(path) {
 export function telegramTab(view) {
     const path = `/projects/${view.project.id}`;
     let tokenField = null;
+    // Built once, so that saving the form keeps the link of a running test.
+    const testCard = section(t('botTest.title'), t('botTest.intro'), botTestPanel(view.project.id));
 
     function build(fields, project) {
         const kept = t('projects.telegram.unchanged');
@@ -98,6 +101,7 @@ export function telegramTab(view) {
                     choice(options('intake', ['polling', 'webhook']), project.intake ?? 'webhook')),
                 fields.row('webhookURL', urlField, isWebhook),
                 fields.row('webhookSecret', secret, isWebhook)),
+            testCard,
         ];
     }
 

@@ -20,7 +20,7 @@ function suitsWebhook(address) {
 }
 
 /** What Telegram says about the project's webhook. */
-export async function webhookState(project) {
+async function webhookState(project) {
     return (await call('GET', `/projects/${project.id}/webhook`, undefined, SLOW)).data;
 }
 
