@@ -38,8 +38,6 @@ private final class BotTestRun {
         static let step: Duration = .seconds(20)
         /// The longest rate limit that is waited for.
         static let retryAfterSeconds = 5
-        /// A 429 that takes this long follows Telegram's own retries of a server error.
-        static let slowRefusal: Duration = .seconds(7)
     }
 
     private let node: any BotContext
@@ -182,7 +180,6 @@ private final class BotTestRun {
         then next: @escaping (JSONValue) -> Void
     ) {
         guard current != nil else { return }
-        let started = node.loop.now
         request { [self] result in
             switch BotCallFailure.check(result) {
             case .success(let response):
@@ -192,11 +189,9 @@ private final class BotTestRun {
                     fail(.malformed)
                 }
             case .failure(let error):
-                guard error.failure.cause == .rateLimited else { return fail(error) }
-                guard .nanoseconds(node.loop.now - started) < Limits.slowRefusal else {
-                    return end(.init(.unreachable, error.failure.reason))
-                }
-                guard error.retryAfter <= Limits.retryAfterSeconds else { return fail(error) }
+                guard error.failure.cause == .rateLimited,
+                    error.retryAfter <= Limits.retryAfterSeconds
+                else { return fail(error) }
                 node.after(.seconds(error.retryAfter)) { [self] in attempt(request, then: next) }
             }
         }

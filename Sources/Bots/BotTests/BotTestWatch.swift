@@ -119,7 +119,11 @@ package final class BotTestWatch: Job {
         func found(_ failure: BotTest.Failure, isCertain: Bool = true) -> Obstacle {
             isCertain && !isChanging ? .certain(failure) : .temporary(failure)
         }
-        let owner = node.frontDoor.owner(of: webhook.url, project: project.id)
+        var owner = node.frontDoor.owner(of: webhook.url, project: project.id)
+        // A proxy may forward any URL that a manager has registered here.
+        if owner == .otherProgram, webhook.url == node.state.webhookPoint(of: project.id)?.url {
+            owner = .unknown
+        }
         if owner == .otherProgram || (owner == .unknown && project.isPolled) {
             return found(.init(.otherWebhook))
         }

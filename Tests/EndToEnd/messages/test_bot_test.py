@@ -111,7 +111,7 @@ def test_a_round_trip_passes_and_leaves_no_customer(cluster, intake):
 
     shown = json.dumps(trip.sent_to(trip.user))
     assert "added by an edit" in shown and '"bold"' in shown and '"photo"' in shown
-    assert {"sendPhoto", "editMessageText", "deleteMessage"} <= {
+    assert {"sendphoto", "editmessagetext", "deletemessage"} <= {
         call["method"] for call in trip.standin.calls(trip.bot)}
     assert trip.desk.all_sessions() == []
     assert trip.admin.get(f"{trip.path}/customers")["items"] == []
@@ -141,7 +141,7 @@ def test_only_the_first_holder_of_the_link_counts_at_any_node(cluster):
     trip.press_at(2, trip.user, data)
     assert trip.latest()["state"] == "passed"
     assert trip.sent_to(stranger) == []
-    assert [call["method"] for call in trip.standin.calls(trip.bot)].count("sendPhoto") == 1
+    assert [call["method"] for call in trip.standin.calls(trip.bot)].count("sendphoto") == 1
     [session] = trip.desk.all_sessions()
     assert session["lastMessage"]["text"] == "Hello"
 
@@ -152,7 +152,7 @@ def test_a_customer_in_a_menu_tests_without_a_change_to_their_session(cluster):
         buttons("main", "Welcome", ("More", "more")), end("more", "Goodbye")]})
     trip.standin.customer_writes(trip.bot, trip.user, "/start")
     hurry_until(trip.desk, "the menu", lambda: trip.sent_to(trip.user))
-    [session] = trip.admin.sessions("bot", project=trip.desk.id, fresh=1)
+    [session] = trip.admin.all_items("/api/v1/sessions", state="bot", project=trip.desk.id, fresh=1)
 
     def history():
         return [(item["kind"], item.get("text")) for item in trip.admin.history(session["id"])]
@@ -242,7 +242,8 @@ def test_a_failed_call_is_named_without_secrets(cluster, method, code, more, exp
     trip.begin()
     trip.open()
     assert trip.failure() == expected
-    assert trip.latest()["report"].endswith("Detail: No *** at /bot***")
+    detail = "Too Many Requests: retry after 60" if code == 429 else "No *** at /bot***"
+    assert trip.latest()["report"].endswith(f"Detail: {detail}")
 
 
 def test_a_short_rate_limit_is_waited_for_and_a_silent_telegram_is_not(cluster):
