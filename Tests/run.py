@@ -60,8 +60,8 @@ SHARED, ALONE = (
 # Short seeded runs. Long runs belong to `make sim` and `make chaos`.
 SIMULATED_SEEDS, SIMULATED_SECONDS = 100 if IS_LONG else 30, 30
 QUICK_SEEDS, QUICK_SECONDS = 6, 2
-# This seed's minute has a killed leader, a transfer and an outage of Telegram.
-CHAOS_SEED, CHAOS_MINUTES = 36, 1
+# This seed's minute has a killed leader, a transfer, an outage of Telegram and slow 429s.
+CHAOS_SEED, CHAOS_MINUTES = 103, 1
 # What is fair on a busy machine; safety knows no such bound.
 CHAOS_RESUME_SECONDS = 45
 

@@ -16,7 +16,7 @@ struct Entity {
         /// The kinds that may overlap any other, because Telegram can cut them into pieces.
         static let styles: [Kind] = [.bold, .italic, .underline, .strikethrough, .spoiler]
 
-        /// The type in the Bot API, and the order among entities of the same range, outermost first.
+        /// The type in the Bot API, and the order among entities of one range, outermost first.
         var traits: (type: Text, rank: Int) {
             switch self {
             case .quote(let isExpandable):
@@ -46,7 +46,7 @@ struct Entity {
                 ?? (try? TelegramLink.checked(url, of: "entity")).map(Kind.link)
         }
 
-        /// A date with its format in the order in which Telegram returns it; nil if that is invalid.
+        /// A date with its format in Telegram's order; nil if the format is invalid.
         static func date(_ unixTime: Int64, writtenAs format: String) -> Kind? {
             if format.asciiLowercased == "r" { return .date(unixTime: unixTime, format: "r") }
             guard format.unicodeScalars.allSatisfy({ $0.isOne(of: "wWdDtT") }) else { return nil }

@@ -73,7 +73,8 @@ struct MarkdownV2Parser {
             marker != .quote || isAtLineStart
         else {
             throw BadRequest(
-                "Character '\(input.peek())' is reserved and must be escaped with the preceding '\\'"
+                "Character '\(input.peek())' is reserved "
+                    + "and must be escaped with the preceding '\\'"
             )
         }
         input.skip(marker.rawValue)
