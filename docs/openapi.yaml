@@ -9829,6 +9829,10 @@ components:
         dedicatedAgents: {type: boolean, description: Present and true while the setting `dedicatedAgents` is on.}
         hasChats: {type: boolean, description: 'Present and true if `chats` has a kind turned on, or the project has an account or group.'}
         chatRequests: {type: integer, description: 'The accounts and groups that wait for approval. Only for managers, and absent if there are none.'}
+        botProblems:
+          type: array
+          items: {$ref: '#/components/schemas/BotProblem'}
+          description: Why the bot cannot receive or send. Absent while it can, and below feature level 7.
         visibleFeatures:
           type: object
           description: >-
@@ -10366,6 +10370,28 @@ components:
                 were ahead.
             backlog: {type: boolean, description: Whether the lead arrived while nobody was receiving.}
             text: {type: string, description: A human-readable explanation.}
+    BotProblem:
+      description: A reason why a bot cannot receive or send. The console shows it once it has lasted a minute.
+      type: object
+      required: [stopsReceiving, stopsSending, since]
+      properties:
+        stopsReceiving: {type: boolean, description: Customers' messages do not arrive.}
+        stopsSending: {type: boolean, description: Replies wait or fail.}
+        since: {$ref: '#/components/schemas/Time', description: When the cluster noticed it.}
+        until: {$ref: '#/components/schemas/Time', description: When a rate limit ends.}
+        cause:
+          type: string
+          enum: [tokenRejected, otherPoller, otherWebhook, noWebhook, updatesFailing, outage, rateLimit]
+          description: |
+            Only for managers.
+
+            - `tokenRejected`: The token is revoked or cannot be decrypted.
+            - `otherPoller`: Another program calls `getUpdates`.
+            - `otherWebhook`: Another program has the bot's webhook.
+            - `noWebhook`: The webhook was removed.
+            - `updatesFailing`: Telegram fails to deliver to the webhook, or refuses `getUpdates`.
+            - `outage`: Telegram does not respond, or responds with server errors.
+            - `rateLimit`: Telegram's rate limit holds the whole bot.
     HistoryItem:
       description: A message or event in a session. Optional fields are present only where they apply.
       type: object
@@ -10602,6 +10628,15 @@ components:
             - `failed`: The delivery failed and is not retried automatically.
             - `uncertain`: Telegram's response was lost, so the message may or may not have arrived.
             - `withdrawn`: The author deleted the message before it was sent.
+        hold:
+          type: object
+          description: >-
+            Why a `queued` message is not being sent. Absent while it only waits for its turn. Below feature level 7, only
+            the rate limits of Business accounts and groups are reported.
+          required: [reason]
+          properties:
+            reason: {type: string, enum: [rateLimit, outage], description: "Telegram's rate limit holds the chat or the bot, or Telegram does not respond."}
+            until: {$ref: '#/components/schemas/Time', description: When the rate limit ends.}
         failure:
           type: string
           description: The error message from Telegram or Roundhouse. Present if `delivery` is `failed` or `uncertain`.

@@ -119,6 +119,8 @@ package enum API {
             var hasChats: Bool?
             /// The accounts and groups that wait for approval; only for managers, and absent if 0.
             var chatRequests: Int?
+            /// Absent while the bot can receive and send.
+            var botProblems: [BotProblem]?
             /// True while messages can be translated.
             var translation: Bool?
             /// Absent below feature level 5, where the console lists every feature.
@@ -496,6 +498,7 @@ package enum API {
         /// The link that led here with this message.
         var source: String?
         package var delivery: String?
+        var hold: Hold?
         /// Why it failed or is uncertain, in Telegram's words or ours.
         var failure: String?
         /// What a failure means, and what to do; see `DeliveryWords`.
@@ -572,6 +575,7 @@ package enum API {
             json.field("opening", ifAny: opening)
             json.field("source", ifAny: source)
             json.field("delivery", ifAny: delivery)
+            json.field("hold", encoding: hold)
             json.field("failure", ifAny: failure)
             json.field("failureCode", ifAny: failureCode)
             json.field("failureCause", ifAny: failureCause)

@@ -31,6 +31,8 @@ final class BotClient {
         var request: HTTPRequest
         var begin: (() -> Bool)?
         var onBody: ServiceClient.BodyReceiver?
+        /// Whether the response goes to a bot program, which gets it unchanged.
+        var isRelayed = false
         var completion: Completion
     }
 
@@ -92,6 +94,22 @@ final class BotClient {
         return prober
     }
 
+    /// Tests the way to a bot's data centre. Completes with nil after any response but a server
+    /// error, and else with the reason.
+    func probeDataCentre(token: Text, completion: @escaping (Text?) -> Void) {
+        call(.getMyCommands, token: token) { result in
+            switch result {
+            case .failure(.notSent(let reason)), .failure(.lost(let reason)):
+                completion(Text(reason))
+            case .success(let response):
+                guard case .unavailable(let reason) = response.botAnswer else {
+                    return completion(nil)
+                }
+                completion(reason)
+            }
+        }
+    }
+
     private func send(_ call: Call, token: Text) {
         if waiting[token] == nil, shares.hasRoom(for: token) { return start(call, token: token) }
         guard waiting[token, default: []].count < Limits.waiting else {
@@ -116,13 +134,21 @@ final class BotClient {
     /// Reports the call to `onCall`, unless its caller withdraws it.
     private func sendMeasured(_ call: Call) {
         let (method, completion, started) = (call.method, call.completion, EventLoop.clock())
-        var isWanted = true
+        let isRelayed = call.isRelayed
+        var (isWanted, writtenAt) = (true, started)
         let begin = { [begin = call.begin] () -> Bool in
-            isWanted = begin?() ?? true
+            (isWanted, writtenAt) = (begin?() ?? true, EventLoop.clock())
             return isWanted
         }
         let open = BotActivity.Call(activity)
         service.send(call.request, begin: begin, onBody: call.onBody) { [onCall] result in
+            var result = result
+            if !isRelayed, case .success(let response) = result, response.status == 429,
+                response.botAnswer.hidesServerError(
+                    after: .nanoseconds(EventLoop.clock() - writtenAt))
+            {
+                result = .success(.botUnavailable("Telegram failed for 7 seconds and gave up"))
+            }
             if isWanted, let method {
                 open.ended(result)
                 onCall?(method, Double(EventLoop.clock() - started) / 1e9, result)
@@ -202,7 +228,7 @@ final class BotClient {
             headers: headers, body: request.body)
         let call = Call(
             method: onBody == nil ? "botProgram" : nil, request: request, begin: begin,
-            onBody: onBody, completion: completion)
+            onBody: onBody, isRelayed: true, completion: completion)
         send(call, token: token)
     }
 

@@ -64,13 +64,20 @@ package final class BotInquiries {
         client.call(.getMe, token: token) { [weak self] result in
             let answer = BotInquiries.read(result) { BotIdentity($0)?.username }
             self?.took(project) {
-                $0.bot = answer
                 guard case .told(let bot) = BotInquiries.read(result, BotIdentity.init) else {
                     return
                 }
                 $0.switches = CheckupEvidence.BotSwitches(
                     connectsToAccounts: bot.canConnectToBusiness, joinsGroups: bot.canJoinGroups,
                     hasPrivacyMode: !bot.canReadAllGroupMessages)
+            }
+            guard case .told = answer else {
+                self?.took(project) { $0.bot = answer }
+                return
+            }
+            // The Bot API answers `getMe` from memory, even when it has lost the data centre.
+            self?.client.probeDataCentre(token: token) { failure in
+                self?.took(project) { $0.bot = failure.map { .silent(Self.shown($0)) } ?? answer }
             }
         }
         client.call(.getWebhookInfo, token: token) { [weak self] result in

@@ -63,7 +63,7 @@ package final class BotServices {
     package var jobs: [any Job] {
         [
             delivery, fileSender, intake, frontDoor, reach, webhookCertificates, programCalls,
-            commandSync, DeliveryFailures(node: node), testWatch,
+            commandSync, watch, DeliveryFailures(node: node), testWatch,
         ]
     }
 

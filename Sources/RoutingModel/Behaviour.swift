@@ -459,6 +459,10 @@ extension Behaviour {
 extension Behaviour {
     /// A manager can test a project's bot with a round trip through Telegram.
     @inlinable public static var botTests: Self { Self(.seventh) }
+    /// The cluster records why a bot cannot receive or send, so that every console can show it.
+    @inlinable public static var botProblems: Self { Self(.seventh) }
+    /// A reply in a private chat records until when Telegram's rate limit holds it.
+    @inlinable public static var heldPrivateReplies: Self { Self(.seventh) }
     /// The cluster records its recent changes of leader.
     @inlinable public static var leaderChanges: Self { Self(.seventh) }
     /// When an agent leaves, the customers who have waited longest are reassigned first.

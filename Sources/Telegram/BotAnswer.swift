@@ -14,6 +14,14 @@ public enum BotAnswer: Hashable, Sendable {
     /// The longest pause taken from an answer, in seconds.
     public static let longestRetryAfter = 86_400
 
+    /// Whether a 429 stands for a server error. The Bot API repeats a failed query after 1, 2 and 4
+    /// seconds, and then reports its next pause as a rate limit. Any attempt may have succeeded.
+    public func hidesServerError(after elapsed: Duration) -> Bool {
+        guard case .retryAfter(seconds: 8, _) = self else { return false }
+        // The margin allows for timers that fire early.
+        return elapsed >= .milliseconds(6_800)
+    }
+
     /// Sorts an HTTP answer. `retryAfter` is the value of the header of that name.
     public static func classify(
         status: Int, retryAfter: Text? = nil, body: [UInt8]

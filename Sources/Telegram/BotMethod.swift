@@ -4,6 +4,8 @@ import Wire
 public enum BotMethod: Hashable, Sendable {
     /// Who the bot is.
     case getMe
+    /// The bot's commands. Unlike `getMe`, it reaches Telegram's data centre.
+    case getMyCommands
     /// A text to a chat; at most `MessageText.limit` code points.
     case sendMessage(
         chat: Recipient, text: Text, entities: [MessageEntity] = [], replyTo: Int64? = nil,
@@ -60,6 +62,7 @@ public enum BotMethod: Hashable, Sendable {
     public var name: StaticString {
         switch self {
         case .getMe: "getMe"
+        case .getMyCommands: "getMyCommands"
         case .sendMessage: "sendMessage"
         case .sendPhoto: "sendPhoto"
         case .sendDocument: "sendDocument"
@@ -99,7 +102,7 @@ public enum BotMethod: Hashable, Sendable {
         var json = JSONWriter()
         json.beginObject()
         switch self {
-        case .getMe, .getWebhookInfo: break
+        case .getMe, .getMyCommands, .getWebhookInfo: break
         case .sendMessage(let chat, let text, let entities, let replyTo, let topic, let markup):
             chat.write(into: &json)
             if topic != 0 { json.field("message_thread_id", topic) }

@@ -101,6 +101,18 @@ extension Workload {
         try submit(.revise(session.id, by: owner, target, revision, nil))
     }
 
+    /// The leader explains a retry with a rate limit of the chat or bot, or reports no problem.
+    func reportLimit(of message: OutboxMessage, until: LogTime) throws {
+        if message.broadcast == nil, cluster.chance.happens(permille: 500) {
+            return try submit(.sending(.postpone([message.id], until: until)))
+        }
+        let causes = BotProblem.Cause.allCases.filter { _ in cluster.chance.happens(permille: 200) }
+        let problems = causes.map {
+            BotProblem($0, since: message.at, until: $0 == .rateLimit ? until : nil)
+        }
+        try submit(.sending(.reportProblems(message.project, problems)))
+    }
+
     /// A call of the leader fails, or somebody resends or dismisses a message that failed.
     private func failOrResend() throws {
         guard let view, let (session, owner) = owned() else { return }

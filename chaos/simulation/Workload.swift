@@ -565,6 +565,9 @@ final class Workload {
         {
             try submit(.sending(.dropFormatting(message.id)))
         }
+        if case .retry(let until, _) = result, senderLevel >= .seventh {
+            try reportLimit(of: message, until: until)
+        }
         if isReported { try submit(.finishSending(message.id, epoch: epoch, result)) }
         if !isReported, result.isSent { unreported.append((message.id, epoch, result)) }
         if reacts, !reactsFirst { try react(in: chat) }

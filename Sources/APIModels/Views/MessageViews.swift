@@ -119,6 +119,7 @@ extension RoutingState {
         // The row is written anew once a state is reached that lasts; until then memory knows more.
         let state = outbox(message.outbox)?.state ?? message.state
         (view.delivery, view.failure) = state.words
+        if state == .queued { view.hold = hold(of: message.outbox).map(API.Hold.init) }
         guard case .failed(let reason) = state else { return }
         let words = DeliveryWords(reason: reason)
         (view.failureCode, view.failureCause, view.advice) = (words.code, words.cause, words.advice)

@@ -23,6 +23,50 @@ extension API {
         var isSigned: Bool?
         var waitsUntil: String?
     }
+
+    /// Why a queued message is not being sent.
+    struct Hold: Encodable {
+        var reason: String
+        var until: String?
+    }
+
+    /// Why a project's bot cannot receive or send.
+    struct BotProblem: Encodable {
+        var stopsReceiving: Bool
+        var stopsSending: Bool
+        var since: String
+        var until: String?
+        /// Only for managers.
+        var cause: String?
+    }
+}
+
+extension API.Hold {
+    init(_ hold: MessageHold) {
+        switch hold {
+        case .rateLimit(let until): self.init(reason: "rateLimit", until: until.text)
+        case .outage: self.init(reason: "outage")
+        }
+    }
+}
+
+extension API.BotProblem {
+    init(_ problem: BotProblem, of project: Project, showsCause: Bool) {
+        let (cause, stopsReceiving, stopsSending) =
+            switch problem.cause {
+            case .tokenRejected: ("tokenRejected", true, true)
+            case .otherPoller: ("otherPoller", true, false)
+            case .otherWebhook: ("otherWebhook", true, false)
+            case .noWebhook: ("noWebhook", true, false)
+            case .updatesFailing: ("updatesFailing", true, false)
+            // Webhooks can still arrive while the cluster's own calls fail.
+            case .outage: ("outage", project.intake.pollFailure != nil, true)
+            case .rateLimit: ("rateLimit", false, true)
+            }
+        self.init(
+            stopsReceiving: stopsReceiving, stopsSending: stopsSending, since: problem.since.text,
+            until: problem.until?.text, cause: showsCause ? cause : nil)
+    }
 }
 
 extension RoutingState {

@@ -78,6 +78,9 @@ extension RoutingState {
     {
         let isManager = permissions(of: viewer, in: project.id).contains(.manage)
         let chatRequests = isManager ? chatRequestCount(in: project) : 0
+        let problems = botProblems(of: project.id).map {
+            API.BotProblem($0, of: project, showsCause: isManager)
+        }
         return API.Me.OwnProject(
             id: "\(project.id)", name: project.settings.name.string,
             botUsername: project.settings.botUsername.string, status: project.lifecycle.word,
@@ -93,6 +96,7 @@ extension RoutingState {
             dedicatedAgents: project.settings.dedicatedAgents ? true : nil,
             hasChats: usesConnectedChats(project) ? true : nil,
             chatRequests: chatRequests > 0 ? chatRequests : nil,
+            botProblems: problems.isEmpty ? nil : problems,
             translation: translates(project.id) ? true : nil,
             visibleFeatures: visibleFeatures(of: project).map(API.Me.FeatureReasons.init))
     }

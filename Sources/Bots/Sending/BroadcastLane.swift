@@ -33,7 +33,8 @@ final class BroadcastLane {
         switch answer {
         case .unavailable: break
         case .retryAfter(let seconds, _):
-            let end = now + Int64(seconds) * 1_000_000_000
+            // A longer limit may concern only that chat, which `FloodWait` finds out.
+            let end = now + min(Int64(seconds) * 1_000_000_000, FloodWait.Limits.longestPause)
             bots[project, default: BroadcastPace()].hold(until: end)
         case .ok: if message.broadcast != nil { bots[project]?.succeeded() }
         case .failed(let failure):

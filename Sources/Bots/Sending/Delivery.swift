@@ -62,6 +62,19 @@ package final class Delivery: Job {
     /// Whether no call is under way or about to be made, and what became of all is put down.
     package var isIdle: Bool { scheduler.underWay.isEmpty }
 
+    /// Whether a bot has queued messages that wait for the end of an outage.
+    func isHeldByOutage(_ project: ProjectID) -> Bool {
+        scheduler.outages.holds(project) && node.read { $0.hasQueuedMessages(project) }
+    }
+
+    /// When Telegram's rate limit for a whole bot ends; nil if it has none.
+    func rateLimitEnd(of project: ProjectID) -> LogTime? {
+        let now = node.loop.now
+        return scheduler.pace.limitEnd(of: project, now: now).map {
+            node.logTime.adding(milliseconds: ($0 - now) / 1_000_000)
+        }
+    }
+
     /// What waits for a connection is not called for: the next leader does that. It would be taken
     /// for a message that may have arrived.
     package func giveBack() {
@@ -287,9 +300,8 @@ package final class Delivery: Job {
         case .failure(.lost(let reason)): return inDoubt(message, BotToken.redacted(Text(reason)))
         case .success(let response):
             let answer = read(response, of: message)
-            if let chat = message.connectedChat, case .retryAfter(let seconds, let reason) = answer
-            {
-                return held(message, in: chat, seconds: Int64(seconds), reason)
+            if message.connectedChat != nil, case .retryAfter(let seconds, let reason) = answer {
+                return held(message, seconds: Int64(seconds), reason)
             }
             let isPrivate = addressed.destination.kind == .bot
             let isKept = scheduler.broadcasts.review(answer, to: message)
@@ -329,23 +341,22 @@ package final class Delivery: Job {
         return answer
     }
 
-    /// Telegram takes no more for a while.
+    /// Telegram's rate limit holds a message back.
     private func held(
         _ message: OutboxMessage, seconds: Int64, _ reason: Text
     ) -> DeliveryResult {
-        scheduler.pace.refused(message.address, pause: seconds * 1_000_000_000, now: node.loop.now)
-        return retry(after: seconds * 1000, reason)
-    }
-
-    /// A group's or an account's 429 is about that chat, as with slow mode, so the bot goes on.
-    private func held(
-        _ message: OutboxMessage, in chat: ConnectedChatID, seconds: Int64, _ reason: Text
-    ) -> DeliveryResult {
-        let now = node.loop.now
-        scheduler.chats.hold(chat, until: now + seconds * 1_000_000_000, now: now)
+        let (now, pause) = (node.loop.now, seconds * 1_000_000_000)
+        if let chat = message.connectedChat {
+            // A group's or an account's 429 is about that chat, as with slow mode.
+            scheduler.chats.hold(chat, until: now + pause, now: now)
+        } else {
+            scheduler.pace.refused(message.address, pause: pause, now: now)
+        }
         let until = node.logTime.adding(milliseconds: seconds * 1000)
-        // It only explains the wait, so its loss does no harm.
-        node.submit(.sending(.postpone([message.id], until: until))) { _ in }
+        if scheduler.postpones(message, by: pause) {
+            // It only explains the wait, so its loss does no harm.
+            node.submit(.sending(.postpone([message.id], until: until))) { _ in }
+        }
         return .retry(notBefore: until, reason: reason)
     }
 
@@ -355,6 +366,7 @@ package final class Delivery: Job {
     ) -> DeliveryResult {
         topicless.remove(message.id)
         unformatted.remove(message.id)
+        if message.act.target == nil { scheduler.pace.accepted(by: message.project) }
         if sent.count > 1 {
             return .sentAlbum(
                 zip(sent, result.elements ?? []).compactMap { id, each in

@@ -20,9 +20,11 @@ final class DeliveryScheduler {
         /// The longest pause for a bot with queued messages, in nanoseconds. It covers changes that
         /// name no bot, such as a withdrawn message or a file's node that is back.
         static let recheck: Int64 = 1_000_000_000
-        /// A message whose connected chat has to wait longer is postponed in the replicated outbox,
+        /// A message whose chat has to wait longer is postponed in the replicated outbox,
         /// where its agent and the next leader see it. In nanoseconds.
         static let unexplainedPause: Int64 = 2_000_000_000
+        /// The longest rate limit that a new leader continues, in milliseconds.
+        static let longestLimit: Int64 = 86_400_000
     }
     /// The result of one pass.
     struct Plan {
@@ -185,6 +187,12 @@ final class DeliveryScheduler {
             office = epoch
             pace.beganOffice(now: now)
             outages.beganOffice()
+            for project in node.state.projects {
+                for case let end? in node.state.botProblems(of: project.id).map(\.until) {
+                    let left = min(end.milliseconds - pass.time.milliseconds, Limits.longestLimit)
+                    if left > 0 { pace.limit(project.id, until: now + left * 1_000_000) }
+                }
+            }
             due.formUnion(node.state.outboxProjects)
         }
         for id in changes {
@@ -197,6 +205,7 @@ final class DeliveryScheduler {
         changes = []
         for (chat, wasSent) in turns.look() {
             pace.ended(chat, now: now)
+            if wasSent { pace.accepted(by: chat.project) }
             outages.endedUpload(chat, wasSent: wasSent)
             due.insert(chat.project)
         }
@@ -303,12 +312,7 @@ final class DeliveryScheduler {
             let found = first(of: project, in: lane, at: time) { message in
                 if underWay.contains(message.id) { return false }
                 if let file = message.file, !(turns.mayBegin(file) && mayUpload) { return false }
-                let shared = message.connectedChat.flatMap {
-                    self.pause(of: $0, for: message, pass)
-                }
-                guard let wait = shared ?? pace.pause(of: message.address, now: now) else {
-                    return true
-                }
+                guard let wait = self.pause(for: message, pass) else { return true }
                 pause = min(pause, wait)
                 return false
             }
@@ -331,16 +335,25 @@ final class DeliveryScheduler {
         node.read { $0.outboxFirst(of: project, in: lane, at: time) { mayGo($0) } }
     }
 
-    /// How long a message has to wait for its group or account. A long wait postpones it.
-    private func pause(of chat: ConnectedChatID, for message: OutboxMessage, _ pass: Pass) -> Int64?
-    {
-        let size = node.read { $0.callSize(of: message) }
-        guard let wait = chats.pause(of: chat, size: size, now: pass.now) else { return nil }
-        guard wait > Limits.unexplainedPause, postponing.insert(message.id).inserted else {
+    /// Whether a wait of so many nanoseconds is to be recorded, so that the agent sees it.
+    func postpones(_ message: OutboxMessage, by wait: Int64) -> Bool {
+        wait > Limits.unexplainedPause && message.broadcast == nil
+            && (message.connectedChat != nil || node.read { $0.level.has(.heldPrivateReplies) })
+    }
+
+    /// How long a message has to wait for its chat, group or account. A long wait postpones it.
+    private func pause(for message: OutboxMessage, _ pass: Pass) -> Int64? {
+        let chat = message.connectedChat
+        let size = chat == nil ? 1 : node.read { $0.callSize(of: message) }
+        let shared = chat.flatMap { chats.pause(of: $0, size: size, now: pass.now) }
+        guard let wait = shared ?? pace.pause(of: message.address, now: pass.now) else {
+            return nil
+        }
+        guard postpones(message, by: wait), postponing.insert(message.id).inserted else {
             return wait
         }
         // Otherwise single messages would take each place that an album waits for.
-        if size > 1 { chats.hold(chat, until: pass.now + wait, now: pass.now) }
+        if let chat, size > 1 { chats.hold(chat, until: pass.now + wait, now: pass.now) }
         // Messages that are due in the same millisecond go in the order in which they were written.
         let due = pass.time.milliseconds + wait / 1_000_000
         pass.postpone[LogTime(milliseconds: (due / 1000 + 1) * 1000), default: []].append(

@@ -1,7 +1,7 @@
 /// One bot's way back to sending after a call that Telegram did not answer.
 ///
 /// A message with an unknown outcome is never repeated automatically, so messages must not serve as
-/// probes. Nothing is sent until `getMe` succeeds, and then one message goes alone. Its response
+/// probes. Nothing is sent until a probe succeeds, and then one message goes alone. Its response
 /// ends the outage. All times are the loop's, in nanoseconds.
 struct Outage {
     enum Limits {
@@ -19,11 +19,13 @@ struct Outage {
         static let uploadTrial: Int64 = 3_000_000_000
         /// A call without any response for this long raises the suspicion of an outage.
         static let silence: Int64 = 2_000_000_000
+        /// After this many calls without any response, further messages wait for one.
+        static let silentCalls = 10
     }
     enum Step: Equatable {
         /// One message may go; the caller then calls `beganTrial`.
         case send
-        /// The caller must call `getMe`, and then `probed`.
+        /// The caller must probe the data centre, and then call `probed`.
         case probe
         case wait(Int64)
     }

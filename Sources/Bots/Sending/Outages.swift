@@ -14,8 +14,8 @@ final class Outages {
     /// The chats of the messages that each of these bots sent during its outage. A slow
     /// upload is not awaited, so there can be several. Only the last one holds up the next.
     private var trials: [ProjectID: [Routing.Chat]] = [:]
-    /// When each bot made its first call since Telegram's last response.
-    private var silentSince: [ProjectID: Int64] = [:]
+    /// Each bot's calls since Telegram's last response: when the first began, and how many.
+    private var silences: [ProjectID: (since: Int64, calls: Int)] = [:]
 
     /// `wake` is called when a probe has ended.
     init(node: any BotContext, client: BotClient, wake: @escaping (ProjectID) -> Void) {
@@ -24,8 +24,13 @@ final class Outages {
 
     /// Whether a bot's next message may go. Begins a probe if one is due.
     func admits(_ project: ProjectID, now: Int64) -> SendingPace.Answer {
-        if let since = silentSince[project], now - since >= Outage.Limits.silence {
-            bots[project] = bots[project] ?? Outage(silentSince: since)
+        if let (since, calls) = silences[project], bots[project] == nil {
+            let left = since + Outage.Limits.silence - now
+            if left <= 0 {
+                bots[project] = Outage(silentSince: since)
+            } else if calls >= Outage.Limits.silentCalls {
+                return .wait(left)
+            }
         }
         switch bots[project]?.next(now: now) {
         case nil, .send: return .go
@@ -44,8 +49,11 @@ final class Outages {
 
     /// A message is being written to its connection, or a file's turn has come.
     func called(_ project: ProjectID) {
-        if silentSince[project] == nil { silentSince[project] = node.loop.now }
+        silences[project, default: (node.loop.now, 0)].calls += 1
     }
+
+    /// Whether a bot's messages have to wait for a probe or a trial.
+    func holds(_ project: ProjectID) -> Bool { bots[project] != nil }
 
     /// Whether an outage has begun since a chat's message was chosen.
     func stops(_ chat: Routing.Chat) -> Bool {
@@ -59,7 +67,7 @@ final class Outages {
 
     /// The same for a file, whose response may have gone to another node.
     func endedUpload(_ chat: Routing.Chat, wasSent: Bool) {
-        silentSince[chat.project] = nil
+        silences[chat.project] = nil
         if wasSent { answered(chat) } else { ended(chat) }
     }
 
@@ -81,15 +89,18 @@ final class Outages {
         }
     }
 
-    /// A new leader continues the outage that its own probes of the Bot API have shown.
+    /// A new leader continues the outages that its predecessor reported or its own probes show.
     func beganOffice() {
-        (bots, trials, silentSince) = ([:], [:], [:])
-        guard node.bots.reach.latest.isDoubtful else { return }
-        for project in node.state.projects { bots[project.id] = Outage(now: node.loop.now) }
+        (bots, trials, silences) = ([:], [:], [:])
+        for project in node.state.projects {
+            let isReported = node.state.botProblems(of: project.id).contains { $0.cause == .outage }
+            guard isReported || node.bots.reach.latest.isDoubtful else { continue }
+            bots[project.id] = Outage(now: node.loop.now)
+        }
     }
 
     private func heard(by project: ProjectID) {
-        silentSince[project] = nil
+        silences[project] = nil
         if bots[project]?.isOnlySuspected == true { bots[project] = nil }
     }
 
@@ -98,7 +109,7 @@ final class Outages {
         trials[chat.project]?.last == chat && trials.removeValue(forKey: chat.project) != nil
     }
 
-    /// Any response of the Bot API itself counts. The next message finds a bad token.
+    /// A refusal counts as success too. The next message finds a bad token.
     private func probe(_ project: ProjectID, now: Int64) {
         let end = { [weak self] (isUp: Bool) in
             if isUp { self?.heard(by: project) }
@@ -108,12 +119,7 @@ final class Outages {
         guard let token = node.secrets.botToken(of: node.state.project(project)) else {
             return end(true)
         }
-        client.call(.getMe, token: token) { answer in
-            switch BotAnswer(answer) {
-            case .ok, .failed, .retryAfter: end(true)
-            case nil, .unavailable: end(false)
-            }
-        }
+        client.probeDataCentre(token: token) { end($0 == nil) }
     }
 }
 

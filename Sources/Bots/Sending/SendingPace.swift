@@ -15,9 +15,8 @@ import Routing
 /// Messages are also spread evenly, so that few are in doubt when the leader fails. A chat's second
 /// counts from its last call.
 ///
-/// Telegram does not say whether a 429 is for the chat or for the bot. It holds the chat, in the
-/// replicated outbox, so also under the next leader; and when another chat of the bot gets one
-/// while the first is held, it was not about the chats, and the bot is held.
+/// A 429 holds its chat in the replicated outbox, so also under the next leader. `FloodWait`
+/// decides whether it holds the whole bot.
 struct SendingPace {
     /// Telegram's rates, with room for what calls meet on their way.
     enum Limits {
@@ -78,8 +77,7 @@ struct SendingPace {
         var evenAt: Int64 = 0
         /// Nothing goes before this moment.
         var heldUntil = Int64.min
-        /// The chat that is held longest by a 429, and until when.
-        var refused: (chat: Chat, until: Int64)?
+        var floodWait = FloodWait()
     }
     private var bots: [ProjectID: Bot] = [:]
     private var freeAt: [Chat: Int64] = [:]
@@ -97,7 +95,7 @@ struct SendingPace {
         let bot = bots[project] ?? Bot()
         let burst = yields ? Limits.yieldingBurst : Limits.burst
         let spread = bot.evenAt - (burst - 1) * bot.interval
-        let free = max(opensAt, bot.heldUntil, spread)
+        let free = max(opensAt, bot.heldUntil, bot.floodWait.opensAt, spread)
         if free > now { return .wait(free - now) }
         let places = Limits.calls - bot.chosen - bot.uploads.count - (yields ? 1 : 0)
         guard bot.chosen < Limits.chosen, places > 0 else { return .waitForOthers }
@@ -136,6 +134,7 @@ struct SendingPace {
         guard answer == .go else { return answer }
         let bot = bots[chat.project] ?? Bot()
         bots[chat.project, default: Bot()].evenAt = max(bot.evenAt, now) + bot.interval
+        bots[chat.project]!.floodWait.chose(chat, now: now)
         if isUpload { beganUpload(chat) } else { bots[chat.project]!.chosen += 1 }
         return .go
     }
@@ -201,13 +200,19 @@ struct SendingPace {
         let until = now + pause
         // For whatever is the chat's next, should this message be withdrawn.
         freeAt[chat] = max(freeAt[chat] ?? .min, until)
-        var bot = bots[chat.project] ?? Bot()
-        if let first = bot.refused, first.until > now {
-            if first.chat != chat { bot.heldUntil = max(bot.heldUntil, until) }
-            if first.until < until { bot.refused = (chat, until) }
-        } else {
-            bot.refused = (chat, until)
-        }
-        bots[chat.project] = bot
+        bots[chat.project, default: Bot()].floodWait.refused(chat, until: until, now: now)
+    }
+
+    /// Telegram accepted a message, so the bot as a whole is not limited.
+    mutating func accepted(by project: ProjectID) { bots[project]?.floodWait = FloodWait() }
+
+    /// Continues a limit of a whole bot that an earlier leader has found.
+    mutating func limit(_ project: ProjectID, until: Int64) {
+        bots[project, default: Bot()].floodWait = FloodWait(limitedUntil: until)
+    }
+
+    /// When the limit of a whole bot ends; nil if it has none.
+    func limitEnd(of project: ProjectID, now: Int64) -> Int64? {
+        bots[project]?.floodWait.limitEnd(now: now)
     }
 }

@@ -17,7 +17,8 @@ import Wire
 /// after a failure, with pauses that double. A move that was begun is brought to an end, whoever
 /// leads by then and though the node is back: Telegram may have taken the old webhook away.
 ///
-/// A node that refuses updates for as long counts as gone too, if another node accepts them.
+/// A node that refuses updates for as long counts as gone too, if another node accepts them. So
+/// does a node that Telegram cannot reach, but only for the bot whose updates fail.
 ///
 /// A draining node counts as gone and moves its own webhooks, so this also works under a leader
 /// of an older release.
@@ -60,6 +61,11 @@ package final class FrontDoorWatch: Job {
     package var hasPeerLeft = false
     /// The recorded webhooks at a gone or draining node that were already examined.
     private var examinedPoints: [ProjectID: WebhookPoint] = [:]
+
+    /// The nodes that Telegram could not reach, for each bot whose deliveries have failed.
+    private var unreachable: [ProjectID: UnreachableNodes] = [:]
+    /// The webhooks that are to leave such a node.
+    private var leaving: [ProjectID: NodeID] = [:]
 
     /// Stands for a leader's epoch while the node drains, whether or not it leads.
     private static let drainingMandate = UInt64.max
@@ -159,11 +165,12 @@ package final class FrontDoorWatch: Job {
         if node.isDraining { return lookWhileDraining(now) }
         if office != epoch {
             (office, gone, due, troubles) = (epoch, [], bots.filter(isBegun), [:])
+            (unreachable, leaving) = ([:], [:])
         }
         let goneNow = goneNodes(node.state.nodeURLs.map { NodeID($0.node) })
         if !goneNow.isSubset(of: gone) { (due, troubles) = (bots, [:]) }
         if hasPeerLeft { resumeBegunMoves(epoch) }
-        if goneNow.isEmpty { due = due.filter(isBegun) }
+        if goneNow.isEmpty { due = due.filter { isBegun($0) || leaving[$0] != nil } }
         gone = goneNow
         // A person may register a webhook at a node that is already gone.
         if !gone.isEmpty { examineNewPoints(at: gone) }
@@ -230,6 +237,38 @@ package final class FrontDoorWatch: Job {
 
     // MARK: The leader's work
 
+    /// Telegram's deliveries to a webhook have failed for a while. Moves it if it names one node,
+    /// and another node has not failed lately.
+    func deliveriesFail(_ info: WebhookInfo, of id: ProjectID) {
+        let owners = view.owners(of: info.url, project: id)
+        guard office == node.officeEpoch, owners.count == 1, UnreachableNodes.isAboutRoute(info),
+            !due.contains(id)
+        else { return }
+        let (now, point) = (node.loop.now, node.state.webhookPoint(of: id))
+        let previous = point?.gone.map { NodeID($0) }
+        unreachable[id, default: UnreachableNodes(previous: previous, now: now)]
+            .insert(owners[0], now: now)
+        let verdict = view(for: id, leaving: owners[0]).verdict(id, at: info.url, point: point)
+        guard case .move(_, let target, _) = verdict, !isUnreachable(target, for: id) else {
+            return
+        }
+        leaving[id] = owners[0]
+        due.append(id)
+    }
+
+    private func isUnreachable(_ member: NodeID, for id: ProjectID) -> Bool {
+        unreachable[id]?.contains(member, now: node.loop.now) ?? false
+    }
+
+    /// The nodes that Telegram could not reach come last, for when no other accepts the webhook.
+    private func view(for id: ProjectID, leaving: NodeID?) -> FrontDoorView {
+        var view = view
+        if let leaving { view.gone.insert(leaving) }
+        let failed = view.living.filter { isUnreachable($0, for: id) }
+        view.living = view.living.filter { !failed.contains($0) } + failed
+        return view
+    }
+
     private func work(_ now: Int64, _ epoch: UInt64) {
         for id in due {
             guard underWay.count < Limits.atATime else { return }
@@ -257,7 +296,7 @@ package final class FrontDoorWatch: Job {
     /// Does what the verdict says. First the log, then Telegram: only a leader whose word a
     /// majority takes gets to call, and what it was about to do is known to the next one.
     private func judge(_ id: ProjectID, at url: Text) {
-        let verdict = view.verdict(
+        let verdict = view(for: id, leaving: leaving[id]).verdict(
             id, at: url, point: node.state.webhookPoint(of: id),
             failures: troubles[id]?.failures ?? 0)
         switch verdict {
@@ -327,7 +366,7 @@ package final class FrontDoorWatch: Job {
 
     private func settled(_ id: ProjectID) {
         due.removeAll { $0 == id }
-        troubles[id] = nil
+        (troubles[id], leaving[id]) = (nil, nil)
         // A draining node has little time, so it does not wait for the next look.
         guard node.isDraining else { return }
         node.loop.later { [weak self] in

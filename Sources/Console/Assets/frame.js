@@ -1,5 +1,5 @@
 // The frame around every page: the navigation, the top bar and the banners for outages,
-// rehearsals and certificates.
+// rehearsals, bots that are cut off and certificates.
 
 import { PAGES, isListed } from './admin/pages.js';
 import { openStatus } from './inbox/presence.js';
@@ -31,10 +31,14 @@ export function openFrame(page, { signOut, blocked }) {
             type: 'button', popovertarget: 'navigation', 'aria-label': t('nav.open'),
         }, icon('list')),
         projects.node, h('span.gap'), warning.node, status.node, help.node, account.node);
-    const certificates = certificateWarning();
+    const cutOff = lazyBanner(() => state.me.projects.some((each) => each.botProblems),
+        () => queued(() => import('./cutoff.js')).then((module) => module.openCutOffBanner));
+    const certificates = lazyBanner(() => state.me.agent.isAdmin,
+        () => queued(() => import('./admin/certificates.js'))
+            .then((module) => module.openCertificateBanner));
     page.replaceChildren(h('div.shell', bar, side.node,
-        h('div.banners', outage.node, certificates.node), main));
-    const parts = [side, status, outage, certificates, projects, warning, help, account];
+        h('div.banners', outage.node, cutOff.node, certificates.node), main));
+    const parts = [side, status, outage, cutOff, certificates, projects, warning, help, account];
     const draw = () => {
         if (!state.me) return;
         for (const part of parts) part.draw();
@@ -46,6 +50,7 @@ export function openFrame(page, { signOut, blocked }) {
         unwatch();
         removeEventListener('keydown', findOnShortcut);
         status.close();
+        cutOff.close();
         certificates.close();
         showTitle(t('signin.pageTitle'), 0);
     };
@@ -225,18 +230,18 @@ function banner() {
     return { node, draw };
 }
 
-/** Stands in for the banner of admin/certificates.js, which only administrators load. */
-function certificateWarning() {
+/** Stands in for a banner until it `isNeeded`. `load` returns the function that opens it. */
+function lazyBanner(isNeeded, load) {
     const node = h('div', { 'aria-live': 'polite' });
     let isRequested = false;
     let loaded = null;
     const draw = () => {
         loaded?.draw();
-        if (isRequested || !state.me.agent.isAdmin || state.link !== 'live') return;
+        if (isRequested || !isNeeded() || state.link !== 'live') return;
         isRequested = true;
         // A lost connection has its own banner, and the next page load tries again.
-        queued(() => import('./admin/certificates.js')).then((module) => {
-            if (node.isConnected && state.me) loaded = module.openCertificateBanner(node);
+        load().then((open) => {
+            if (node.isConnected && state.me) loaded = open(node);
         }, () => {});
     };
     return { node, draw, close: () => loaded?.close() };

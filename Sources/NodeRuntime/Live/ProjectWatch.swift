@@ -28,6 +28,7 @@ struct ProjectWatch {
         var hasBot: Bool
         var translates: Bool
         var chatRequests: Int
+        var botProblems: [BotProblem]
         /// Not in the project's view, but its event makes a customer panel reload them.
         var chatTags: [ConnectedChatID: [UInt32]]
         var visibleFeatures: VisibleFeatures?
@@ -43,6 +44,7 @@ struct ProjectWatch {
             hasBot = state.hasBot(project.id)
             translates = state.translates(project.id)
             chatRequests = state.chatRequestCount(in: project)
+            botProblems = state.botProblems(of: project.id)
             chatTags = state.chatTagNumbers(in: project.id)
             visibleFeatures = state.visibleFeatures(of: project)
             for member in project.members { permissions[member.agent] = member.permissions }

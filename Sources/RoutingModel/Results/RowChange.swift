@@ -224,6 +224,8 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case signInAudit = 244
     /// The links of ad campaigns: (project).
     case campaignLinks = 245
+    /// Why a project's bot cannot receive or send: (project).
+    case botProblems = 246
     /// The latest connection test: (project).
-    case botTest = 250
+    case botTest = 247
 }

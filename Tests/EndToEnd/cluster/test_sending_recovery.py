@@ -33,8 +33,9 @@ def replace_frozen_leader(shop):
 
 
 def wait_probes(shop, count):
-    goal = shop.failed_calls("getMe") + count
-    shop.cluster.advance_until("the probes fail", lambda: shop.failed_calls("getMe") >= goal)
+    goal = shop.failed_calls("getMyCommands") + count
+    shop.cluster.advance_until(
+        "the probes fail", lambda: shop.failed_calls("getMyCommands") >= goal)
 
 
 @pytest.mark.parametrize("change", PLANNED_CHANGES)

@@ -126,7 +126,7 @@ def test_a_429_and_an_outage_lose_only_the_call_in_doubt(desk):
     desk.standin.customer_acts(desk.bot, mailing.users[3], "block")
     mailing.fault("sendMessage", code=429, description="Too Many Requests", retry_after=1)
     mailing.fault("sendMessage", code=502, description="Bad Gateway")
-    mailing.fault("getMe", code=502, description="Bad Gateway")
+    mailing.fault("getMyCommands", code=502, description="Bad Gateway")
     mailing.do("start")
     assert mailing.wait_state("done")["recipients"] == 6
     assert mailing.report() == {"sent": 4, "uncertain": 1, "blocked": 1}

@@ -3,7 +3,6 @@
 import pytest
 from desk import Desk, new_user
 from driver.waiting import wait_until
-from hurrying import hurry_until
 
 ALL = ("view", "reply", "transfer")
 SECOND = 1000
@@ -87,21 +86,3 @@ def test_a_chat_gets_a_call_a_second_at_most(desk):
         times = [at - start for chat, at in calls(desk) if chat == user]
         assert len(times) == 4
         assert all(at >= place * SECOND for place, at in enumerate(times)), times
-
-
-def test_when_a_second_chat_is_refused_the_bot_waits(desk):
-    pairs = begin(desk, 3)
-    desk.standin.post(f"/standin/bots/{desk.bot}/faults", {
-        "method": "sendMessage", "effect": "fail", "count": 2, "code": 429,
-        "description": "Too Many Requests: retry after 10", "retry_after": 10})
-    for _, session in pairs[:2]:
-        reply(desk, session, "Too much")
-    wait_until("both refused", lambda: len(calls(desk)) == 2, 10)
-    second = max(at for _, at in calls(desk))
-    # Not before the sender knows of the second refusal.
-    wait_until("both wait", lambda: all(
-        [each["delivery"] for each in desk.browser("Ana").history(session)
-         if each.get("outbox")] == ["queued"] for _, session in pairs[:2]), 10)
-    reply(desk, pairs[2][1], "Not now")
-    hurry_until(desk, "all three", lambda: len(calls(desk)) == 5)
-    assert all(at - second >= 10 * SECOND for _, at in calls(desk)[2:])

@@ -26,6 +26,45 @@ import Wire
         return item.state
     }
 
+    @Test func `From level 7, every reply of a postponed private chat says until when`() throws {
+        var (world, ana, session) = desk()
+        let ids = [reply(&world, session, ana), reply(&world, session, ana)]
+        let until = world.time.adding(milliseconds: 5_000)
+        world.done(.raiseLevel(to: .sixth))
+        world.done(.sending(.postpone([ids[0]], until: until)))
+        #expect(world.applied.rows.isEmpty && world.state.hold(of: ids[0]) == nil)
+        world.done(.raiseLevel(to: .seventh))
+        world.done(.sending(.postpone([ids[0]], until: until)))
+        for id in ids {
+            #expect(world.state.hold(of: id) == .rateLimit(until: until))
+            #expect(world.applied.events.contains(.outboxChanged(id)))
+        }
+        #expect(try world.rebuilt() == world.state)
+    }
+
+    @Test func `A bot's problems are stored, explain its queued replies, and end`() throws {
+        var (world, ana, session) = desk()
+        world.done(.raiseLevel(to: .seventh))
+        let id = reply(&world, session, ana)
+        let project = try #require(world.state.project(of: session))
+        let (outage, rival) = (
+            BotProblem(.outage, since: world.time), BotProblem(.otherPoller, since: world.time)
+        )
+        world.done(.sending(.reportProblems(project, [outage, rival, outage])))
+        #expect(world.state.botProblems(of: project) == [rival, outage])
+        #expect(world.state.hold(of: id) == .outage)
+        #expect(world.applied.events.contains(.outboxChanged(id)))
+        #expect(world.applied.events.contains(.projectChanged(project)))
+        #expect(try world.rebuilt() == world.state)
+        world.done(.sending(.reportProblems(project, [rival])))
+        #expect(world.state.hold(of: id) == nil)
+        world.done(.sending(.reportProblems(project, [])))
+        #expect(world.applied.rows.map(\.value) == [nil])
+        #expect(try world.rebuilt() == world.state)
+        let unknown = world.apply(.sending(.reportProblems(ProjectID(9999), [rival])))
+        #expect(unknown == .refused(.notFound))
+    }
+
     @Test func `A reply is queued, committed as sending, and gone once sent`() throws {
         var (world, ana, session) = desk()
         let id = reply(&world, session, ana)

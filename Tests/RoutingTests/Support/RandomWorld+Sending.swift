@@ -2,6 +2,20 @@
 @testable import RoutingModel
 
 extension RandomWorld {
+    /// The leader reports a bot's problems, or a rate limit for one of its messages.
+    mutating func reportingProblems(_ project: ProjectID) -> Command {
+        let until = world.time.adding(milliseconds: 3_000)
+        if dice.once(in: 2), let id = world.state.outgoing.pendingIDs(of: project).first {
+            return .sending(.postpone([id], until: until))
+        }
+        var problems: [BotProblem] = []
+        for cause in BotProblem.Cause.allCases where dice.once(in: 4) {
+            problems.append(
+                BotProblem(cause, since: world.time, until: cause == .rateLimit ? until : nil))
+        }
+        return .sending(.reportProblems(project, problems))
+    }
+
     /// A report of the sender about a customer in a connected chat.
     mutating func reportingOnSending() -> Command {
         let chat = dice.pick(

@@ -554,6 +554,7 @@ struct RandomWorld {
 
     /// A webhook is pointed at a node, or a node tells where it is.
     private mutating func pointing(_ project: ProjectID) -> Command {
+        if world.state.level >= .seventh, dice.once(in: 2) { return reportingProblems(project) }
         let node = UInt64(dice.roll(1...3))
         let url = Text("https://node\(node).example")
         if dice.once(in: 2) { return .tellURL(node: node, dice.once(in: 4) ? "" : url) }

@@ -100,7 +100,14 @@ enum Samples {
             + frontDoor + moderation + throughTokens + hooks + conditional + privacy + formatted
             + files + unreachable + whole + seen + [
                 createAgentWithKey, signInFromNetwork, .resetTime,
-            ] + newer + noteChanges + datedOutcomes + integrations + leads
+            ] + newer + noteChanges + datedOutcomes + integrations + leads + [botProblems]
+            + botTests
+    }
+
+    private static var botProblems: Command {
+        let problem = BotProblem(
+            .rateLimit, since: LogTime(milliseconds: 1), until: LogTime(milliseconds: 2))
+        return .sending(.reportProblems(ProjectID(8), [problem]))
     }
 
     private static var personErasure: [Command] {
@@ -126,7 +133,6 @@ enum Samples {
 
     private static var newer: [Command] {
         let parts: [[Command]] = [
-            botTests,
             albumsAndStoredFiles, eviction,
             [rotation, .requests(.cancel(by: AgentID(2)))], intake, [preferences, lifecycle],
             retention, security, botCalls, handovers, menus, profiles, outcomes, programUpdates,

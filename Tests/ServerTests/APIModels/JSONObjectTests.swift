@@ -88,9 +88,9 @@ import Wire
             text: "d", messageKind: "e", entities: [], number: "f", album: "g", replyTo: "h",
             replyToNumber: "i", summary: true, writtenAt: "j", topic: "k", quote: "l",
             repliedText: "L",
-            unsupported: false, opening: "m", source: "n", delivery: "o", failure: "p",
-            failureCode: "q", failureCause: "Q", advice: "r", outbox: "s", of: "t", ofNumber: "u",
-            changed: true,
+            unsupported: false, opening: "m", source: "n", delivery: "o",
+            hold: API.Hold(.outage), failure: "p", failureCode: "q", failureCause: "Q",
+            advice: "r", outbox: "s", of: "t", ofNumber: "u", changed: true,
             deleted: true, override: false, remark: "v", pool: Self.named, mentions: [Self.named],
             snooze: API.SnoozeDetails(until: "w"), handover: API.HandoverDetails(cause: "button"),
             menu: API.MenuDetails(

@@ -180,19 +180,58 @@ import Testing
         #expect(pace.choose(Self.chat(2), now: 2 * Self.millisecond) == .go)
     }
 
-    @Test func `A second chat's 429 while the first is held holds the bot, and no other bot`() {
+    private static let second: Int64 = 1_000_000_000
+    private static let hour = 3_600 * second
+
+    /// Two chats are refused for an hour.
+    private static func suspected() -> SendingPace {
         var pace = SendingPace()
-        let second = 1000 * Self.millisecond
-        pace.refused(Self.chat(1), pause: 30 * second, now: 0)
-        pace.refused(Self.chat(2), pause: 5 * second, now: 10 * second)
-        #expect(pace.choose(Self.chat(3), now: 11 * second) == .wait(4 * second))
-        #expect(pace.choose(Self.chat(3, of: 2), now: 11 * second) == .go)
-        #expect(pace.choose(Self.chat(3), now: 15 * second) == .go)
-        // The first is over: another chat's is again its own.
-        pace.refused(Self.chat(4), pause: 5 * second, now: 31 * second)
-        #expect(pace.choose(Self.chat(5), now: 32 * second) == .go)
-        pace.refused(Self.chat(6), pause: 9 * second, now: 33 * second)
-        #expect(pace.choose(Self.chat(5), now: 33 * second) == .wait(9 * second))
+        pace.refused(chat(1), pause: hour, now: 0)
+        pace.refused(chat(2), pause: hour, now: 0)
+        return pace
+    }
+
+    @Test func `After two limited chats a third goes alone, and its success frees the bot`() {
+        var pace = Self.suspected()
+        #expect(pace.choose(Self.chat(3), now: 0) == .go)
+        #expect(pace.choose(Self.chat(4), now: 0) == .wait(FloodWait.Limits.trial))
+        #expect(pace.choose(Self.chat(4, of: 2), now: 0) == .go)
+        pace.accepted(by: Self.chat(3).project)
+        #expect(pace.choose(Self.chat(4), now: 0) == .go)
+        #expect(pace.choose(Self.chat(5), now: 0) == .go)
+        #expect(pace.choose(Self.chat(1), now: 0) == .wait(Self.hour))
+        #expect(pace.limitEnd(of: Self.chat(1).project, now: 0) == nil)
+    }
+
+    @Test func `A limited bot tries further chats with growing pauses`() {
+        var (pace, now) = (Self.suspected(), Int64(0))
+        for (user, seconds) in zip(Int64(3)..., [5, 10, 20, 40, 60, 60] as [Int64]) {
+            #expect(pace.choose(Self.chat(user), now: now) == .go)
+            pace.called(Self.chat(user), now: now)
+            pace.refused(Self.chat(user), pause: Self.hour - now, now: now)
+            #expect(pace.limitEnd(of: Self.chat(1).project, now: now) == Self.hour)
+            #expect(pace.choose(Self.chat(99), now: now) == .wait(seconds * Self.second))
+            now += seconds * Self.second
+        }
+        #expect(pace.limitEnd(of: Self.chat(1).project, now: Self.hour) == nil)
+        #expect(pace.choose(Self.chat(1), now: Self.hour) == .go)
+        #expect(pace.choose(Self.chat(2), now: Self.hour) == .go)
+    }
+
+    @Test func `A bot is held no longer than the latest refusal`() {
+        var pace = Self.suspected()
+        #expect(pace.choose(Self.chat(3), now: 0) == .go)
+        pace.refused(Self.chat(3), pause: Self.second, now: 0)
+        #expect(pace.choose(Self.chat(4), now: 0) == .wait(Self.second))
+        #expect(pace.choose(Self.chat(4), now: Self.second) == .go)
+        #expect(pace.choose(Self.chat(5), now: Self.second) == .go)
+    }
+
+    @Test func `Calls that were refused together are no trial`() {
+        var pace = Self.suspected()
+        pace.refused(Self.chat(3), pause: Self.hour, now: 0)
+        #expect(pace.limitEnd(of: Self.chat(1).project, now: 0) == nil)
+        #expect(pace.choose(Self.chat(4), now: 0) == .go)
     }
 
     @Test func `A call of another node holds its chat from its end on`() {

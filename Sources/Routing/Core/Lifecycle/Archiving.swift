@@ -64,6 +64,7 @@ extension RoutingState {
     private mutating func setLifecycle(_ new: Lifecycle, ofRoom slot: Int, by: AgentID?) {
         var project = rooms[slot].project
         project.lifecycle = new
+        setBotProblems([], of: project.id)
         switch new {
         case .active, .archived:
             project.archivedBy = new == .archived ? by : nil

@@ -142,6 +142,9 @@ struct Outbox: Equatable, Sendable {
     /// How many of a project's messages are queued or being sent.
     func count(of project: ProjectID) -> Int { pending[project]?.count ?? 0 }
 
+    /// A project's messages that are queued or being sent, oldest first.
+    func pendingIDs(of project: ProjectID) -> [OutboxID] { pending[project]?.ascending() ?? [] }
+
     /// How many messages of a connected chat are queued or being sent.
     func count(of chat: ConnectedChatID) -> Int { ofConnectedChats[chat]?.count ?? 0 }
 

@@ -8,6 +8,8 @@ public enum SendingCommand: Hashable, Sendable {
     case removed(from: ConnectedChatID)
     /// Telegram refused the formatting of a project's own text, which goes without it (level 6).
     case dropFormatting(OutboxID)
+    /// Replaces the reasons why a project's bot cannot receive or send (level 7).
+    case reportProblems(ProjectID, [BotProblem])
 }
 
 extension Command {
@@ -26,12 +28,14 @@ extension RoutingState {
 
     fileprivate mutating func postpone(_ ids: [OutboxID], until: LogTime) -> Outcome {
         for id in ids {
-            guard var message = outgoing[id], message.connectedChat != nil, !message.state.isStuck
+            guard var message = outgoing[id], !message.state.isStuck,
+                message.connectedChat != nil || level.has(.heldPrivateReplies)
             else { continue }
             message.isPostponed = true
             message.notBefore = max(message.notBefore ?? until, until)
             keep(message)
             announce([message.session])
+            announceHold(of: outgoing.messages(of: message.address).map(\.id))
         }
         return .done(id: 0)
     }
@@ -52,6 +56,7 @@ extension SendingCommand: CommandFamily {
         switch self {
         case .postpone, .removed: CommandTraits(.fifth, isIdempotent: true)
         case .dropFormatting: CommandTraits(.sixth, isIdempotent: true)
+        case .reportProblems: CommandTraits(.seventh, isIdempotent: true)
         }
     }
 
@@ -69,6 +74,7 @@ extension SendingCommand: CommandFamily {
             state.noteDisconnection(of: id)
             return .done(id: id.rawValue)
         case .dropFormatting(let id): return state.dropFormatting(of: id)
+        case .reportProblems(let id, let problems): return state.reportProblems(problems, of: id)
         }
     }
 
@@ -76,6 +82,7 @@ extension SendingCommand: CommandFamily {
         case postpone = 232
         case removed = 233
         case dropFormatting = 234
+        case reportProblems = 223
     }
 
     func encode(into writer: inout ByteWriter) {
@@ -83,6 +90,8 @@ extension SendingCommand: CommandFamily {
         case .postpone(let ids, let until): put(.postpone, ids, until, into: &writer)
         case .removed(let id): put(.removed, id, into: &writer)
         case .dropFormatting(let id): put(.dropFormatting, id, into: &writer)
+        case .reportProblems(let id, let problems):
+            put(.reportProblems, id, problems, into: &writer)
         }
     }
 
@@ -91,6 +100,7 @@ extension SendingCommand: CommandFamily {
         case .postpone: self = .postpone(try r.take(), until: try r.take())
         case .removed: self = .removed(from: try r.take())
         case .dropFormatting: self = .dropFormatting(try r.take())
+        case .reportProblems: self = .reportProblems(try r.take(), try r.take())
         }
     }
 }

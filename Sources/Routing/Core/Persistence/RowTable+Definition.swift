@@ -189,6 +189,10 @@ extension RowTable {
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
                 state.frontDoor.points[ProjectID(row.major)] = try WebhookPoint(alone: row.value)
             }
+        case .botProblems:
+            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+                state.frontDoor.problems[ProjectID(row.major)] = try [BotProblem](alone: row.value)
+            }
         case .nodeURL:
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
                 state.frontDoor.urls[UInt64(bitPattern: row.major)] = try Text(alone: row.value)

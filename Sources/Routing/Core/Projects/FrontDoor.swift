@@ -40,6 +40,8 @@ struct FrontDoor: Equatable, Sendable {
     var urls: [UInt64: Text] = [:]
     /// By project.
     var points: [ProjectID: WebhookPoint] = [:]
+    /// The bots that cannot receive or send.
+    var problems: [ProjectID: [BotProblem]] = [:]
 }
 
 extension RoutingState {

@@ -3,7 +3,7 @@
 import { call } from '../../lib/api.js';
 import { h, icon } from '../../lib/dom.js';
 import { t, textOr } from '../../lib/i18n.js';
-import { failureWords } from '../../lib/words.js';
+import { failureWords, moment } from '../../lib/words.js';
 import { loadTalk, resend } from '../../state/load.js';
 import { hasEnded, isWritable, needsDecision, session } from '../../state/store.js';
 import { alertsAbout } from '../../state/alerts.js';
@@ -72,8 +72,12 @@ function decisionButton(id, name, decide, failure) {
     }, name);
 }
 
-/** Under a message that did not arrive, or of which that is unknown: why, and what to do. */
+/** Under a message that is held, did not arrive, or may not have: why, and what to do. */
 export function trouble(item, id) {
+    if (item.hold) {
+        const { reason, until } = item.hold;
+        return h('p.aftermath', t(`delivery.hold.${reason}`, { time: until && moment(until) }));
+    }
     if (!isStuck(item)) return null;
     const { canResend, canDismiss } = choicesFor(item, id) ?? {};
     const again = item.kind === 'message' ? t('delivery.resend') : t('common.retry');

@@ -2,7 +2,7 @@
 // possible, and what holds it back.
 
 import { h, icon, reconcile } from '../../lib/dom.js';
-import { clock, full } from '../../lib/format.js';
+import { full } from '../../lib/format.js';
 import { nodeTime } from '../../lib/node.js';
 import { parts, t } from '../../lib/i18n.js';
 import { changed } from '../../state/store.js';
@@ -40,17 +40,14 @@ export function replyNotes() {
         node.hidden = !sending;
         if (!sending) return;
         const obstacle = each.state !== 'completed' && obstacleOf(each);
-        const { waitsUntil, windowClosesAt } = sending;
-        reconcile(alerts, [
-            obstacle && { key: 'warn', stamp: `${obstacle.text} ${obstacle.advice}` },
-            isAhead(waitsUntil)
-                && { key: 'clock', stamp: t('sending.waits', { time: clock(waitsUntil) }) },
-        ].filter(Boolean), ({ key, stamp }) => h('p.confirm', icon(key), h('span', stamp)));
+        const { windowClosesAt } = sending;
+        const warning = obstacle && { key: 'warn', stamp: `${obstacle.text} ${obstacle.advice}` };
+        reconcile(alerts, warning ? [warning] : [],
+            ({ stamp }) => h('p.confirm', icon('warn'), h('span', stamp)));
         const line = isWriting && identity(sending);
         reconcile(facts, line ? [{ key: 'identity', stamp: line.textContent }] : [], () => line);
-        const waits = [waitsUntil, windowClosesAt].filter(isAhead)
-            .map((at) => (Date.parse(at) - nodeTime()) % MINUTE);
-        if (waits.length) timer = setTimeout(changed, Math.min(...waits) + 1);
+        if (!isAhead(windowClosesAt)) return;
+        timer = setTimeout(changed, ((Date.parse(windowClosesAt) - nodeTime()) % MINUTE) + 1);
     }
 
     return { node, draw };

@@ -1,0 +1,227 @@
+import Base
+import Jobs
+import Routing
+import Telegram
+import Transport
+import Wire
+
+/// Finds out, on the leader, which bots cannot receive or send, and reports that to the cluster.
+/// Loop's thread only.
+///
+/// Only Telegram knows of updates that never arrive, so the watch calls `getWebhookInfo` for every
+/// bot. The Bot API answers that from memory, so `getMyCommands` follows to test the data centre.
+package final class BotWatch: Job {
+    /// Times are nanoseconds unless they are a `Duration`.
+    enum Limits {
+        static let look: Duration = .seconds(1)
+        /// Between two examinations of a bot.
+        static let pause: Int64 = 10_000_000_000
+        /// Between two calls of `getMyCommands` while they succeed.
+        static let probePause: Int64 = 20_000_000_000
+        /// Bots that are examined at a time.
+        static let concurrentBots = 8
+        /// A call without a response for this long counts as an outage.
+        static let silence: Int64 = 5_000_000_000
+        /// A problem is reported once it has lasted this many milliseconds.
+        static let reportMilliseconds: Int64 = 2_000
+        /// A webhook is moved once its deliveries have failed for this many milliseconds.
+        static let moveMilliseconds: Int64 = 15_000
+    }
+
+    /// What the metrics show of a bot.
+    package struct Status {
+        package var isTokenRejected = false
+        package var pendingUpdates: Int64 = 0
+        package var isWebhookFailing = false
+    }
+
+    /// What is known of one token under one leader.
+    private final class Bot {
+        let sealedToken: [UInt8]
+        /// The last response. It is kept while the Bot API is unavailable.
+        var status: Status?
+        var judge = WebhookJudge()
+        /// The conclusion from that response.
+        var finding: BotProblem.Cause?
+        var isUnavailable = false
+        /// When each current problem was first noticed.
+        var noticed: [BotProblem.Cause: LogTime] = [:]
+        /// When the open call began.
+        var calledAt: Int64?
+        var examinedAt: Int64?
+        var dueAt: Int64
+        var probedAt = Int64.min
+        var isReporting = false
+
+        /// The problems that an earlier leader has reported stand until a call refutes them.
+        init(_ project: Project, inherited: [BotProblem], now: Int64) {
+            sealedToken = project.settings.sealedToken
+            dueAt = inherited.isEmpty ? now + Limits.pause : now
+            for problem in inherited {
+                noticed[problem.cause] = problem.since
+                switch problem.cause {
+                case .outage: isUnavailable = true
+                case .tokenRejected: finding = problem.cause
+                case .otherWebhook, .noWebhook, .updatesFailing:
+                    (finding, judge.hadWebhook) = (problem.cause, true)
+                case .otherPoller, .rateLimit: break
+                }
+            }
+        }
+    }
+
+    private unowned let node: any BotContext
+    private var bots: [ProjectID: Bot] = [:]
+    private var epoch: UInt64?
+    private var due: [ProjectID] = []
+    private var calls = 0
+
+    init(node: any BotContext) { self.node = node }
+
+    package var statuses: [ProjectID: Status] {
+        node.officeEpoch == epoch ? bots.compactMapValues(\.status) : [:]
+    }
+
+    package func start() { node.every(Limits.look) { [self] in look() } }
+
+    /// Examines new bots at once, so that the next scrape of the metrics has them.
+    package func refresh() {
+        look(hurries: true)
+    }
+
+    private func look(hurries: Bool = false) {
+        if epoch != node.officeEpoch { (epoch, bots, due) = (node.officeEpoch, [:], []) }
+        // A rehearsal has no Telegram, and a banner of its own.
+        guard epoch != nil, !node.loop.isIsolated else { return }
+        let now = node.loop.now
+        var current: [ProjectID: Bot] = [:]
+        for project in node.read({ $0.projects }) where project.lifecycle == .active {
+            guard !project.settings.sealedToken.isEmpty else { continue }
+            let recorded = node.read { $0.botProblems(of: project.id) }
+            var bot = bots[project.id] ?? Bot(project, inherited: recorded, now: now)
+            if bot.sealedToken != project.settings.sealedToken {
+                bot = Bot(project, inherited: [], now: now)
+            }
+            current[project.id] = bot
+            if hurries, bot.examinedAt == nil { bot.dueAt = now }
+            report(problems(of: project, bot, recorded), of: project.id, bot, recorded)
+        }
+        bots = current
+        if due.isEmpty { due = bots.filter { $0.value.dueAt <= now }.map(\.key) }
+        examineNext()
+    }
+
+    // MARK: Calls
+
+    private func examineNext() {
+        while calls < Limits.concurrentBots, node.officeEpoch == epoch, let id = due.popLast() {
+            guard let bot = bots[id], bot.calledAt == nil, !node.isStopping,
+                let project = node.read({ $0.project(id) })
+            else { continue }
+            calls += 1
+            (bot.calledAt, bot.examinedAt) = (node.loop.now, node.loop.now)
+            node.webhooks.askWebhookInfo(project) { [weak self, loop = node.loop] result in
+                // A call can complete at once, which must not recurse through all bots.
+                loop.later { self?.received(result, of: project, bot) }
+            }
+        }
+    }
+
+    private func received(
+        _ result: Result<WebhookInfo, BotCallFailure>, of project: Project, _ bot: Bot
+    ) {
+        guard bots[project.id] === bot, node.officeEpoch == epoch else { return finish(bot) }
+        switch result {
+        case .success(let info):
+            judge(info, of: project, bot)
+            let isDue = bot.isUnavailable || bot.probedAt + Limits.probePause <= node.loop.now
+            if isDue, let token = node.secrets.botToken(of: project) { return probe(bot, token) }
+        case .failure(let error) where error.failure.cause == .unauthorized:
+            (bot.status, bot.finding) = (Status(isTokenRejected: true), .tokenRejected)
+            bot.isUnavailable = false
+        case .failure(let error): bot.isUnavailable = error.failure.cause == .unavailable
+        }
+        finish(bot)
+    }
+
+    private func probe(_ bot: Bot, _ token: Text) {
+        bot.probedAt = node.loop.now
+        node.delivery.client.probeDataCentre(token: token) { [weak self] failure in
+            bot.isUnavailable = failure != nil
+            self?.node.loop.later { self?.finish(bot) }
+        }
+    }
+
+    private func finish(_ bot: Bot) {
+        calls -= 1
+        (bot.calledAt, bot.dueAt) = (nil, node.loop.now + Limits.pause)
+        examineNext()
+    }
+
+    private func judge(_ info: WebhookInfo, of project: Project, _ bot: Bot) {
+        let errorEnds = LogTime(telegram: info.lastErrorDate ?? 0)
+            .adding(milliseconds: WebhookJudge.Limits.error)
+        let evidence = WebhookJudge.Evidence(
+            owner: node.frontDoor.owner(of: info.url, project: project.id),
+            recordedURL: node.read { $0.webhookPoint(of: project.id)?.url },
+            lastUpdate: node.read { $0.lastUpdateTime(of: project.id) }, now: node.logTime,
+            hasRecentError: node.clusterTime < errorEnds)
+        let isBroken = info.url.isEmpty || evidence.hasRecentError
+        bot.status = Status(
+            pendingUpdates: Int64(Int32(clamping: info.pendingUpdates)),
+            isWebhookFailing: !project.isPolled && info.pendingUpdates > 0 && isBroken)
+        bot.finding = project.isPolled ? nil : bot.judge.judge(info, evidence)
+        guard bot.finding == .updatesFailing, let since = bot.noticed[.updatesFailing],
+            since.adding(milliseconds: Limits.moveMilliseconds) <= evidence.now
+        else { return }
+        node.frontDoor.deliveriesFail(info, of: project.id)
+    }
+
+    // MARK: Reports
+
+    /// The problems that have lasted long enough, in the order of their causes.
+    private func problems(of project: Project, _ bot: Bot, _ recorded: [BotProblem]) -> [BotProblem]
+    {
+        let (now, time) = (node.loop.now, node.logTime)
+        let isSilent = bot.calledAt.map { now - $0 >= Limits.silence } ?? false
+        let isDown = bot.isUnavailable || isSilent || node.delivery.isHeldByOutage(project.id)
+        let limitEnd = node.delivery.rateLimitEnd(of: project.id)
+        let causes: [BotProblem.Cause?] = [
+            bot.finding, project.intake.pollFailure.map { Self.cause(of: $0.cause) },
+            isDown ? .outage : nil, limitEnd == nil ? nil : .rateLimit,
+        ]
+        bot.noticed = bot.noticed.filter { causes.contains($0.key) }
+        return BotProblem.Cause.allCases.filter { causes.contains($0) }.compactMap { cause in
+            let known = recorded.first { $0.cause == cause }
+            let since = bot.noticed[cause] ?? time
+            bot.noticed[cause] = since
+            guard known != nil || since.adding(milliseconds: Limits.reportMilliseconds) <= time
+            else { return nil }
+            guard cause == .rateLimit, let limitEnd else { return BotProblem(cause, since: since) }
+            // Converting between the clocks moves the end slightly, which is no news.
+            let drift = known?.until.map { abs($0.milliseconds - limitEnd.milliseconds) } ?? .max
+            return drift <= Limits.reportMilliseconds
+                ? known : BotProblem(cause, since: since, until: limitEnd)
+        }
+    }
+
+    private static func cause(of pollFailure: IntakeFailure.Cause) -> BotProblem.Cause {
+        switch pollFailure {
+        case .unavailable: .outage
+        case .unauthorized: .tokenRejected
+        case .otherPoller: .otherPoller
+        case .webhookActive: .otherWebhook
+        case .rateLimited, .rejected, .noURL: .updatesFailing
+        }
+    }
+
+    private func report(
+        _ problems: [BotProblem], of id: ProjectID, _ bot: Bot, _ recorded: [BotProblem]
+    ) {
+        guard problems != recorded, !bot.isReporting, node.read({ $0.level.has(.botProblems) })
+        else { return }
+        bot.isReporting = true
+        // If it is not committed, the next look reports again.
+        node.submit(.sending(.reportProblems(id, problems))) { _ in bot.isReporting = false }
+    }
+}

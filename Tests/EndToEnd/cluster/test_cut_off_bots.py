@@ -1,0 +1,127 @@
+"""The leader finds out why a bot cannot receive or send, and every node reports it."""
+
+import pytest
+from driver.waiting import wait_until
+from intake import Intake
+from node_control import lose_leader
+
+
+@pytest.fixture
+def new_bot(new_cluster):
+    def make(nodes=1, **project):
+        cluster = new_cluster(nodes=nodes, own_telegram=True)
+        bot = Intake(cluster, cluster.standin, **project)
+        if not project:
+            cluster.advance_until(
+                "the public URLs are known", lambda: len(bot.view()["entrances"]) == nodes)
+            bot.register()
+        bot.write()
+        bot.expect_all()
+        return bot
+
+    return make
+
+
+def problems(bot, api=None):
+    projects = (api or bot.admin).get("/api/v1/me")["projects"]
+    return next(each for each in projects if each["id"] == bot.desk.id).get("botProblems", [])
+
+
+def wait_causes(bot, *causes, within=40):
+    bot.cluster.advance_until(f"the causes are {causes}", lambda: [
+        each["cause"] for each in problems(bot)] == list(causes), within)
+    return problems(bot)
+
+
+def test_a_revoked_token_is_reported_across_a_failover_until_it_is_replaced(new_bot):
+    bot = new_bot(nodes=3)
+    bot.revoke()
+    [problem] = wait_causes(bot, "tokenRejected", within=15)
+    bot.cluster.settle()
+    assert problems(bot, bot.desk.browser("Ana")) == [
+        {"stopsReceiving": True, "stopsSending": True, "since": problem["since"]}]
+    lose_leader(bot.cluster)
+    bot.cluster.advance(15)
+    assert problems(bot) == [problem]
+    bot.admin.put(bot.path, {"token": bot.desk.token})
+    wait_causes(bot, within=3)
+
+
+@pytest.mark.parametrize("cause", ["otherWebhook", "noWebhook"])
+def test_a_webhook_that_another_program_took_is_reported(new_bot, cause):
+    bot = new_bot()
+    url = f"{bot.standin.url}/other" if cause == "otherWebhook" else ""
+    assert bot.telegram("setWebhook", url=url)["ok"]
+    [problem] = wait_causes(bot, cause)
+    assert (problem["stopsReceiving"], problem["stopsSending"]) == (True, False)
+    bot.cluster.advance(1)
+    bot.register()
+    wait_causes(bot, within=15)
+
+
+def test_a_rival_poller_is_reported(new_bot):
+    bot = new_bot(intake="polling")
+
+    def is_reported():
+        bot.telegram("getUpdates", timeout=0)
+        return problems(bot)
+
+    [problem] = bot.cluster.advance_until("the report", is_reported, 30)
+    assert problem["cause"] == "otherPoller"
+    wait_causes(bot, within=90)
+
+
+def test_a_lost_data_centre_is_reported_without_any_traffic(new_bot):
+    bot = new_bot()
+    bot.standin.lose_data_centre(bot.desk.bot)
+    [problem] = wait_causes(bot, "outage")
+    bot.cluster.advance(60)
+    assert problems(bot) == [problem]
+    bot.standin.restore_data_centre(bot.desk.bot)
+    wait_causes(bot, within=15)
+
+
+def test_a_quiet_bot_and_an_unconnected_one_have_no_problems(new_bot):
+    bot = new_bot()
+    unconnected = Intake(bot.cluster, bot.standin)
+    unconnected.write()
+    for _ in range(12):
+        bot.cluster.advance(5)
+        assert problems(bot) == problems(unconnected) == []
+
+
+def test_an_archived_project_has_no_problems(new_bot):
+    bot = new_bot()
+    bot.revoke()
+    wait_causes(bot, "tokenRejected")
+    bot.admin.post(f"{bot.path}/archive", {"confirm": True})
+    bot.cluster.advance(15)
+    assert problems(bot) == []
+
+
+def test_the_webhook_leaves_a_node_that_telegram_cannot_reach_and_stays_away(new_bot):
+    bot = new_bot(nodes=3)
+    bot.standin.cut_webhook_route(bot.desk.bot, bot.url)
+    bot.write(2)
+    bot.cluster.advance_until(
+        "the webhook moves", lambda: bot.info()["url"] not in (bot.url, ""), 60)
+    bot.expect_all()
+    moved = bot.info()["url"]
+    bot.standin.restore_webhook_route(bot.desk.bot, bot.url)
+    wait_causes(bot)
+    bot.cluster.advance(45)
+    assert bot.info()["url"] == moved
+
+
+def test_the_webhook_tries_each_node_once_if_telegram_reaches_none(new_bot):
+    bot = new_bot(nodes=3)
+    for node in bot.cluster.nodes:
+        bot.standin.cut_webhook_route(bot.desk.bot, node.url)
+    bot.write()
+    visited = [bot.url]
+    for _ in range(36):
+        bot.cluster.advance(5)
+        if (url := wait_until("a webhook", lambda: bot.info()["url"])) != visited[-1]:
+            visited.append(url)
+    assert sorted(visited) == sorted(node.url + bot.desk.path for node in bot.cluster.nodes)
+    wait_causes(bot, "updatesFailing")
