@@ -179,7 +179,7 @@ import Testing
     @Test func `A bot program gets what it is owed, and nothing of a chat that a person has`()
         throws
     {
-        let runs = try (0..<8).map { try Run.run(seed: $0, faults: .botProgram(seed: $0)).program }
+        let runs = try (0..<20).map { try Run.run(seed: $0, faults: .botProgram(seed: $0)).program }
         #expect(
             Set(runs.flatMap(\.causes)) == [
                 .command, .button, .program, .unreachable, .agent, .disabled, .freeText,

@@ -85,6 +85,10 @@ import Wire
     mutating func `Losing all replies undoes the choice, unless the customer was passed on`(
         isPassed: Bool
     ) {
+        // The author must still see the session to withdraw a reply.
+        var members = day.world.state.project(day.project)!.members
+        members[0].permissions = .all
+        day.world.done(.setMembers(day.project, by: nil, members))
         let session = day.write()
         let replies = (0..<2).map { _ in day.world.done(.reply(session, by: day[0], text: "mine")) }
         if isPassed { #expect(pass(session, to: 1).isDone) } else { day.transfer(session, to: 1) }

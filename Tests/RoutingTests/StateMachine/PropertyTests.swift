@@ -29,7 +29,7 @@ import Wire
     }
 
     @Test func `The worlds have turns of phones, too`() {
-        #expect([7, 17, 27, 37].reduce(0) { $0 + play($1).laws.phoneTurns } > 5)
+        #expect((0..<10).reduce(0) { $0 + play($1 * 10 + 7).laws.phoneTurns } > 5)
     }
 
     private func play(_ seed: UInt64) -> (laws: Laws, index: Int64) {

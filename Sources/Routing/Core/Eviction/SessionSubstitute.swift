@@ -13,6 +13,9 @@ public struct SessionRemains: Sendable {
     /// The deletions that its history and those of the following sessions record.
     package var deletedMessages = DeletedMessages()
 
+    /// The agents for whom its history shows that it has counted as a lead.
+    fileprivate var lead = Lead()
+
     /// False for a session that was completed from the start, such as an imported customer's.
     public private(set) var wasOpen = false
 
@@ -21,6 +24,9 @@ public struct SessionRemains: Sendable {
 
     /// Takes an item of the session's own history into account.
     public mutating func add(_ item: HistoryItem) {
+        if let decision = item.decision, decision.share != nil, let agent = decision.chosen {
+            lead.count(for: agent)
+        }
         switch item.what {
         case .inbound(let message) where message.opening != .none: wasOpen = true
         case .autoCompleted, .completed, .botEnded: wasOpen = true
@@ -63,7 +69,7 @@ extension RoutingState {
             session.version = index + UInt64(remains.historyCount) + 1
         }
         session.chatKind = connectedChat(of: session.chat)?.kind ?? .bot
-        session.deletedMessages = remains.deletedMessages
+        (session.deletedMessages, session.lead) = (remains.deletedMessages, remains.lead)
         // Any item may be a translation, which must not be paid for again.
         session.translatedThrough = remains.historyCount
         return EvictedSession(id, row: session.encoded(), tags: nil)
