@@ -465,7 +465,8 @@ def test_grouped_numbers_keep_their_order_in_a_right_to_left_reply(inbox, fake):
     button(chat.page, "Monospace").click()
     button(chat.page.locator(".composer"), "Translate").click()
     preview(chat.page).press("Enter")
-    assert chat.received(1)[0]["text"] == marked.replace("<", "\u200e").replace(">", "\u200f")
+    assert chat.received(1)[0]["text"] == (
+        marked.replace("<", "\u200e").replace(">", "\u200f\u2060"))
 
 
 def test_marking_code_discards_the_translation(inbox, fake):

@@ -1,6 +1,8 @@
 // Right-to-left text shows the groups of a number in reverse order: "4111 2222" as "2222 4111".
 
-const [LEFT_TO_RIGHT, RIGHT_TO_LEFT] = ['\u200e', '\u200f'];
+const LEFT_TO_RIGHT = '\u200e';
+/** Telegram keeps only the last of adjacent marks, so a word joiner follows this one. */
+const RIGHT_TO_LEFT = '\u200f\u2060';
 const RTL = String.raw`(?=\p{L})[\u0590-\u08ff]`;
 const HAS_RTL = new RegExp(RTL, 'u');
 /** After a space or a right-to-left word, and therefore not inside a link. */
