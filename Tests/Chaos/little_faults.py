@@ -1,4 +1,4 @@
-"""Histories of planned changes and readiness probes, for the checker's tests."""
+"""Histories of planned changes, readiness probes and Telegram's faults, for the checker's tests."""
 
 from storm.checks import Evidence
 from storm.history import Operation
@@ -33,3 +33,21 @@ def transfer_interrupts_a_call(evidence: Evidence) -> None:
 
 def ready_node_refuses(evidence: Evidence) -> None:
     evidence.operations += probes("a" + "r" * 13 + "a")
+
+
+def observed(op: str, **report: object) -> Operation:
+    """A fault of the Bot API that lasts a minute."""
+    return Operation(0, op, {}, 0, 0, 60_000, "ok", {**report, "elections": 0})
+
+
+def replies_go_into_a_stall(evidence: Evidence) -> None:
+    evidence.operations.append(observed("telegram-stall", stalled={"1": [0, 20_000]}))
+
+
+def two_chats_silence_the_bot(evidence: Evidence) -> None:
+    evidence.operations.append(observed(
+        "telegram-chat-limit", chats=[1, 2], since=0, until=10**9, last_delivery=0))
+
+
+def webhook_stays_out_of_reach(evidence: Evidence) -> None:
+    evidence.operations.append(observed("telegram-unreachable", node="node 1", moves=[]))

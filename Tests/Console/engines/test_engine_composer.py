@@ -99,7 +99,7 @@ def test_dialogs_and_the_emoji_picker_return_to_the_caret(desk):
     [message] = desk.received(1)
     assert message["text"] == "see😉 end"
     assert message["entities"] == [
-        {"type": "text_link", "offset": 0, "length": 3, "url": "https://a.example"}]
+        {"type": "text_link", "offset": 0, "length": 3, "url": "https://a.example/"}]
     tab.expect(".message.ours .delivery", ["Sent"])
     tab.press("ArrowUp")
     tab.wait("() => document.activeElement.matches('dialog rich-text')")

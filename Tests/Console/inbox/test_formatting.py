@@ -154,7 +154,8 @@ def test_links_are_added_checked_edited_and_removed(composer):
     composer.keys.press("Enter")
     composer.keys.type(".")
     assert composer.send() == ("See here or there 📦 track.", [
-        ("text_link", 4, 4, "https://a.example/_x_(1)"), ("text_link", 18, 8, "https://c.example")])
+        ("text_link", 4, 4, "https://a.example/_x_(1)"),
+        ("text_link", 18, 8, "https://c.example/")])
 
 
 def test_blocks_cover_whole_lines_and_monospace_replaces_other_styles(composer):

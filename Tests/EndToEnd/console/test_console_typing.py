@@ -94,7 +94,8 @@ def test_cells_paste_as_text_and_a_screenshot_as_a_file_with_a_caption(desk, pag
     field.press("Control+v")
     expect(field).to_have_js_property("value", "_a_\t1\n*b*\t2\n")
     field.press("Enter")
-    cells = ("_a_\t1\n*b*\t2", [])
+    # Telegram turns a tab into a space.
+    cells = ("_a_ 1\n*b* 2", [])
     expect_received(desk, user, cells)
     page.evaluate(COPY, {})
     field.press("Control+v")

@@ -16,9 +16,13 @@ REFUSED = [
     "http://a.example:۸۰", "http://a b.example", "http://a.example\\b", "http://a|b.example",
     "http://a%2.example", "http://a@b@c.example", "http://a b@c.example", "http://[::g]/",
     "http://[1.2.3.4]/", "http://[::1", "http://[fe80::1%25eth0]/", "ftp://a.example"]
-ACCEPTED = [
-    "HTTPS://A.example", "http://10.0.0.1:08080/a b", "http://[2001:db8::1]:65535/",
-    "https://пример.рф/путь", "https://me:p%40ss@a.example#x", "http://a_b.example/100%|{}"]
+# Each address, and the form in which Telegram stores it.
+ACCEPTED = {
+    "HTTPS://A.example": "https://a.example/",
+    "http://10.0.0.1:08080/a b": "http://10.0.0.1:8080/a%20b",
+    "https://me:p%40ss@a.example#x": "https://me:p%40ss@a.example/#x",
+    **{url: url for url in (
+        "http://[2001:db8::1]:65535/", "https://пример.рф/путь", "http://a_b.example/100%|{}")}}
 INVISIBLE = ["\u200b", "\u2800\n\u00a0", "\u200f \ufeff", "\x01", "\u3000", "\U000e0041"]
 
 
@@ -68,8 +72,10 @@ def test_telegram_itself_refuses_these(desk):
 
 def test_a_link_that_telegram_refuses_is_refused_in_replies_edits_and_captions(desk):
     user, session = begin(desk)
-    ordinal = sent(desk, session, "here", [link(f" {url}\n") for url in ACCEPTED])
-    assert [each["url"] for each in delivered(desk, user, 1)[0]["entities"]] == ACCEPTED
+    ordinal = sent(desk, session, "abcdef", [
+        entity("text_link", at, 1, url=f" {url}\n") for at, url in enumerate(ACCEPTED)])
+    links = delivered(desk, user, 1)[0]["entities"]
+    assert [each["url"] for each in links] == list(ACCEPTED.values())
     before = history(desk, session)
     for url in REFUSED:
         body = {"text": "here", "entities": [entity("bold", 0, 1), link(url)]}

@@ -128,11 +128,12 @@ function instruction(phase, test, url) {
 
 /** @param {API.BotTest} test */
 function verdict({ failure, startedAt }) {
+    const { detail } = failure ?? {};
     return h(failure ? 'div.bottest-failed' : 'div.bottest-passed',
         h('p.title', icon(failure ? 'warn' : 'check'),
             failure ? t('botTest.failed') : t('botTest.passed')),
         failure && h('p', t(`botTest.cause.${failure.cause}`)),
-        failure?.detail && h('p', h('code', failure.detail)),
+        detail && h('p', h('code', detail)),
         h('p.hint', t('botTest.startedAt', { at: full(startedAt) })));
 }
 
