@@ -7,6 +7,9 @@ import Wire
 /// Keeps a broadcast from using up its recipients while its messages cannot be delivered. It waits
 /// out a 429, and pauses the broadcast if only a person can help. Loop's thread only.
 final class BroadcastLane {
+    /// A 429 for up to this long may be due to the broadcast's own pace, and pauses it.
+    private static let longestHoldSeconds: Int64 = 60
+
     private unowned let node: any BotContext
     private var bots: [ProjectID: BroadcastPace] = [:]
 
@@ -34,8 +37,9 @@ final class BroadcastLane {
         case .unavailable: break
         case .retryAfter(let seconds, _):
             // A longer limit may concern only that chat, which `FloodWait` finds out.
-            let end = now + min(Int64(seconds) * 1_000_000_000, FloodWait.Limits.longestPause)
-            bots[project, default: BroadcastPace()].hold(until: end)
+            guard Int64(seconds) <= Self.longestHoldSeconds else { break }
+            bots[project, default: BroadcastPace()].hold(
+                until: now + Int64(seconds) * 1_000_000_000)
         case .ok: if message.broadcast != nil { bots[project]?.succeeded() }
         case .failed(let failure):
             guard message.broadcast != nil else { return false }

@@ -10,9 +10,9 @@ struct FloodWait {
     enum Limits {
         /// How long a message that goes alone holds up the others if its response shows nothing.
         static let trial: Int64 = 2_000_000_000
-        /// The pause after the first refused trial. It doubles with each further one.
-        static let firstPause: Int64 = 5_000_000_000
-        static let longestPause: Int64 = 60_000_000_000
+        /// The pause after the first refused trial. Each further one adds as much.
+        static let pauseStep: Int64 = 2_000_000_000
+        static let longestPause: Int64 = 30_000_000_000
     }
 
     private var lastRefused: Chat?
@@ -43,8 +43,8 @@ struct FloodWait {
         if now >= end {
             self = FloodWait()
         } else if chat == trial {
-            nextTrial = now + min(Limits.firstPause << min(refusedTrials, 4), Limits.longestPause)
             (trial, refusedTrials) = (nil, refusedTrials + 1)
+            nextTrial = now + min(Limits.pauseStep * refusedTrials, Limits.longestPause)
         } else if chat != lastRefused, nextTrial == nil {
             nextTrial = now
         }

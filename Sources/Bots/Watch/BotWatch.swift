@@ -64,6 +64,7 @@ package final class BotWatch: Job {
                 case .tokenRejected: finding = problem.cause
                 case .otherWebhook, .noWebhook, .updatesFailing:
                     (finding, judge.hadWebhook) = (problem.cause, true)
+                    judge.isReplaced = problem.cause != .updatesFailing
                 case .otherPoller, .rateLimit: break
                 }
             }
@@ -171,8 +172,10 @@ package final class BotWatch: Job {
             pendingUpdates: Int64(Int32(clamping: info.pendingUpdates)),
             isWebhookFailing: !project.isPolled && info.pendingUpdates > 0 && isBroken)
         bot.finding = project.isPolled ? nil : bot.judge.judge(info, evidence)
-        guard bot.finding == .updatesFailing, let since = bot.noticed[.updatesFailing],
-            since.adding(milliseconds: Limits.moveMilliseconds) <= evidence.now
+        // Each URL gets the full time.
+        guard bot.finding == .updatesFailing, let noticed = bot.noticed[.updatesFailing],
+            let since = bot.judge.latest?.since,
+            max(noticed, since).adding(milliseconds: Limits.moveMilliseconds) <= evidence.now
         else { return }
         node.frontDoor.deliveriesFail(info, of: project.id)
     }

@@ -27,22 +27,29 @@ struct WebhookJudge {
 
     /// Whether the cluster is known to have had the bot's webhook.
     var hadWebhook = false
-    private var latest: (url: Text, since: LogTime)?
+    /// Whether the bot is known to have had another URL before the present one.
+    var isReplaced = false
+    /// The present URL, and when it was first seen.
+    private(set) var latest: (url: Text, since: LogTime)?
 
     /// Nil if updates arrive, or if the bot was never connected.
     mutating func judge(_ info: WebhookInfo, _ evidence: Evidence) -> BotProblem.Cause? {
         let since = latest.flatMap { $0.url == info.url ? $0.since : nil } ?? evidence.now
+        if let before = latest?.url, !before.isEmpty, before != info.url { isReplaced = true }
         latest = (info.url, since)
         func hasUpdate(after time: LogTime, plus milliseconds: Int64) -> Bool {
             evidence.lastUpdate.map { time.adding(milliseconds: milliseconds) < $0 } ?? false
         }
+        // A proxy may forward any URL to this cluster.
+        let leadsHere =
+            info.url == evidence.recordedURL || hasUpdate(after: since, plus: Limits.transit)
         let isOwn =
             switch evidence.owner {
             case .nobody: false
-            case .cluster, .unknown: true
-            // A proxy may forward any URL to this cluster.
-            case .otherProgram:
-                info.url == evidence.recordedURL || hasUpdate(after: since, plus: Limits.transit)
+            case .cluster: true
+            // This cluster's load balancer, or another cluster, such as a staging copy.
+            case .unknown: leadsHere || (evidence.recordedURL == nil && !isReplaced)
+            case .otherProgram: leadsHere
             }
         hadWebhook = hadWebhook || isOwn || evidence.recordedURL != nil
         if hasUpdate(after: evidence.now, plus: -Limits.quiet) { return nil }

@@ -42,8 +42,11 @@ function names(projects) {
 /** @param {Warning} warning */
 function banner({ projects, problems }) {
     const [{ cause, until }] = problems;
-    const title = h('strong',
-        t(`cutoff.title.${effectOf(problems)}`, { projects: names(projects) }));
+    // The limit may concern only the chats that were tried, and a reply to another one shows that.
+    const title = [
+        h('strong', t(`cutoff.title.${effectOf(problems)}`, { projects: names(projects) })),
+        until && [' ', t('cutoff.keepReplying')],
+    ];
     // Only managers are told the cause.
     if (!cause) return h('div.banner', icon('warn'), h('p', title, ' ', t('cutoff.askManager')));
     const tab = ['outage', 'updatesFailing', 'rateLimit'].includes(cause) ? 'checkup' : 'telegram';

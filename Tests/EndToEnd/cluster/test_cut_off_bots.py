@@ -47,10 +47,11 @@ def test_a_revoked_token_is_reported_across_a_failover_until_it_is_replaced(new_
     wait_causes(bot, within=3)
 
 
-@pytest.mark.parametrize("cause", ["otherWebhook", "noWebhook"])
-def test_a_webhook_that_another_program_took_is_reported(new_bot, cause):
+@pytest.mark.parametrize("taker", ["a program", "a staging copy", "a poller"])
+def test_a_webhook_that_another_program_took_is_reported(new_bot, taker):
     bot = new_bot()
-    url = f"{bot.standin.url}/other" if cause == "otherWebhook" else ""
+    path = {"a program": "/other", "a staging copy": bot.desk.path}.get(taker)
+    url, cause = (bot.standin.url + path, "otherWebhook") if path else ("", "noWebhook")
     assert bot.telegram("setWebhook", url=url)["ok"]
     [problem] = wait_causes(bot, cause)
     assert (problem["stopsReceiving"], problem["stopsSending"]) == (True, False)
@@ -113,15 +114,18 @@ def test_the_webhook_leaves_a_node_that_telegram_cannot_reach_and_stays_away(new
     assert bot.info()["url"] == moved
 
 
-def test_the_webhook_tries_each_node_once_if_telegram_reaches_none(new_bot):
+def test_the_webhook_tries_each_node_once_and_later_one_that_has_recovered(new_bot):
     bot = new_bot(nodes=3)
     for node in bot.cluster.nodes:
         bot.standin.cut_webhook_route(bot.desk.bot, node.url)
     bot.write()
     visited = [bot.url]
-    for _ in range(36):
+    for _ in range(26):
         bot.cluster.advance(5)
         if (url := wait_until("a webhook", lambda: bot.info()["url"])) != visited[-1]:
             visited.append(url)
     assert sorted(visited) == sorted(node.url + bot.desk.path for node in bot.cluster.nodes)
     wait_causes(bot, "updatesFailing")
+    bot.standin.restore_webhook_route(bot.desk.bot, bot.url)
+    bot.cluster.advance_until("the webhook returns", lambda: bot.info()["url"] == bot.url, 70)
+    bot.expect_all()

@@ -126,18 +126,28 @@ def test_a_429_and_an_outage_lose_only_the_call_in_doubt(desk):
     desk.standin.customer_acts(desk.bot, mailing.users[3], "block")
     mailing.fault("sendMessage", code=429, description="Too Many Requests", retry_after=1)
     mailing.fault("sendMessage", code=502, description="Bad Gateway")
-    mailing.fault("getMyCommands", code=502, description="Bad Gateway")
+    mailing.fault("getMyCommands", code=502, description="Bad Gateway", count=1000)
     mailing.do("start")
+    hurry_until(desk, "the outage", lambda: len(mailing.calls()) == 2)
+    desk.cluster.advance(5)
+    assert len(mailing.calls()) == 2
+    assert request(desk.standin.url, "DELETE", f"/standin/bots/{desk.bot}/faults").status == 200
     assert mailing.wait_state("done")["recipients"] == 6
     assert mailing.report() == {"sent": 4, "uncertain": 1, "blocked": 1}
     assert mailing.copies() == {1: 4, 0: 2}
-    refused, lost, resumed = (call["milliseconds"] for call in mailing.calls()[:3])
+    refused, lost = (call["milliseconds"] for call in mailing.calls()[:2])
     assert lost - refused >= 1000
-    # One second until the probe that fails, and another until the next.
-    assert resumed - lost >= 2000
     mailing.draft()
     assert desk.admin.get(f"{mailing.path}/estimate") == {
         "recipients": 5, "excluded": 1, "seconds": 1}
+
+
+def test_recipients_that_are_limited_for_an_hour_hold_up_no_others(desk):
+    mailing = Mailing(desk, 20)
+    desk.standin.flood_wait(desk.bot, 3600, mailing.users[2::5])
+    mailing.do("start")
+    hurry_until(desk, "the others have it", lambda: mailing.report().get("sent") == 16, 20)
+    assert mailing.copies() == {1: 16, 0: 4}
 
 
 def test_no_session_is_restored_until_its_customer_answers_or_sends_stop(new_cluster):

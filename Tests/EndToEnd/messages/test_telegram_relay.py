@@ -144,14 +144,14 @@ def test_a_bot_program_gets_the_slow_429_unchanged(new_shop):
     assert (response.status, response.json()["parameters"]) == (429, {"retry_after": 8})
 
 
-@pytest.mark.parametrize(("count", "within"), [(2, 2), (3, 7), (4, 17)])
+@pytest.mark.parametrize(("count", "within"), [(2, 2), (3, 4), (4, 8), (8, 16)])
 def test_limited_chats_hold_up_no_others_and_say_until_when(new_shop, count, within):
     shop = new_shop(count + 2)
     limited, others = shop.users[:count], shop.users[count:]
     shop.standin.flood_wait(shop.bot, HOUR, limited)
     for place, user in enumerate(limited):
         shop.reply(user)
-        shop.cluster.advance_until("the refusal", lambda n=place: len(shop.calls()) > n, 10)
+        shop.cluster.advance_until("the refusal", lambda n=place: len(shop.calls()) > n, 15)
     shop.reply(*others, limited[0])
     shop.wait_states(others, "sent", within)
     for hold in shop.wait_holds(*limited):
@@ -160,7 +160,7 @@ def test_limited_chats_hold_up_no_others_and_say_until_when(new_shop, count, wit
 
 
 def test_a_limited_bot_is_held_also_by_the_next_leader(new_shop):
-    shop = new_shop(12, nodes=3)
+    shop = new_shop(20, nodes=3)
     shop.standin.flood_wait(shop.bot, 100)
     for user in shop.users[:3]:
         shop.reply(user)
@@ -169,7 +169,7 @@ def test_a_limited_bot_is_held_also_by_the_next_leader(new_shop):
     assert all(80 < shop.seconds_left(each) <= 102 for each in shop.wait_holds(*shop.users))
     lose_leader(shop.cluster)
     shop.cluster.advance(40)
-    assert len(shop.calls()) <= 8
+    assert len(shop.calls()) <= 12
     assert {each["reason"] for each in shop.wait_holds(*shop.users)} == {"rateLimit"}
     shop.wait_states(shop.users, "sent", 70)
-    assert shop.copies(*shop.users) == [1] * 12
+    assert shop.copies(*shop.users) == [1] * 20

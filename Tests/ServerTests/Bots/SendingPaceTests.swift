@@ -205,7 +205,8 @@ import Testing
 
     @Test func `A limited bot tries further chats with growing pauses`() {
         var (pace, now) = (Self.suspected(), Int64(0))
-        for (user, seconds) in zip(Int64(3)..., [5, 10, 20, 40, 60, 60] as [Int64]) {
+        let pauses: [Int64] = Array(stride(from: 2, through: 30, by: 2)) + [30]
+        for (user, seconds) in zip(Int64(3)..., pauses) {
             #expect(pace.choose(Self.chat(user), now: now) == .go)
             pace.called(Self.chat(user), now: now)
             pace.refused(Self.chat(user), pause: Self.hour - now, now: now)

@@ -61,7 +61,7 @@ extension RoutingState {
             return .foreignWebhook(url: url)
         }
         guard own.contains(Text(Array(url.utf8.dropLast(path.count)))) else {
-            return .otherAddress(url: url, own: own)
+            return .otherAddress(url: url, own: Set(own).sorted())
         }
         return .webhook(url: url, pending: webhook.pending)
     }
