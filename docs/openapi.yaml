@@ -1438,6 +1438,113 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/me/canned-replies:
+    get:
+      operationId: listPersonalReplies
+      tags: [sessions]
+      summary: List the current agent's own canned replies
+      description: >-
+        Oldest first, with their placeholders unfilled. Not available to API tokens.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: All of them.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/PersonalReplies'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: createPersonalReply
+      tags: [sessions]
+      summary: Add a personal canned reply
+      description: >-
+        An account can have 50, which are offered to it alone in all its projects. Requires feature level 7. Not
+        available to API tokens, and not recorded in the audit log.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/PersonalReplyBody'}}}
+      responses:
+        '201':
+          description: The new reply.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/PersonalReply'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/me/canned-replies/{id}:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    put:
+      operationId: updatePersonalReply
+      tags: [sessions]
+      summary: Edit a personal canned reply
+      description: >-
+        Requires feature level 7. Not available to API tokens.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/PersonalReplyBody'}}}
+      responses:
+        '200':
+          description: The changed reply.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/PersonalReply'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+    delete:
+      operationId: deletePersonalReply
+      tags: [sessions]
+      summary: Delete a personal canned reply
+      description: >-
+        Also succeeds if the caller has no such reply. Requires feature level 7. Not available to API tokens.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses:
+        '204':
+          description: The reply no longer exists.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
   /api/v1/me/status:
     get:
       operationId: ownStatus
@@ -2516,7 +2623,9 @@ paths:
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: All of the project's canned replies, with placeholders filled in for this session and the caller.
+          description: >-
+            The caller's own canned replies and then the project's, with placeholders filled in for this session and the
+            caller. An API token gets only the project's.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/CannedReplies'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -9746,6 +9855,9 @@ components:
         isRehearsal:
           type: boolean
           description: True if the cluster was restored as a rehearsal and contacts no outside service. Otherwise absent.
+        maxCannedReplies:
+          type: integer
+          description: How many canned replies of its own the account may keep. Absent below feature level 7.
         manual:
           type: string
           description: The path at which the node serves the manual. Absent if it has no manual of its version.
@@ -9763,6 +9875,37 @@ components:
           maxProperties: 64
           additionalProperties: {type: string, maxLength: 64}
           description: Values by name. An account has at most 64. A name or a value has at most 64 bytes.
+
+    PersonalReplyBody:
+      type: object
+      required: [name, text]
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 64
+          description: A name that is unique in the account, up to 64 bytes.
+        text:
+          type: string
+          minLength: 1
+          maxLength: 4096
+          description: A template of up to 4,096 bytes, with the placeholders of a project's canned replies.
+
+    PersonalReply:
+      type: object
+      required: [id, name, text]
+      properties:
+        id: {$ref: '#/components/schemas/ID'}
+        name: {type: string}
+        text: {type: string}
+
+    PersonalReplies:
+      type: object
+      required: [index, items, next]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        items: {type: array, items: {$ref: '#/components/schemas/PersonalReply'}}
+        next: {$ref: '#/components/schemas/Next'}
 
     PhoneUntil:
       type: string
@@ -10957,6 +11100,10 @@ components:
             The stored files that go with the text; absent if there are none. A request needs only their `id`. If it
             omits this field, the reply with the same name keeps its files.
           items: {$ref: '#/components/schemas/StoredFile'}
+        isPersonal:
+          type: boolean
+          readOnly: true
+          description: In a session's list, true for one of the caller's own replies. Otherwise absent.
     StoredFile:
       type: object
       required: [id]

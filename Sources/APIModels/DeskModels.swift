@@ -54,6 +54,8 @@ extension API {
         var text: String
         /// Absent if it has none.
         var files: [StoredFileView]?
+        /// True for one of the caller's own replies, and otherwise absent.
+        package var isPersonal: Bool?
 
         package init(_ reply: CannedReply, text: Text, file: (StoredFileID) -> StoredFile?) {
             name = reply.name.string

@@ -78,6 +78,8 @@ package enum API {
         package var manual: String?
         /// Console preferences; absent below feature level 3 and for an API token.
         package var preferences: [String: String]?
+        /// How many canned replies the account may keep; absent below feature level 7.
+        package var maxCannedReplies: Int?
         /// Absent while company sign-in is off.
         var sso: OwnSSO?
         struct Own: Encodable {

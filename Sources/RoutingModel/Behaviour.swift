@@ -457,6 +457,8 @@ extension Behaviour {
 // MARK: Level 7
 
 extension Behaviour {
+    /// An account can keep canned replies of its own.
+    @inlinable public static var personalReplies: Self { Self(.seventh) }
     /// A manager can test a project's bot with a round trip through Telegram.
     @inlinable public static var botTests: Self { Self(.seventh) }
     /// The cluster records why a bot cannot receive or send, so that every console can show it.

@@ -93,6 +93,7 @@ package final class APIServer: NodeDelegate {
                 links: passwordLinks, twoFactor: twoFactor),
             TokenHandlers(context: context),
             StaffHandlers(context: context),
+            PersonalReplyHandlers(context: context),
             LifecycleHandlers(context: context, projects: projects, links: links, agents: agents),
             BotCheckHandlers(context: context, botInquiries: services.botInquiries),
             BotTestHandlers(context: context, watch: services.botTestWatch),

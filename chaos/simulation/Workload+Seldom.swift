@@ -9,7 +9,7 @@ extension Workload {
 
     /// One of the commands that are given seldom.
     func seldom(_ project: ProjectID) throws {
-        switch cluster.chance.number(0...14) {
+        switch cluster.chance.number(0...15) {
         case 0: try reopen(project)
         case 1: try cluster.chance.happens(permille: 500) ? signOutOrMove() : secure()
         case 2: try style()
@@ -21,6 +21,7 @@ extension Workload {
         case 10, 11: try expire(project)
         case 12, 13: try useCompanySignIn(project)
         case 14: try testBot(project)
+        case 15: try changePersonalReply()
         default: try forget(project)
         }
     }
@@ -31,6 +32,18 @@ extension Workload {
                 .session(id)
         else { return }
         try submit(.reopen(id, by: somebody, version: session.version))
+    }
+
+    private func changePersonalReply() throws {
+        guard let state = view?.state, state.level.has(.personalReplies) else { return }
+        let agent = agents[Int(cluster.chance.number(0...Int64(agents.count - 1)))]
+        let old =
+            cluster.chance.happens(permille: 500) ? state.personalReplies(of: agent).last : nil
+        if let old, cluster.chance.happens(permille: 500) {
+            return try submit(.preferences(.deleteReply(agent, old.id)))
+        }
+        let reply = CannedReply(name: Text("\(cluster.chance.number(0...3))"), text: Self.words)
+        try submit(.preferences(.saveReply(agent, replacing: old?.id, reply)))
     }
 
     private func signOutOrMove() throws {

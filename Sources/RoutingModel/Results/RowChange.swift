@@ -228,4 +228,6 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case botProblems = 246
     /// The latest connection test: (project).
     case botTest = 247
+    /// An account's own canned reply: (agent, reply).
+    case personalReply = 248
 }

@@ -50,6 +50,12 @@ enum InvalidRefusal {
         "the cluster's files": .invalid(
             "All projects together can store at most \(StoredFile.Limits.clusterBytes >> 20) MB.",
             .limit, hint: "Remove files from canned replies and save them, then try again."),
+        "the personal replies": .invalid(
+            "An account can have at most \(PersonalReply.maxCount) canned replies.", .limit,
+            hint: "Delete one that you no longer use."),
+        "the name of a personal reply": .invalidField(
+            "name", .unique, "is that of another of your canned replies."),
+        "a blank personal reply": .invalid("A canned reply needs a name and a text.", .length),
         "pool": .invalidField(
             "pool", .reference, "must be the ID of a pool in the link's project."),
         "the pool of a transfer": .invalidField(

@@ -77,6 +77,18 @@ def live(world: World, op: Operation) -> None:
     op.measure("over: a longer message", lambda: connect(HEAD_BYTES + 64), [1009])
 
 
+@case("listPersonalReplies", "createPersonalReply", "updatePersonalReply", "deletePersonalReply")
+def personal_replies(world: World, op: Operation) -> None:
+    me, path = world.browser(), "/api/v1/me/canned-replies"
+    body = {"name": "last", "text": "t" + ESCAPED * 4095}
+    ids = [me.post(path, {**body, "name": f"{number}"})["id"] for number in range(49)]
+    target = [] if op.name in ("listPersonalReplies", "createPersonalReply") else [ids[0]]
+    has_body = op.name in ("createPersonalReply", "updatePersonalReply")
+    op.worst("49 replies of 4,096 bytes", *target, body=body if has_body else None, caller=me)
+    if has_body:
+        op.over("4,097 bytes", *target, body={**body, "text": "t" * 4097}, caller=me)
+
+
 @case("setPreferences")
 def set_preferences(world: World, op: Operation) -> None:
     full = {f"{number:064}": "v" * 64 for number in range(64)}

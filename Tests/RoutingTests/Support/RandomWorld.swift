@@ -134,6 +134,7 @@ struct RandomWorld {
                 .setPreferences(
                     dice.pick(agents),
                     [AccountPreference(name: "theme", value: dice.once(in: 2) ? "dark" : "")]))
+        case 19 where isNewest && dice.once(in: 3): personalReply()
         case 19 where isNewest && dice.once(in: 8): .requests(.cancel(by: dice.pick(agents)))
         case 55 where isNewest: security()
         case 54 where isNewest && dice.once(in: 2): staffing()

@@ -101,7 +101,15 @@ enum Samples {
             + files + unreachable + whole + seen + [
                 createAgentWithKey, signInFromNetwork, .resetTime,
             ] + newer + noteChanges + datedOutcomes + integrations + leads + [botProblems]
-            + botTests
+            + botTests + personalReplies
+    }
+
+    private static var personalReplies: [Command] {
+        let (ana, id) = (AgentID(2), PersonalReplyID(9))
+        return [
+            .preferences(.saveReply(ana, replacing: id, CannedReply(name: "n", text: "t"))),
+            .preferences(.deleteReply(ana, id)),
+        ]
     }
 
     private static var botProblems: Command {

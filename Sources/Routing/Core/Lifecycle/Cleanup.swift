@@ -102,6 +102,7 @@ extension RoutingState {
             precondition(!logins.values.contains(account.id))
             precondition(!tokens.values.contains { $0.agent == account.id })
             precondition(records.preferences[account.id] == nil)
+            precondition(records.personalReplies[account.id] == nil)
         }
         for each in linkList {
             let holder = link(code: each.settings.code)!

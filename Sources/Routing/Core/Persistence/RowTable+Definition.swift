@@ -223,6 +223,13 @@ extension RowTable {
                 state.records.preferences[AgentID(row.major)] =
                     try [AccountPreference](alone: row.value)
             }
+        case .personalReply:
+            .loaded(.majorAndMinor, journal: .omit, customerData: false) {
+                state, row throws(WireError) in
+                let reply = PersonalReply(
+                    id: PersonalReplyID(row.minor), content: try CannedReply(alone: row.value))
+                state.records.personalReplies[AgentID(row.major), default: []].append(reply)
+            }
         case .tombstone:
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
                 state.retention.tombstones[SessionID(row.major)] = try Int64(alone: row.value)

@@ -6,6 +6,8 @@ struct DeskRecords: Equatable, Sendable {
     var books: [ProjectID: DeskBook] = [:]
     /// Console preferences of the accounts that have some.
     var preferences: [AgentID: [AccountPreference]] = [:]
+    /// By ascending ID, for the accounts that have some.
+    var personalReplies: [AgentID: [PersonalReply]] = [:]
     var keyRotation: KeyRotation?
     /// The commands that are registered with Telegram, for the projects that have some.
     var commandLists: [ProjectID: CommandLists] = [:]

@@ -28,6 +28,7 @@ struct OwnAccountHandlers: Handlers {
         me.isRehearsal = loop.isIsolated ? true : nil
         me.manual = context.manual.isAvailable ? ManualSite.path : nil
         me.preferences = preferences(of: call.caller)
+        me.maxCannedReplies = node.level.has(.personalReplies) ? PersonalReply.maxCount : nil
         let agent = call.caller.agent
         let projects = state.projects(seenBy: agent).compactMap(state.project)
         call.respond(me, filling: "projects", with: projects) {

@@ -52,10 +52,14 @@ struct DeskHandlers: Handlers {
     private func respondCanned(for session: SessionID, _ call: APICall) {
         let (replies, placeholders) = state.cannedReplies(for: session, by: call.caller.agent)
         let project = state.session(session)?.project
-        call.respond(items: replies, next: nil) { reply in
-            API.Canned(reply, text: reply.text.filled(placeholders)) { file in
+        let own = call.caller.scopes == nil ? state.personalReplies(of: call.caller.agent) : []
+        let all = own.map { ($0.content, true) } + replies.map { ($0, false) }
+        call.respond(items: all, next: nil) { (reply, isPersonal) -> API.Canned in
+            var view = API.Canned(reply, text: reply.text.filled(placeholders)) { file in
                 project.flatMap { state.storedFile(file, of: $0) }
             }
+            view.isPersonal = isPersonal ? true : nil
+            return view
         }
     }
 
